@@ -29,23 +29,22 @@
 
   <!-- Every version there is stands here and nowhere else. -->
   <properties>
-    <vertx.version>5.0.12</vertx.version>
-    <!-- There is no 5.0.12 of the cluster manager; 5.0.10 is the newest of the 5.0 line and runs on any core of it. -->
-    <vertx-hazelcast.version>5.0.10</vertx-hazelcast.version>
-    <!-- And so it is with what jetcd stands on. -->
-    <vertx-grpc.version>5.0.10</vertx-grpc.version>
-    <!-- And with the launchers. -->
-    <vertx-launcher.version>5.0.10</vertx-launcher.version>
-    <!-- Newer than the 5.3.8 that vertx-hazelcast brings. -->
+    <vertx.version>5.2.3</vertx.version>
+    <!-- These two are not available in the version above: the base of jetcd (benchmark only), and "vertx run". -->
+    <vertx-grpc.version>5.1.2</vertx-grpc.version>
+    <vertx-legacy-cli.version>5.0.10</vertx-legacy-cli.version>
+    <!-- These three override the versions that Vert.x brings, so that security fixes need not wait for Vert.x. -->
+    <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <!-- Reads with Jackson 2, as Vert.x does; 8.0 needs Jackson 3. -->
     <fabric8.version>7.7.0</fabric8.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <playwright.version>1.62.0</playwright.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <playwright.version>1.64.0</playwright.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <xz.version>1.12</xz.version>
     <!-- Of each version that there is for all four platforms, the newest. Profiles below have the others. -->
@@ -82,23 +81,13 @@
     <dependencies>
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-hazelcast</artifactId>
-        <version>${vertx-hazelcast.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc</artifactId>
         <version>${vertx-grpc.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-launcher-application</artifactId>
-        <version>${vertx-launcher.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
         <artifactId>vertx-launcher-legacy-cli</artifactId>
-        <version>${vertx-launcher.version}</version>
+        <version>${vertx-legacy-cli.version}</version>
       </dependency>
       <dependency>
         <groupId>com.hazelcast</groupId>
@@ -121,9 +110,16 @@
         <version>${micrometer.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-dependencies</artifactId>
-        <version>${vertx.version}</version>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -131,6 +127,13 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-dependencies</artifactId>
+        <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

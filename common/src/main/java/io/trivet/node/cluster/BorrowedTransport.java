@@ -13,8 +13,7 @@ import io.netty.channel.socket.InternetProtocolFamily;
 import io.vertx.core.Vertx;
 import io.vertx.core.datagram.DatagramSocketOptions;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.net.ClientOptionsBase;
-import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
 import java.net.SocketAddress;
 import java.util.concurrent.ThreadFactory;
@@ -96,8 +95,8 @@ final class BorrowedTransport implements Transport, io.vertx.core.transport.Tran
     }
 
     @Override
-    public DatagramChannel datagramChannel() {
-        return lender.datagramChannel();
+    public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+        return lender.datagramChannelFactory();
     }
 
     @Override
@@ -122,12 +121,12 @@ final class BorrowedTransport implements Transport, io.vertx.core.transport.Tran
     }
 
     @Override
-    public void configure(ClientOptionsBase options, int connectLimit, boolean domainSocket, Bootstrap bootstrap) {
-        lender.configure(options, connectLimit, domainSocket, bootstrap);
+    public void configure(TcpConfig options, boolean domainSocket, Bootstrap bootstrap) {
+        lender.configure(options, domainSocket, bootstrap);
     }
 
     @Override
-    public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
+    public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap bootstrap) {
         lender.configure(options, domainSocket, bootstrap);
     }
 }

@@ -23,10 +23,10 @@ final class SharedServer implements ParameterResolver {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
         PostgresServer server = test.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(
+                .computeIfAbsent(
                         PostgresServer.class, shared -> PostgresServer.temporary(SETTINGS), PostgresServer.class);
         Database database = test.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(Database.class, own -> new Database(server), Database.class);
+                .computeIfAbsent(Database.class, own -> new Database(server), Database.class);
         database.empty();
         return database;
     }
