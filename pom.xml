@@ -253,6 +253,10 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${tests.forks}</forkCount>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <junit.jupiter.extensions.autodetection.include>io.trivet.*</junit.jupiter.extensions.autodetection.include>
+            </systemPropertyVariables>
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${tests.java}</JAVA_TOOL_OPTIONS>
             </environmentVariables>

@@ -1,6 +1,7 @@
 package io.trivet.bus;
 
 import io.trivet.bus.DeskCounters.Count;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.register.host.Timing;
 import io.trivet.register.message.Request;
 import io.vertx.core.Future;
@@ -30,6 +31,7 @@ public final class Desk {
     private final Waiting waiting;
     private final Inbox inbox;
     private final Outbox outbox;
+    private final PieceAssembler pieces;
     private long correlation;
     private boolean closed;
 
@@ -42,6 +44,7 @@ public final class Desk {
         this.answering = answering;
         this.lateness = new Lateness(desks.settings().addresses());
         this.waiting = new Waiting(timing, desks.settings().times().sweep(), counters, this::guarded);
+        this.pieces = new PieceAssembler(desks.memory(), timing, counters);
         this.inbox = new Inbox(this, answering);
         this.outbox = new Outbox(
                 this, this::route, (line, stayed) -> waiting.notSent(stayed, line.address() + ": there is no session"));
@@ -64,14 +67,21 @@ public final class Desk {
                 question instanceof Question.Operate operate ? operate.perform().deadline() - now : limitMillis;
         Optional<Line> line = outbox.line(address);
         Optional<String> obstacle = obstacle(line, question, left);
-        if (obstacle.isPresent()) {
-            counters.add(Count.NOT_SENT);
-            boolean answers = line.filter(known -> known.isAwake(now)).isPresent();
-            return Future.failedFuture(new NotSent(address + ": " + obstacle.get(), answers && left > 0));
+        if (obstacle.isEmpty()) {
+            Ask ask = new Ask(nextNumber(), line.get(), question, now + limitMillis);
+            if (outbox.ask(ask, left)) {
+                return waiting.add(ask);
+            }
         }
-        Ask ask = new Ask(++correlation, line.get(), question, now + limitMillis);
-        outbox.ask(ask, left);
-        return waiting.add(ask);
+        counters.add(Count.NOT_SENT);
+        boolean answers = line.filter(known -> known.isAwake(now) || known.questions() == 0 && obstacle.isEmpty())
+                .isPresent();
+        return Future.failedFuture(
+                new NotSent(address + ": " + obstacle.orElse("the memory budget is used up"), answers && left > 0));
+    }
+
+    long nextNumber() {
+        return ++correlation;
     }
 
     private Optional<String> obstacle(Optional<Line> line, Question question, long left) {
@@ -99,10 +109,18 @@ public final class Desk {
         return question instanceof Question.OfMember member && member.request() instanceof Request.Accept;
     }
 
+    /** See {@link Courier#suspect}. */
+    public void suspect(String address) {
+        courier().suspect(address);
+    }
+
     /** Nothing will come from there any more, because that session is over: who waits for it hears so now. */
     public void forget(String address) {
         lateness.forget(address);
-        outbox.remove(address).ifPresent(line -> waiting.giveUp(ask -> ask.line() == line, "its session is over"));
+        outbox.remove(address).ifPresent(line -> {
+            line.close();
+            waiting.giveUp(ask -> ask.line() == line, "its session is over");
+        });
     }
 
     void forgetAll(Predicate<String> addresses) {
@@ -120,7 +138,18 @@ public final class Desk {
     public void receive(Buffer bytes) {
         counters.add(Count.PARCELS_RECEIVED);
         counters.add(Count.BYTES_RECEIVED, bytes.length());
-        Optional<Parcel> opened = open(bytes);
+        if (Piece.isPiece(bytes)) {
+            decode(() -> Piece.decode(bytes)).flatMap(pieces::add).ifPresent(this::receiveWhole);
+        } else if (ParcelCodec.isForeign(bytes)) {
+            counters.add(Count.FOREIGN);
+        } else {
+            receiveWhole(bytes.getBytes());
+        }
+    }
+
+    private void receiveWhole(byte[] bytes) {
+
+        Optional<Parcel> opened = decode(() -> ParcelCodec.open(bytes));
         if (opened.isPresent() && !closed) {
             Parcel parcel = opened.get();
             outbox.heard(parcel.from().address());
@@ -128,17 +157,13 @@ public final class Desk {
             if (parcel.hasAnswers()) {
                 guarded(() -> answering.heard(parcel.from()));
             }
-            hand(parcel, late, bytes.length() / Math.max(1, parcel.items().size()));
+            hand(parcel, late);
         }
     }
 
-    private Optional<Parcel> open(Buffer bytes) {
-        if (ParcelCodec.isForeign(bytes)) {
-            counters.add(Count.FOREIGN);
-            return Optional.empty();
-        }
+    private <T> Optional<T> decode(Supplier<T> decoder) {
         try {
-            return Optional.of(ParcelCodec.open(bytes));
+            return Optional.of(decoder.get());
         } catch (IllegalArgumentException malformed) {
             counters.add(Count.MALFORMED);
             return Optional.empty();
@@ -148,16 +173,16 @@ public final class Desk {
     /** A parcel of a desk of this process, whose clock is the same. */
     void take(Parcel parcel) {
         if (!closed) {
-            hand(parcel, timing.now() - parcel.sentAt(), 0);
+            hand(parcel, timing.now() - parcel.sentAt());
         }
     }
 
-    private void hand(Parcel parcel, long late, long bytesEach) {
+    private void hand(Parcel parcel, long late) {
         for (Parcel.Item item : parcel.items()) {
             if (item instanceof Parcel.Answered answered) {
                 waiting.answered(parcel.from(), answered);
             } else if (item instanceof Parcel.Asked asked) {
-                guarded(() -> inbox.question(parcel.from(), asked, late, bytesEach));
+                guarded(() -> inbox.question(parcel.from(), asked, late));
             }
         }
     }
@@ -181,17 +206,15 @@ public final class Desk {
 
     // ---------------------------------------------------------------- sending
 
-    void answer(Sender to, Parcel.Answered answered) {
-        if (!closed) {
-            outbox.answer(to, answered);
-        }
+    boolean answer(Sender to, Parcel.Answered answered) {
+        return !closed && outbox.answer(to, answered);
     }
 
     private Optional<Line> route(String address) {
-        Optional<Line> local = desks.at(address).map(to -> new Line(address, true, () -> new LocalPacking(this, to)));
-        return local.isPresent() || Topics.isHere(address)
-                ? local
-                : Optional.of(new Line(address, false, () -> new RemotePacking(this, address)));
+        Optional<Desk> local = desks.at(address);
+        return local.isEmpty() && Topics.isHere(address)
+                ? Optional.empty()
+                : Optional.of(new Line(this, address, local));
     }
 
     // ---------------------------------------------------------------- the desk itself
@@ -217,6 +240,10 @@ public final class Desk {
 
     DeskSettings settings() {
         return desks.settings();
+    }
+
+    public MemoryBudget memory() {
+        return desks.memory();
     }
 
     Courier courier() {

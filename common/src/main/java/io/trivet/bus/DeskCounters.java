@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class DeskCounters {
     /** What is counted. */
     public enum Count {
-        /** Parcels to other processes. */
+        /** Parcels to other processes. Each piece of a large parcel counts. */
         PARCELS_SENT,
         BYTES_SENT,
         /** Parcels from other processes. */
@@ -34,7 +34,7 @@ public final class DeskCounters {
         OVERLOADED,
         /** Of those: not answered, because answering failed. */
         FAILED,
-        /** Responses dropped, because too much was answered there and nothing came back, or for want of a desk. */
+        /** Responses and large parcels that were dropped for lack of memory, of time or of a desk. */
         DROPPED,
         /** Exceptions out of code that was handed a question or an answer: bugs. */
         BROKEN

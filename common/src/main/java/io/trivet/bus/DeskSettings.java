@@ -10,20 +10,12 @@ package io.trivet.bus;
  * @param parcel bytes after which a further parcel is begun
  * @param addresses that a desk keeps in mind at a time
  * @param answering questions of others that are being answered
- * @param answeringBytes how many bytes those may have arrived in; also how many bytes of answers one address is sent
- *     before anything more comes from it
  */
 public record DeskSettings(
-        int pending,
-        int pendingEach,
-        long unanswered,
-        int parcel,
-        int addresses,
-        int answering,
-        long answeringBytes,
-        Times times) {
+        int pending, int pendingEach, long unanswered, int parcel, int addresses, int answering, Times times) {
+
     public static final DeskSettings DEFAULT =
-            new DeskSettings(100_000, 20_000, 4 << 20, 1 << 20, 1_024, 50_000, 64 << 20, new Times(1, 50));
+            new DeskSettings(100_000, 20_000, 4 << 20, 1 << 20, 1_024, 50_000, new Times(1, 50));
 
     /**
      * Milliseconds.

@@ -1,5 +1,6 @@
 package io.trivet.bus;
 
+import io.trivet.memory.MemoryBudget;
 import io.trivet.register.host.Timing;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +16,12 @@ import java.util.function.Supplier;
 public final class Desks {
     private final Courier courier;
     private final DeskSettings settings;
+    private final MemoryBudget memory;
     private final Map<String, Desk> desks = new ConcurrentHashMap<>();
     private volatile Optional<String> session = Optional.empty();
 
-    public Desks(Courier courier, DeskSettings settings) {
+    public Desks(Courier courier, DeskSettings settings, MemoryBudget memory) {
+        this.memory = memory;
         this.courier = courier;
         this.settings = settings;
     }
@@ -69,6 +72,10 @@ public final class Desks {
             return Optional.ofNullable(desks.get(Topics.deskHere(address)));
         }
         return session.filter(address::startsWith).map(prefix -> desks.get(address.substring(prefix.length())));
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     Courier courier() {

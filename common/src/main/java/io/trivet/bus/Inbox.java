@@ -4,6 +4,7 @@ import io.trivet.bus.DeskCounters.Count;
 import io.trivet.bus.Parcel.Answered;
 import io.trivet.bus.Parcel.Asked;
 import io.trivet.bus.wire.PerformCodec;
+import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.register.message.Outcome.NotTaken;
 import io.trivet.register.message.Outcome.Reason;
 import io.trivet.register.message.Performed;
@@ -16,7 +17,6 @@ final class Inbox {
     private final Answering answering;
     private final DeskCounters counters;
     private int underWay;
-    private long bytesUnderWay;
 
     Inbox(Desk desk, Answering answering) {
         this.desk = desk;
@@ -24,28 +24,35 @@ final class Inbox {
         this.counters = desk.counters();
     }
 
-    /**
-     * @param late milliseconds that it lay somewhere, which are taken off the time left
-     * @param bytes that it took to carry it
-     */
-    void question(Sender from, Asked asked, long late, long bytes) {
+    /** @param late milliseconds that it lay somewhere, which are taken off the time left */
+    void question(Sender from, Asked asked, long late) {
+        long bytes = asked.question().heapBytes();
         counters.add(Count.QUESTIONS);
         long left = asked.left() - late;
         if (asked.question().expires() && left <= 0) {
             counters.add(Count.LATE);
-        } else if (underWay >= desk.settings().answering()
-                || bytesUnderWay + bytes > desk.settings().answeringBytes()) {
+        } else if (underWay >= desk.settings().answering() || !tryReserve(asked.question(), bytes)) {
             counters.add(Count.OVERLOADED);
             turnAway(from, asked);
         } else {
             underWay++;
-            bytesUnderWay += bytes;
             ask(from, due(asked.question(), left)).onComplete(answer -> {
                 underWay--;
-                bytesUnderWay -= bytes;
+                desk.memory().release(bytes);
                 answered(from, asked, answer);
             });
         }
+    }
+
+    /** A leader's tiny questions pass a full budget. Otherwise a busy replica would look dead. */
+    private boolean tryReserve(Question question, long bytes) {
+        boolean ofLeader = question instanceof Question.OfMember;
+        if (ofLeader && bytes <= SendQueue.TINY) {
+            desk.memory().reserve(bytes);
+            return true;
+        }
+        Priority ofLarge = ofLeader ? Priority.TRANSFER : Priority.OPERATION;
+        return desk.memory().tryReserve(bytes, bytes > SendQueue.TINY ? ofLarge : Priority.SMALL);
     }
 
     private Question due(Question question, long left) {
@@ -66,7 +73,11 @@ final class Inbox {
 
     private void answered(Sender from, Asked asked, AsyncResult<Response> answer) {
         if (answer.succeeded()) {
-            desk.answer(from, new Answered(asked.correlation(), answer.result()));
+            boolean sent = desk.answer(from, new Answered(asked.correlation(), answer.result()));
+            // Only a read may be refused afterwards: a write has taken effect.
+            if (!sent && asked.question().isRead()) {
+                turnAway(from, asked);
+            }
             return;
         }
         counters.add(Count.FAILED);

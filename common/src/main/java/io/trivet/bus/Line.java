@@ -2,6 +2,7 @@ package io.trivet.bus;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What one desk says to one address: gathers it within a turn, and counts what is unanswered. */
@@ -10,19 +11,22 @@ final class Line {
 
     private final String address;
     private final boolean local;
+    private final SendQueue queue;
     private final Supplier<Packing> packing;
     private List<Load> loads = new ArrayList<>();
     private int questions;
     private long bytes;
-    private long bytesAnswered;
+
     private int gathered;
     private long flushedAt;
     private long heardAt = Long.MIN_VALUE / 2;
 
-    Line(String address, boolean local, Supplier<Packing> packing) {
+    /** @param local the desk with this address, if it is in this process */
+    Line(Desk desk, String address, Optional<Desk> local) {
         this.address = address;
-        this.local = local;
-        this.packing = packing;
+        this.local = local.isPresent();
+        this.queue = new SendQueue(desk, address);
+        this.packing = () -> local.isPresent() ? new LocalPacking(desk, local.get()) : new RemotePacking(desk, queue);
     }
 
     String address() {
@@ -39,17 +43,23 @@ final class Line {
         return local ? Topics.isHere(from) : from.equals(address);
     }
 
-    void ask(Ask ask, long left) {
+    /** Returns false if there is no memory for the question. */
+    boolean ask(Ask ask, long left) {
         Load load = load();
         ask.took(load.packing.add(new Parcel.Asked(ask.correlation(), left, ask.question())));
+        if (ask.bytes() == Packing.NO_ROOM) {
+            return false;
+        }
         load.asks.add(ask);
         questions++;
         gathered++;
         bytes += ask.bytes();
+        return true;
     }
 
-    void answer(Parcel.Answered answered) {
-        bytesAnswered += load().packing.add(answered);
+    /** Returns false if there is no memory for the answer. */
+    boolean answer(Parcel.Answered answered) {
+        return load().packing.add(answered) != Packing.NO_ROOM;
     }
 
     private Load load() {
@@ -78,11 +88,15 @@ final class Line {
     void release(Ask ask) {
         questions--;
         bytes -= ask.bytes();
+        queue.release(ask.bytes());
+    }
+
+    void close() {
+        queue.close();
     }
 
     /** Somebody there is awake. */
     void heard(long now) {
-        bytesAnswered = 0;
         heardAt = now;
     }
 
@@ -96,11 +110,6 @@ final class Line {
         boolean full =
                 loads.size() > 1 || !loads.isEmpty() && loads.get(0).packing.isFull();
         return !local && questions > gathered && flushedAt > since && !full;
-    }
-
-    /** Of answers, since something was heard from there. */
-    long bytesAnswered() {
-        return bytesAnswered;
     }
 
     int questions() {
@@ -117,7 +126,7 @@ final class Line {
     }
 
     boolean isIdle() {
-        return questions == 0 && loads.isEmpty();
+        return questions == 0 && loads.isEmpty() && queue.isEmpty();
     }
 
     /** A parcel in the making, and the questions of this desk in it. */

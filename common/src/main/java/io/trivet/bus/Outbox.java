@@ -60,22 +60,20 @@ final class Outbox {
         return Optional.ofNullable(lines.remove(address));
     }
 
-    void ask(Ask ask, long left) {
+    boolean ask(Ask ask, long left) {
         gather(ask.line());
-        ask.line().ask(ask, left);
+        return ask.line().ask(ask, left);
     }
 
-    /** Dropped when too much was answered there since anything came from there: nobody may be reading it. */
-    void answer(Sender to, Parcel.Answered answered) {
-        Optional<Line> line = line(to.address())
-                .filter(known -> known.bytesAnswered() < desk.settings().answeringBytes());
-        if (line.isEmpty()) {
+    /** Returns false if the answer is dropped, because there is no memory for it or no way to the sender. */
+    boolean answer(Sender to, Parcel.Answered answered) {
+        Optional<Line> line = line(to.address());
+        line.ifPresent(this::gather);
+        boolean taken = line.isPresent() && line.get().answer(answered);
+        if (!taken) {
             desk.counters().add(Count.DROPPED);
         }
-        line.ifPresent(known -> {
-            gather(known);
-            known.answer(answered);
-        });
+        return taken;
     }
 
     /** Somebody there is awake. */

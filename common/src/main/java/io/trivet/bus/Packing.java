@@ -2,7 +2,9 @@ package io.trivet.bus;
 
 /** A parcel in the making, for one address. */
 interface Packing {
-    /** @return how many bytes it takes */
+    int NO_ROOM = -1;
+
+    /** @return how many bytes it takes, or {@link #NO_ROOM} if it was not added */
     int add(Parcel.Item item);
 
     boolean isFull();

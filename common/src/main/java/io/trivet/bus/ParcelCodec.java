@@ -69,9 +69,13 @@ final class ParcelCodec {
 
     /** @throws IllegalArgumentException for anything that a desk does not send */
     static Parcel open(Buffer parcel) {
-        WireReader in = new WireReader(parcel.getBytes());
+        return open(parcel.getBytes());
+    }
+
+    static Parcel open(byte[] parcel) {
+        WireReader in = new WireReader(parcel);
         require(in.octet() == FORMAT, "a parcel of an unknown format");
-        String address = in.text();
+        String address = Topics.read(in);
         require(!Topics.isHere(address), "a return address within this process");
         Standing standing = new Standing(in.optional(LifeCodec::read), in.number());
         long sentAt = in.number();

@@ -4,19 +4,35 @@ import io.trivet.cluster.plan.Order;
 import io.trivet.register.message.Answer;
 import io.trivet.register.message.Perform;
 import io.trivet.register.message.Request;
+import io.trivet.register.row.Action;
 import io.trivet.register.row.Bytes;
+import io.trivet.register.row.Entry;
+import io.trivet.register.row.Operation;
 import io.trivet.watch.Poll;
 import java.util.List;
 import java.util.UUID;
 
 /** What one desk asks of another. */
 public sealed interface Question {
+    /** The size of the objects that a question takes while it is being answered, without keys and values. */
+    int OVERHEAD = 400;
+
     /** Whether this kind of response answers it; a response that does not is dropped. */
     boolean isAnsweredBy(Response response);
 
     /** Whether it is to be dropped when its time is over before it is taken up. */
     default boolean expires() {
         return true;
+    }
+
+    /** The memory that the question takes while it is being answered. */
+    default long heapBytes() {
+        return OVERHEAD;
+    }
+
+    /** Whether it reads keys for a client and changes nothing. */
+    default boolean isRead() {
+        return this instanceof Listing || this instanceof Stored || this instanceof StoredPage || this instanceof Watch;
     }
 
     /** A leader asks a member. It has no deadline: members answer whenever they can. */
@@ -29,6 +45,19 @@ public sealed interface Question {
         @Override
         public boolean expires() {
             return false;
+        }
+
+        @Override
+        public long heapBytes() {
+            long bytes = OVERHEAD;
+            if (request instanceof Request.Accept accept) {
+                for (Entry entry : accept.entries()) {
+                    bytes += OVERHEAD
+                            + entry.key().length()
+                            + entry.row().state().content().length();
+                }
+            }
+            return bytes;
         }
 
         /** One answer for each row, or key, that was asked about. */
@@ -48,6 +77,21 @@ public sealed interface Question {
         @Override
         public boolean isAnsweredBy(Response response) {
             return response instanceof Response.Operated;
+        }
+
+        @Override
+        public long heapBytes() {
+            Operation operation = perform.operation();
+            return OVERHEAD
+                    + operation.key().length()
+                    + (operation.action() instanceof Action.Put put
+                            ? put.value().length()
+                            : 0);
+        }
+
+        @Override
+        public boolean isRead() {
+            return perform.operation().isRead();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.trivet.bus;
 
-import io.trivet.bus.DeskCounters.Count;
 import io.trivet.bus.wire.WireWriter;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
@@ -8,14 +7,14 @@ import java.util.Optional;
 /** A parcel for another process: bytes, over the event bus. */
 final class RemotePacking implements Packing {
     private final Desk desk;
-    private final String address;
+    private final SendQueue queue;
     private final WireWriter items = new WireWriter();
     private final long since;
     private int count;
 
-    RemotePacking(Desk desk, String address) {
+    RemotePacking(Desk desk, SendQueue queue) {
         this.desk = desk;
-        this.address = address;
+        this.queue = queue;
         this.since = desk.timing().now();
     }
 
@@ -25,11 +24,15 @@ final class RemotePacking implements Packing {
         boolean written = false;
         try {
             ParcelCodec.write(items, item);
-            written = true;
+            // A question takes its size twice: as bytes until they are written, and as objects until it is answered.
+            written = queue.tryReserve((item instanceof Parcel.Asked ? 2L : 1L) * (items.length() - before));
         } finally {
             if (!written) {
                 items.cutTo(before);
             }
+        }
+        if (!written) {
+            return NO_ROOM;
         }
         count++;
         return items.length() - before;
@@ -42,16 +45,12 @@ final class RemotePacking implements Packing {
 
     @Override
     public boolean send() {
+        queue.release(items.length());
         Optional<Sender> self = desk.remoteSelf();
-        if (self.isEmpty()) {
+        if (self.isEmpty() || count == 0) {
             return false;
         }
         Buffer parcel = ParcelCodec.seal(self.get(), since, count, items);
-        boolean sent = desk.courier().send(address, parcel);
-        if (sent) {
-            desk.counters().add(Count.PARCELS_SENT);
-            desk.counters().add(Count.BYTES_SENT, parcel.length());
-        }
-        return sent;
+        return queue.send(self.get().address(), parcel);
     }
 }

@@ -1,5 +1,7 @@
 package io.trivet.bus;
 
+import io.trivet.bus.wire.WireReader;
+
 /**
  * Every address there is.
  *
@@ -9,6 +11,7 @@ package io.trivet.bus;
  * <tr><td>{@code trivet.maps}</td><td>published: cluster maps that were chosen, see {@link MapCodec}</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.DESK}</td><td>sent: {@link Parcel}s for one desk of one session</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.pulse}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
+ * <tr><td>{@code trivet.NODE.SESSION.relay}</td><td>sent: {@link RelayMessage}s, to one session</td></tr>
  * <tr><td>{@code here.DESK}</td><td>a desk of the same process; never on the event bus</td></tr>
  * </table>
  *
@@ -24,7 +27,11 @@ public final class Topics {
     /** Where heartbeats come that are sent to this process alone. */
     public static final String PULSE = "pulse";
 
+    /** Receives probes, and messages to forward to another node: see {@link Relays}. */
+    public static final String RELAY = "relay";
+
     private static final String HERE = "here.";
+    private static final int MAX_LENGTH = 512;
 
     private Topics() {}
 
@@ -48,8 +55,20 @@ public final class Topics {
     }
 
     /** What all inboxes of one session begin with. */
-    static String session(String node, String session) {
+    public static String session(String node, String session) {
         return "trivet." + node + "." + session + ".";
+    }
+
+    /** The prefix that all addresses of the same session share. */
+    static String sessionOf(String address) {
+        return address.substring(0, address.lastIndexOf('.') + 1);
+    }
+
+    /** Reads an address that will be remembered, so its length needs a limit. */
+    static String read(WireReader in) {
+        String address = in.text();
+        WireReader.require(address.length() <= MAX_LENGTH, "an address that is too long");
+        return address;
     }
 
     static boolean isHere(String address) {

@@ -25,6 +25,9 @@ import java.util.Optional;
  * </ol>
  */
 final class Journey {
+    /** A large value gets more time. Sending it again too early would double the load that made it slow. */
+    private static final int BYTES_PER_MILLI = 1 << 10;
+
     private final Shared shared;
     private final Submission submission;
     private final Ledger ledger;
@@ -73,7 +76,8 @@ final class Journey {
             ledger.takeNewId(OperationId.NONE);
         }
         Sent sent = ledger.open(route, shared.routing.leader(partition()));
-        step(shared.attemptTime.millis(route.takeover()), () -> unanswered(sent));
+        long transfer = submission.action().largeBytes() / BYTES_PER_MILLI;
+        step(shared.attemptTime.millis(route.takeover()) + transfer, () -> unanswered(sent));
         awaited = Optional.of(sent);
         shared.workers
                 .perform(route.worker(), ledger.message(sent, partition(), deadline))
@@ -82,6 +86,7 @@ final class Journey {
 
     private void unanswered(Sent sent) {
         shared.waited(sent);
+        shared.workers.unanswered(sent.worker());
         shared.suspects.timedOut(sent.worker());
         pace.rest();
         reasonAtDeadline = Reason.DEADLINE;
@@ -140,6 +145,8 @@ final class Journey {
         }
         if (outcome instanceof Outcome.Found found) {
             finish(new Result.Found(ledger.id(), sent.worker(), found.row()));
+        } else if (outcome instanceof Outcome.TooLarge large) {
+            finish(new Result.TooLarge(ledger.id(), large.size()));
         } else if (outcome instanceof Outcome.Done done && ledger.passesOn(sent, done.reply())) {
             finish(new Result.Done(ledger.id(), sent.worker(), done.reply()));
         } else {

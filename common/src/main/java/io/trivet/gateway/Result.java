@@ -21,6 +21,9 @@ public sealed interface Result {
     /** A read, and what was there. */
     record Found(OperationId id, int worker, Optional<Row> row) implements Happened {}
 
+    /** A read with a size limit found a longer value. */
+    record TooLarge(OperationId id, int size) implements Result {}
+
     /** Nothing came of this submission and nothing ever will. It says nothing of earlier uses of a client's id. */
     record DidNotHappen(OperationId id, Reason reason) implements Result {}
 

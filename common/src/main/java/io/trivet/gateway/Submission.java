@@ -27,6 +27,10 @@ public record Submission(
         return new Submission(key, action, Condition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
     }
 
+    public Submission doing(Action other) {
+        return new Submission(key, other, condition, fingerprint, timeoutMillis, id);
+    }
+
     public Submission provided(Condition other) {
         return new Submission(key, action, other, fingerprint, timeoutMillis, id);
     }

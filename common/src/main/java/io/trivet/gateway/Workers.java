@@ -15,6 +15,9 @@ public interface Workers {
      */
     Future<Performed> perform(int worker, Perform send);
 
+    /** Reports a worker that has not answered in time. The transport may then look for another route to it. */
+    default void unanswered(int worker) {}
+
     /** The newest map that anybody at hand knows of. */
     Future<ClusterMap> newestMap();
 }

@@ -3,10 +3,13 @@ package io.trivet.node;
 import io.trivet.register.host.Timing;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.future.FutureBase;
+import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /** The time of one event loop. Only that event loop may use it: what runs on it shares state without locks. */
 public final class VertxTiming implements Timing {
@@ -20,6 +23,15 @@ public final class VertxTiming implements Timing {
         this.timers = new SharedTimers(vertx);
         this.context = context;
         this.loop = Thread.currentThread();
+        // Without this, Vert.x drops what a listener throws if its future has no context, like Promise.promise().
+        FutureBase.exceptionHandler(loop, VertxTiming::report);
+    }
+
+    private static void report(Throwable bug) {
+        Optional.ofNullable(ContextInternal.current())
+                .ifPresentOrElse(
+                        context -> context.reportException(bug),
+                        () -> LoggerFactory.getLogger(VertxTiming.class).error("Unhandled exception", bug));
     }
 
     /** The time of the event loop that calls this. */

@@ -46,6 +46,11 @@ final class BusWorkers implements Workers {
     }
 
     @Override
+    public void unanswered(int worker) {
+        directory.lane(worker, 0).ifPresent(desk::suspect);
+    }
+
+    @Override
     public Future<ClusterMap> newestMap() {
         return directory
                 .newestMapAt()

@@ -133,7 +133,7 @@ public final class Front {
 
     private HttpServer server() {
         RestApi api = new RestApi(
-                vertx, ports, new Watching(hub::watch, settings.watch().backlog()), settings.rest());
+                vertx, ports, new Watching(hub::watch, settings.watch().backlog()), settings.rest(), desk.memory());
         api.mount(router);
         return api.server(
                 router, settings.node().http().host(), settings.node().http().port());

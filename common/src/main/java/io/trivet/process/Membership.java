@@ -6,6 +6,7 @@ import io.trivet.bus.DeskSettings;
 import io.trivet.bus.Desks;
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.HeartbeatCodec;
+import io.trivet.bus.Relays;
 import io.trivet.bus.Standing;
 import io.trivet.bus.Topics;
 import io.trivet.node.NodeSettings;
@@ -52,6 +53,8 @@ public final class Membership implements LinkListener, RosterListener {
     private final ClusterLink link;
     private final Desks desks;
     private final Roster roster;
+    private final RosterNodes nodes;
+    private final Relays relays;
     private final MapExchange maps = new MapExchange();
     private final List<BiConsumer<Peer, Heartbeat>> hearers = new ArrayList<>();
     private volatile OwnLanes own = OwnLanes.NONE;
@@ -67,8 +70,10 @@ public final class Membership implements LinkListener, RosterListener {
         this.end = end;
         this.cluster = settings.cluster();
         this.link = new ClusterLink(settings.name(), settings.cluster(), this);
-        this.desks = new Desks(link, DeskSettings.DEFAULT);
         this.roster = new Roster(timing::now, SILENT_AFTER, this);
+        this.nodes = new RosterNodes(roster, this::heard);
+        this.relays = new Relays(link, nodes, timing, link.memory());
+        this.desks = new Desks(relays, DeskSettings.DEFAULT, link.memory());
     }
 
     // ---------------------------------------------------------------- before it joins
@@ -118,9 +123,12 @@ public final class Membership implements LinkListener, RosterListener {
         link.subscribe(Topics.HEARTBEATS, main, this::heard);
         link.subscribe(Topics.MAPS, main, maps::published);
         link.listen(Topics.PULSE, main, this::heard);
-        Pulse pulse = new Pulse(link, roster, timing);
-        return link.start(vertx)
-                .onSuccess(joined -> pulse.start(() -> link.session().map(heartbeat)));
+        link.listen(Topics.RELAY, main, relays::receive);
+        Pulse pulse = new Pulse(relays, roster, timing);
+        return link.start(vertx).onSuccess(joined -> {
+            pulse.start(() -> nodes.remember(link.session().map(heartbeat)));
+            relays.start();
+        });
     }
 
     public Future<Void> leave() {
@@ -175,6 +183,7 @@ public final class Membership implements LinkListener, RosterListener {
     public void arrived(Peer peer) {
         link.knock(peer.address(Topics.DESK));
         link.knock(peer.address(Topics.PULSE));
+        link.knock(peer.address(Topics.RELAY));
         for (int lane = 0; lane < peer.heartbeat().node().lanes(); lane++) {
             link.knock(peer.address(Topics.lane(lane)));
         }
@@ -201,7 +210,15 @@ public final class Membership implements LinkListener, RosterListener {
 
     @Override
     public void ended(String session) {
-        main.runOnContext(turn -> roster.ended(session));
+        // A firewall can close and refuse connections just as the end of a process does.
+        main.runOnContext(turn -> roster.view()
+                .session(session)
+                .map(peer -> peer.address(Topics.RELAY))
+                .filter(address -> !relays.isRelayed(address))
+                .ifPresent(address -> {
+                    roster.ended(session);
+                    relays.suspect(address);
+                }));
     }
 
     @Override
@@ -210,6 +227,10 @@ public final class Membership implements LinkListener, RosterListener {
     }
 
     // ---------------------------------------------------------------- what there is
+
+    Relays relays() {
+        return relays;
+    }
 
     public Roster roster() {
         return roster;

@@ -31,6 +31,16 @@ final class Merging {
             Bytes last = listed.items().get(listed.items().size() - 1).key();
             end = Optional.of(end.filter(known -> known.compareTo(last) < 0).orElse(last));
         }
+        dropBeyondPage();
+    }
+
+    /** Keeps one page in memory, not one for each lane of the cluster. */
+    private void dropBeyondPage() {
+        List<Item> kept = page().items();
+        if (!kept.isEmpty() && kept.size() < items.size()) {
+            end = Optional.of(kept.get(kept.size() - 1).key());
+            items.tailMap(end.get(), false).clear();
+        }
     }
 
     Page page() {

@@ -3,7 +3,9 @@ package io.trivet.process;
 import io.trivet.bus.Desk;
 import io.trivet.bus.DeskCounters;
 import io.trivet.bus.DeskCounters.Count;
+import io.trivet.bus.Relays;
 import io.trivet.gateway.Gateway;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.node.ClusterMetrics;
 import io.trivet.node.telemetry.Metrics;
 import java.util.Locale;
@@ -16,6 +18,18 @@ public final class ProcessFigures {
         metrics.gauge(
                 "operations.under.way", "Operations of clients that wait for their answer", gateway, Gateway::inFlight);
         metrics.gauge("map.version", "The newest cluster map seen", membership.maps(), maps -> maps.version());
+        metrics.gauge(
+                "memory.budget.bytes",
+                "Bytes that this node may hold for clients and other nodes",
+                desk.memory(),
+                MemoryBudget::limit);
+        metrics.gauge(
+                "memory.used.bytes", "Bytes of the memory budget that are in use", desk.memory(), MemoryBudget::used);
+        metrics.gauge(
+                "cluster.relayed.nodes",
+                "Nodes that this node reaches only through a third node",
+                membership.relays(),
+                Relays::relayedNodes);
         ClusterMetrics.bind(metrics, membership.link(), membership.roster());
         of(metrics, "main", desk.counters());
     }

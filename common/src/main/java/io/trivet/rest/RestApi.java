@@ -1,7 +1,10 @@
 package io.trivet.rest;
 
 import io.trivet.gateway.Result;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.node.VertxTiming;
 import io.trivet.rest.data.KnownMap;
+import io.trivet.rest.data.LargeValues;
 import io.trivet.rest.http.Admission;
 import io.trivet.rest.http.Dispatcher;
 import io.trivet.rest.http.Route;
@@ -47,14 +50,17 @@ public final class RestApi {
     private final List<Route> routes;
     private final Dispatcher dispatcher;
 
-    public RestApi(Vertx vertx, Ports ports, Watching watching, RestSettings settings) {
+    public RestApi(Vertx vertx, Ports ports, Watching watching, RestSettings settings, MemoryBudget memory) {
+        // Clients must not be able to take the memory that replication needs.
+        MemoryBudget clients = memory.part(memory.limit() * 3 / 4);
         this.vertx = vertx;
         this.settings = settings;
-        this.admission = new Admission(settings.load(), settings.times().timeout() / SLOW_PART);
+        this.admission = new Admission(settings.load(), settings.times().timeout() / SLOW_PART, clients);
         this.connections = new Connections(settings.load().connections());
         String document = document();
         Ports known = ports.with(timed(withMap(ports.cluster(), ports.operations())));
-        this.routes = new Routes(vertx, known, watching, settings, pace(ports.cluster())).all(() -> document);
+        Ports queued = LargeValues.around(known, admission, VertxTiming.here(vertx), memory);
+        this.routes = new Routes(vertx, queued, watching, settings, pace(ports.cluster()), clients).all(() -> document);
         this.dispatcher = new Dispatcher(
                 vertx, settings, new RouteTable(routes), admission, ports.instruments(), ports.wallClock());
         measure(ports.instruments());
@@ -78,7 +84,8 @@ public final class RestApi {
         return submission -> {
             long begun = System.nanoTime();
             return operations.submit(submission).onSuccess(result -> {
-                if (result instanceof Result.Happened) {
+                // A large value is slow by its size, and has its own queue.
+                if (result instanceof Result.Happened && submission.action().largeBytes() == 0) {
                     admission.done(System.nanoTime() - begun);
                 }
             });

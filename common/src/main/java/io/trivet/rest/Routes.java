@@ -6,6 +6,8 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.trivet.cluster.plan.Order;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.node.VertxTiming;
 import io.trivet.rest.batch.Batch;
 import io.trivet.rest.command.Giving;
 import io.trivet.rest.command.Leave;
@@ -21,6 +23,7 @@ import io.trivet.rest.envelope.PutEnvelope;
 import io.trivet.rest.http.Endpoint;
 import io.trivet.rest.http.Route;
 import io.trivet.rest.http.Route.Kind;
+import io.trivet.rest.json.ContentParser;
 import io.trivet.rest.kv.AllReplicas;
 import io.trivet.rest.kv.Counting;
 import io.trivet.rest.kv.DeleteKey;
@@ -70,9 +73,13 @@ final class Routes {
     private final ProgressJson progress;
     private final Watching watching;
     private final Vertx vertx;
+    private final MemoryBudget memory;
+    private final ContentParser parser;
     private final List<Route> routes = new ArrayList<>();
 
-    Routes(Vertx vertx, Ports ports, Watching watching, RestSettings settings, Pace pace) {
+    Routes(Vertx vertx, Ports ports, Watching watching, RestSettings settings, Pace pace, MemoryBudget memory) {
+        this.memory = memory;
+        this.parser = new ContentParser(vertx);
         this.vertx = vertx;
         this.ports = ports;
         this.watching = watching;
@@ -109,17 +116,17 @@ final class Routes {
         data(POST, key + "/increment", increment, "by", "acks", "timeout", "increment", "touch", "ttl");
         data(POST, key, post, "increment", "touch", "ttl", "acks", "timeout");
         data(GET, "/v1/kv", new ListKeys(data, ports.listing()), "prefix", "after", "limit", "values", "timeout");
-        data(POST, "/v1/batch", batch, new Batch(data), "timeout");
-        view("/v1/watch", new WatchChanges(watching), "prefix", "values", "since");
+        data(POST, "/v1/batch", batch, new Batch(data, parser), "timeout");
+        view("/v1/watch", new WatchChanges(watching, VertxTiming.here(vertx), memory), "prefix", "values", "since");
     }
 
     private void envelopeFace() {
         int content = settings.sizes().batch();
         data(GET, "/kv/{key}", GetEnvelope.byPath(data), "consistency", "worker", "timeout");
-        data(PUT, "/kv/{key}", content, new PutEnvelope(data, replication, true), "timeout");
+        data(PUT, "/kv/{key}", content, new PutEnvelope(data, replication, parser, true), "timeout");
         data(DELETE, "/kv/{key}", DeleteEnvelope.byPath(data), "timeout");
         data(GET, "/kv", GetEnvelope.byQuery(data), "key", "consistency", "worker", "timeout");
-        data(PUT, "/kv", content, new PutEnvelope(data, replication, false), "timeout");
+        data(PUT, "/kv", content, new PutEnvelope(data, replication, parser, false), "timeout");
         data(DELETE, "/kv", DeleteEnvelope.byQuery(data), "key", "timeout");
         data(GET, "/keys", new KeysOfWorker(data), "worker", "after", "limit", "timeout");
     }

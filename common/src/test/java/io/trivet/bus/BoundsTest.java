@@ -15,9 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BoundsTest {
-    /** Six questions, four to one address; 10 kB unanswered; three addresses; four under way, of 20 kB. */
+    /** Six questions, four to one address; 10 kB unanswered; three addresses; four under way. */
     private static final DeskSettings SMALL =
-            new DeskSettings(6, 4, 10_000, 2_000, 3, 4, 20_000, new DeskSettings.Times(2, 50));
+            new DeskSettings(6, 4, 10_000, 2_000, 3, 4, new DeskSettings.Times(2, 50));
 
     private final Town town = new Town(1);
     private final Patient patient = new Patient();
@@ -146,7 +146,7 @@ class BoundsTest {
 
     @Test
     void bytesThatAreBeingAnsweredAreBounded() {
-        Seat busy = town.house("w3", SMALL).seat("lane0", patient);
+        Seat busy = town.house("w3", SMALL, 24_000).seat("lane0", patient);
         Seat leader = there.seat("lane0", Clerks::answers);
         for (int i = 0; i < 3; i++) {
             leader.ask(busy, Clerks.accept(9_000));
@@ -158,24 +158,6 @@ class BoundsTest {
         leader.ask(busy, Clerks.accept(9_000));
         town.pass(10);
         assertEquals(3, patient.questions.size());
-    }
-
-    @Test
-    void answersToSomebodyWhoSaysNothingMoreAreBounded() {
-        Seat server = town.house("w3", SMALL).seat("lane0", patient);
-        Seat reader = there.seat("desk", Clerks::answers);
-        for (int round = 0; round < 2; round++) {
-            int before = patient.answers.size();
-            for (int i = 0; i < 4; i++) {
-                reader.ask(server, Clerks.stored("key"));
-            }
-            town.pass(10);
-            Response large = new Response.Failed("x".repeat(9_000));
-            patient.answers.subList(before, before + 4).forEach(answer -> answer.complete(large));
-            town.pass(10);
-
-            assertEquals(round + 1, server.count(Count.DROPPED), "three fit, and asking again makes room");
-        }
     }
 
     private List<Future<Response>> ask(int times, Seat other, Question question) {

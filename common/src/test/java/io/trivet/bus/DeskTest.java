@@ -11,6 +11,7 @@ import io.trivet.bus.DeskCounters.Count;
 import io.trivet.register.Life;
 import io.trivet.register.message.Answer;
 import io.vertx.core.Future;
+import io.vertx.core.impl.future.FutureBase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,13 @@ class DeskTest {
         town.pass(10);
 
         assertTrue(answers.stream().allMatch(Future::succeeded));
-        assertEquals(3, other.count(Count.PARCELS_RECEIVED));
+        assertEquals(
+                3,
+                town.parcels.stream()
+                        .filter(Piece::isPiece)
+                        .map(piece -> Piece.decode(piece).parcel())
+                        .distinct()
+                        .count());
     }
 
     @Test
@@ -203,6 +210,7 @@ class DeskTest {
 
     @Test
     void whoeverThrowsAtAnAnswerKeepsTheNextFromNobody() {
+        FutureBase.exceptionHandler(Thread.currentThread(), bug -> town.bugs.add((Exception) bug));
         Seat other = there.seat("lane0", Clerks::answers);
         asker.ask(other, new Question.Ping()).onComplete(answer -> {
             throw new IllegalStateException("a bug");
@@ -216,6 +224,7 @@ class DeskTest {
 
     @Test
     void whatCannotBeWrittenHarmsNothingElseInTheParcel() {
+        FutureBase.exceptionHandler(Thread.currentThread(), bug -> town.bugs.add((Exception) bug));
         Seat other = there.seat(
                 "lane0",
                 (from, question) -> question instanceof Question.NewestMap
@@ -229,7 +238,7 @@ class DeskTest {
 
         assertEquals(Clerks.found("a"), before.result());
         assertEquals(Clerks.found("b"), after.result());
-        assertEquals(1, other.count(Count.BROKEN));
+        assertEquals(1, town.bugs.size());
         assertEquals(1, asker.desk().pending());
     }
 

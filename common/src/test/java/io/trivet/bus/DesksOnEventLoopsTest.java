@@ -3,6 +3,7 @@ package io.trivet.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.trivet.memory.MemoryBudget;
 import io.trivet.register.host.Timing;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -22,7 +23,7 @@ class DesksOnEventLoopsTest {
     private static final int QUESTIONS = 1_000;
 
     private final Vertx vertx = Vertx.vertx();
-    private final Desks desks = new Desks(new Nowhere(), DeskSettings.DEFAULT);
+    private final Desks desks = new Desks(new Nowhere(), DeskSettings.DEFAULT, MemoryBudget.ofHeap());
 
     @AfterEach
     void close() throws Exception {

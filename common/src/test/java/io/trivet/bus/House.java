@@ -1,5 +1,6 @@
 package io.trivet.bus;
 
+import io.trivet.memory.MemoryBudget;
 import io.trivet.simulation.world.NodeTime;
 import io.trivet.simulation.world.WallClock;
 import io.vertx.core.buffer.Buffer;
@@ -7,17 +8,23 @@ import io.vertx.core.buffer.Buffer;
 /** One process of a town: its session and its desks, each on an event loop of its own. */
 final class House implements Courier {
     final Desks desks;
+    final MemoryBudget memory;
+
+    /** While this is set, the connections take nothing. */
+    boolean blocked;
+
     private final Town town;
     private final String node;
     private final int clock;
     private boolean connected;
     private String session = "";
 
-    House(Town town, String node, DeskSettings settings, int clock) {
+    House(Town town, String node, DeskSettings settings, long budget, int clock) {
+        this.memory = new MemoryBudget(budget);
         this.town = town;
         this.node = node;
         this.clock = clock;
-        this.desks = new Desks(this, settings);
+        this.desks = new Desks(this, settings, memory);
         join("s1");
     }
 
@@ -58,6 +65,11 @@ final class House implements Courier {
             town.send(address, parcel);
         }
         return connected;
+    }
+
+    @Override
+    public boolean send(String address, Buffer parcel, Runnable written) {
+        return blocked || Courier.super.send(address, parcel, written);
     }
 
     @Override

@@ -36,7 +36,11 @@ final class Town {
     }
 
     House house(String node, DeskSettings settings) {
-        return new House(this, node, settings, random.nextInt(1_000_000));
+        return house(node, settings, 1L << 30);
+    }
+
+    House house(String node, DeskSettings settings, long budget) {
+        return new House(this, node, settings, budget, random.nextInt(1_000_000));
     }
 
     void open(String address, Consumer<Buffer> inbox) {

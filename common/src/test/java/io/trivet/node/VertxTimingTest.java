@@ -167,4 +167,18 @@ final class VertxTimingTest {
                     other.start();
                 })));
     }
+
+    @Test
+    void reportsWhatAListenerOfAPlainPromiseThrows(Vertx vertx, VertxTestContext test) {
+        vertx.exceptionHandler(bug ->
+                test.verify(() -> assertEquals("a bug", bug.getMessage())).completeNow());
+        vertx.runOnContext(turn -> {
+            VertxTiming.here(vertx);
+            Promise<Void> promise = Promise.promise();
+            promise.future().onSuccess(done -> {
+                throw new IllegalStateException("a bug");
+            });
+            promise.complete();
+        });
+    }
 }

@@ -8,6 +8,7 @@ import io.trivet.bus.Desks;
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Standing;
 import io.trivet.bus.Topics;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
 import io.trivet.node.cluster.RosterListener;
@@ -27,7 +28,7 @@ public final class Neighbour implements Courier, RosterListener {
     private final Neighbours street;
     private final String name;
     private final NodeTime time;
-    private final Desks desks = new Desks(this, DeskSettings.DEFAULT);
+    private final Desks desks = new Desks(this, DeskSettings.DEFAULT, MemoryBudget.ofHeap());
     private final Roster roster;
     private final List<Buffer> published = new ArrayList<>();
     private boolean connected = true;

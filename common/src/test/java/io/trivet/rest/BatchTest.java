@@ -152,10 +152,10 @@ class BatchTest {
         String[] puts = IntStream.range(0, 200)
                 .mapToObj("{\"op\":\"put\",\"key\":\"k%d\",\"value\":{\"text\":\"1\"}}"::formatted)
                 .toArray(String[]::new);
-        List<Integer> begun = statuses(results("/v1/batch?timeout=200ms", puts)).stream()
+        List<Integer> begun = statuses(results("/v1/batch?timeout=1s", puts)).stream()
                 .filter(status -> status == 504)
                 .toList();
-        assertTrue(begun.size() >= 64 && begun.size() < 100, "begun before the time was over: " + begun.size());
+        assertTrue(!begun.isEmpty() && begun.size() <= 8, "begun before the time was over: " + begun.size());
     }
 
     @Test

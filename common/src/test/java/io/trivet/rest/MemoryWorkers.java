@@ -7,6 +7,7 @@ import io.trivet.register.message.Outcome;
 import io.trivet.register.message.Outcome.NotTaken;
 import io.trivet.register.message.Perform;
 import io.trivet.register.message.Performed;
+import io.trivet.register.row.Action;
 import io.trivet.register.row.Bytes;
 import io.trivet.register.row.Operation;
 import io.trivet.register.row.Row;
@@ -77,6 +78,10 @@ final class MemoryWorkers implements Workers {
         Bytes key = operation.key();
         State before = alive(key);
         if (operation.isRead()) {
+            int size = before.content().length();
+            if (!((Action.Get) operation.action()).accepts(size)) {
+                return new Outcome.TooLarge(size);
+            }
             return new Outcome.Found(before.isPresent() ? row(key) : Optional.empty());
         }
         Application application = new Application(before, steps.incrementAndGet(), wallClock());

@@ -3,6 +3,7 @@ package io.trivet.rest;
 import io.trivet.gateway.Gateway;
 import io.trivet.gateway.GatewayRules;
 import io.trivet.gateway.GatewaySettings;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.node.VertxTiming;
 import io.trivet.rest.port.Ports;
 import io.trivet.rest.port.RestSettings;
@@ -31,6 +32,7 @@ final class Stage implements AutoCloseable {
     final MemoryLeaders leaders = new MemoryLeaders();
     final FakePorts ports = new FakePorts(workers);
     private final Vertx vertx = Vertx.vertx();
+    final MemoryBudget memory = new MemoryBudget(48 << 20);
     private final int port;
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
@@ -74,7 +76,7 @@ final class Stage implements AutoCloseable {
                 new Hub.Bounds(watch.watchers(), watch.heartbeat()));
         workers.onChange = leaders::changed;
         context.complete(vertx.getOrCreateContext());
-        api = new RestApi(vertx, all, new Watching(hub::watch, watch.backlog()), settings);
+        api = new RestApi(vertx, all, new Watching(hub::watch, watch.backlog()), settings, memory);
         Router router = Router.router(vertx);
         api.mount(router);
         return api.server(router, "127.0.0.1", 0).listen();

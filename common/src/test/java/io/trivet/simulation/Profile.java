@@ -80,7 +80,8 @@ record Profile(Kind kind, Shape shape, Network network, Faults faults, Load load
         int page = dice.between(2, 6);
         // In half of all runs there is room for one row or two; in the others what is not at hand is forgotten.
         long packed = page % 2 == 0 ? 500 : 0;
-        return new Settings(times, new Settings.Sizes(ids, knownKeys, Long.MAX_VALUE, packed, 1_000, 4, page));
+        return new Settings(
+                times, new Settings.Sizes(ids, knownKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
     }
 
     GatewaySettings gateway() {

@@ -50,7 +50,7 @@ final class LaneVerticle extends VerticleBase {
     public Future<?> start() {
         Timing timing = VertxTiming.here(vertx);
         at = home.apply(timing);
-        MemberPeers peers = new MemberPeers(at.directory(), at.tuning().answer());
+        MemberPeers peers = new MemberPeers(at.directory(), timing, at.tuning().answer());
         lane = new Lane(at, peers);
         answering = new LaneDesk(
                 lane, new Listings(lane, new LaneReads(timing)), at.listener().lookout());

@@ -6,20 +6,47 @@ import io.trivet.bus.Response;
 import io.trivet.process.Directory;
 import io.trivet.register.Replica;
 import io.trivet.register.host.Peers;
+import io.trivet.register.host.Timing;
 import io.trivet.register.message.Answer;
 import io.trivet.register.message.Request;
+import io.trivet.register.row.Content;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The way from a lane to the members of its partitions: over the bus, and straight to its own replica. */
 final class MemberPeers implements Peers {
+    /** A request that may move a large value is not sent to the same worker again within this many milliseconds. */
+    private static final long REPEAT_AFTER = 1_000;
+
+    /** Half of the time that a leader has to prove itself. */
+    private static final long ASK_LEADER_AGAIN = 50;
+
     private final Directory directory;
+    private final Timing timing;
+    private final Map<Sent, Long> unanswered = new HashMap<>();
     private final long limit;
     private Optional<Desk> desk = Optional.empty();
     private Optional<Replica> own = Optional.empty();
     private int number;
 
-    MemberPeers(Directory directory, long limit) {
+    /** Compares requests by identity: an equal request of a later poll needs an answer of its own. */
+    private record Sent(int worker, Request request) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Sent sent && worker == sent.worker && request == sent.request;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(request) + worker;
+        }
+    }
+
+    MemberPeers(Directory directory, Timing timing, long limit) {
+        this.timing = timing;
         this.directory = directory;
         this.limit = limit;
     }
@@ -47,12 +74,46 @@ final class MemberPeers implements Peers {
 
     @Override
     public Future<Answer> ask(int worker, Request request) {
+        Question.OfMember question = new Question.OfMember(request);
+        if (request instanceof Request.Leading) {
+            return askTwice(worker, question);
+        }
+        return request instanceof Request.Read || question.heapBytes() > Content.LARGE
+                ? askUnlessRepeated(worker, question)
+                : send(worker, question);
+    }
+
+    /** The first question may be lost on a connection that has just broken. The second takes the relay found since. */
+    private Future<Answer> askTwice(int worker, Question.OfMember question) {
+        Promise<Answer> answer = Promise.promise();
+        send(worker, question).onSuccess(answer::tryComplete);
+        timing.after(ASK_LEADER_AGAIN, () -> {
+            if (!answer.future().isComplete()) {
+                send(worker, question).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+            }
+        });
+        return answer.future();
+    }
+
+    /** Leaders repeat requests quickly. With large values the repetitions would overload the replica that is slow. */
+    private Future<Answer> askUnlessRepeated(int worker, Question.OfMember question) {
+        Sent sent = new Sent(worker, question.request());
+        Long since = unanswered.get(sent);
+        if (since != null && (worker == number || timing.now() - since < REPEAT_AFTER)) {
+            return Future.failedFuture("the same request is still under way");
+        }
+        unanswered.put(sent, timing.now());
+        return send(worker, question).andThen(answered -> unanswered.remove(sent));
+    }
+
+    private Future<Answer> send(int worker, Question.OfMember question) {
+        Request request = question.request();
         if (worker == number && own.isPresent()) {
             return own.get().answer(request);
         }
         return directory
                 .lane(worker, request.partition())
-                .flatMap(address -> desk.map(from -> from.ask(address, new Question.OfMember(request), limit)))
+                .flatMap(address -> desk.map(from -> from.ask(address, question, limit)))
                 .orElseGet(() -> Future.failedFuture("w" + worker + " was not heard of lately"))
                 .map(response -> ((Response.OfMember) response).answer());
     }

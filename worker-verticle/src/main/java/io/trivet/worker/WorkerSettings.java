@@ -34,6 +34,11 @@ record WorkerSettings(
     private static final long RECONNECT = 250;
     private static final long ANSWER = 15_000;
 
+    /** Full caches and a full memory budget must fit the heap together. */
+    private static final int KNOWN_PART_OF_HEAP = 16;
+
+    private static final int PACKED_PART_OF_HEAP = 4;
+
     private static final Setting<String> POSTGRES_HOST =
             Setting.of("POSTGRES_HOST", Kinds.TEXT, "127.0.0.1", "Where this worker's own PostgreSQL is.");
     private static final Setting<Integer> POSTGRES_PORT =
@@ -74,12 +79,13 @@ record WorkerSettings(
             "KNOWN_SIZE",
             Kinds.SIZE.where(size -> size >= 1 << 10, "of 1KiB or more"),
             "1MiB",
-            "How much memory their values may take, for each partition.");
+            "How much memory their values may take, for each partition. All partitions together get 1/16 of the heap.");
     private static final Setting<Long> PACKED_SIZE = Setting.of(
             "PACKED_SIZE",
             Kinds.SIZE,
             "64MiB",
-            "How much memory a worker may take to keep more keys, packed, before it reads them from PostgreSQL again.");
+            "How much memory a worker may take to keep more keys, packed, before it reads them from PostgreSQL again."
+                    + " It takes at most a quarter of the heap.");
     private static final Setting<Duration> PURGE_AFTER = Setting.of(
             "PURGE_AFTER",
             Kinds.DURATION.where(time -> time.toMillis() >= 1_000, "of a second or more"),
@@ -155,6 +161,7 @@ record WorkerSettings(
     }
 
     private static Settings protocol(Configuration configuration) {
+        long heap = Runtime.getRuntime().maxMemory();
         Settings.Times times = Settings.Times.DEFAULT;
         Settings.Horizons horizons = Settings.Horizons.DEFAULT;
         Settings.Sizes sizes = Settings.Sizes.DEFAULT;
@@ -175,7 +182,8 @@ record WorkerSettings(
                         sizes.recentIds(),
                         configuration.get(KNOWN_KEYS),
                         configuration.get(KNOWN_SIZE),
-                        configuration.get(PACKED_SIZE) / configuration.get(LANES),
+                        heap / KNOWN_PART_OF_HEAP / configuration.get(LANES),
+                        Math.min(configuration.get(PACKED_SIZE), heap / PACKED_PART_OF_HEAP) / configuration.get(LANES),
                         sizes.waiting(),
                         sizes.behindKeys(),
                         sizes.page()));

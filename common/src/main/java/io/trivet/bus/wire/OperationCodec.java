@@ -29,8 +29,9 @@ final class OperationCodec {
     }
 
     private static void write(WireWriter out, Action action) {
-        if (action instanceof Action.Get) {
+        if (action instanceof Action.Get get) {
             out.octet(GET);
+            out.number(get.maxBytes());
         } else if (action instanceof Action.Put put) {
             out.octet(PUT);
             out.bytes(put.value());
@@ -49,7 +50,7 @@ final class OperationCodec {
 
     private static Action action(WireReader in) {
         return switch (in.octet()) {
-            case GET -> new Action.Get();
+            case GET -> new Action.Get(in.number(Integer.MAX_VALUE));
             case PUT -> new Action.Put(in.bytes(), in.text(), in.number());
             case DELETE -> new Action.Delete();
             case INCREMENT -> new Action.Increment(in.fixed());

@@ -13,6 +13,7 @@ public final class OutcomeCodec {
     private static final int FOUND = 1;
     private static final int NOT_TAKEN = 2;
     private static final int UNKNOWN = 3;
+    private static final int TOO_LARGE = 4;
 
     /** By their codes. */
     private static final List<Reason> REASONS = List.of(
@@ -49,6 +50,9 @@ public final class OutcomeCodec {
             out.id(why.newest());
         } else if (outcome instanceof Outcome.Unknown) {
             out.octet(UNKNOWN);
+        } else if (outcome instanceof Outcome.TooLarge large) {
+            out.octet(TOO_LARGE);
+            out.number(large.size());
         }
     }
 
@@ -59,6 +63,7 @@ public final class OutcomeCodec {
             case NOT_TAKEN ->
                 new NotTaken(REASONS.get(in.octet(REASONS.size() - 1)), in.number(Integer.MAX_VALUE) - 1, in.id());
             case UNKNOWN -> new Outcome.Unknown();
+            case TOO_LARGE -> new Outcome.TooLarge(in.number(Integer.MAX_VALUE));
             default -> throw new IllegalArgumentException("malformed: an unknown outcome");
         };
     }

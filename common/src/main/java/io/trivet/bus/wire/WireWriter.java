@@ -129,9 +129,10 @@ public final class WireWriter {
         value.ifPresent(present -> content.accept(this, present));
     }
 
+    /** Leaves room after a large value. Otherwise the few bytes that follow it would double the array. */
     private void ensure(int more) {
         if (length + more > out.length) {
-            out = Arrays.copyOf(out, Math.max(2 * out.length, length + more));
+            out = Arrays.copyOf(out, Math.max(2 * out.length, length + more + FIRST_SIZE * 8));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.trivet.node.cluster;
 
 import io.trivet.bus.Courier;
+import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -18,6 +19,7 @@ public final class ClusterLink implements Courier {
     /** The exit code of a process that cannot get back into the cluster: whatever supervises it starts it again. */
     public static final int HOPELESS = 42;
 
+    private final MemoryBudget memory = MemoryBudget.ofHeap();
     private final LinkParts parts;
     private final Supervisor supervisor;
     private boolean started;
@@ -28,7 +30,8 @@ public final class ClusterLink implements Courier {
 
     ClusterLink(String node, ClusterSettings settings, LinkTimes times, LinkListener listener) {
         Watchdog watchdog = new Watchdog(times.gap());
-        this.parts = new LinkParts(node, settings, times, new Doors(), watchdog, new LinkCounters(), listener::ended);
+        this.parts =
+                new LinkParts(node, settings, times, new Doors(memory), watchdog, new LinkCounters(), listener::ended);
         this.supervisor = new Supervisor(parts, listener);
     }
 
@@ -83,9 +86,14 @@ public final class ClusterLink implements Courier {
 
     @Override
     public boolean send(String address, Buffer parcel) {
+        return send(address, parcel, () -> {});
+    }
+
+    @Override
+    public boolean send(String address, Buffer parcel, Runnable written) {
         return supervisor
                 .session()
-                .filter(session -> session.send(address, parcel))
+                .filter(session -> session.send(address, parcel, written))
                 .isPresent();
     }
 
@@ -120,6 +128,11 @@ public final class ClusterLink implements Courier {
     /** Has the present session replaced by another, as if the process had been frozen. */
     void endSession(String why) {
         supervisor.end(why);
+    }
+
+    /** The memory budget of this node. */
+    public MemoryBudget memory() {
+        return memory;
     }
 
     public LinkCounters counters() {

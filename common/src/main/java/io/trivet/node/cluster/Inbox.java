@@ -1,33 +1,33 @@
 package io.trivet.node.cluster;
 
+import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Hands over what arrives under an address to the event loop that it is for. It outlives sessions. */
 final class Inbox {
     private final Context context;
     private final Handler<Buffer> handler;
-    private final long mostWaiting;
-    private final AtomicLong waiting = new AtomicLong();
+    private final MemoryBudget waiting;
 
-    /** @param mostWaiting bytes that may wait for that event loop */
-    Inbox(Context context, Handler<Buffer> handler, long mostWaiting) {
+    /** @param waiting limits the bytes that may wait for that event loop */
+    Inbox(Context context, Handler<Buffer> handler, MemoryBudget waiting) {
         this.context = context;
         this.handler = handler;
-        this.mostWaiting = mostWaiting;
+        this.waiting = waiting;
     }
 
     /** False when there is no room. */
     boolean take(Buffer body) {
         int size = body.length();
-        if (waiting.addAndGet(size) > mostWaiting) {
-            waiting.addAndGet(-size);
+        // Only the limit of this inbox applies. Heartbeats and acknowledgements must pass a full budget.
+        if (waiting.used() + size > waiting.limit()) {
             return false;
         }
+        waiting.reserve(size);
         context.runOnContext(turn -> {
-            waiting.addAndGet(-size);
+            waiting.release(size);
             handler.handle(body);
         });
         return true;

@@ -70,8 +70,8 @@ final class Session {
     // ---------------------------------------------------------------- what goes out
 
     /** False when the session is being closed: then nothing has left. Whether it arrives nobody says. */
-    boolean send(String address, Buffer body) {
-        return run(() -> vertx.eventBus().send(address, body));
+    boolean send(String address, Buffer body, Runnable written) {
+        return run(() -> vertx.eventBus().sender(address).write(body).onComplete(result -> written.run()));
     }
 
     /** The first message to an address needs a look into the cluster's tables, which can take seconds. */

@@ -3,6 +3,7 @@ package io.trivet.register.leader;
 import io.trivet.register.message.Outcome;
 import io.trivet.register.message.Perform;
 import io.trivet.register.message.Performed;
+import io.trivet.register.row.Action;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
@@ -53,6 +54,16 @@ final class Caller {
 
     /** Whether this was the first answer. */
     boolean answer(Outcome outcome, long newestIdTime) {
-        return promise.tryComplete(new Performed(outcome, newestIdTime));
+        return promise.tryComplete(new Performed(limited(outcome), newestIdTime));
+    }
+
+    private Outcome limited(Outcome outcome) {
+        if (outcome instanceof Outcome.Found found
+                && found.row().isPresent()
+                && send.operation().action() instanceof Action.Get get) {
+            int size = found.row().get().state().content().length();
+            return get.accepts(size) ? outcome : new Outcome.TooLarge(size);
+        }
+        return outcome;
     }
 }

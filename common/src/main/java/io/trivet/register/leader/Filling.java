@@ -102,7 +102,13 @@ final class Filling {
     private Future<Void> pages(Claim claim) {
         return new Pages(leader).each(leader.host().self(), Bytes.EMPTY, page -> {
             List<List<Bytes>> portions = portions(page.keys());
-            return Series.of(portions, keys -> leader.lane().fills().portion(() -> portion(claim, keys)));
+            Map<Bytes, Integer> sizes = new TreeMap<>();
+            page.keys().forEach(stored -> sizes.put(stored.key(), stored.size()));
+            return Series.of(
+                    portions,
+                    keys -> leader.lane()
+                            .fills()
+                            .portion(keys.stream().mapToLong(sizes::get).sum(), () -> portion(claim, keys)));
         });
     }
 

@@ -2,6 +2,7 @@ package io.trivet.register.leader;
 
 import io.trivet.register.host.Host;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.function.Supplier;
 
 /**
@@ -12,8 +13,12 @@ import java.util.function.Supplier;
 final class Fills {
     private static final long LONGEST_REST = 2_000;
 
+    /** Fills that start together have not rested yet. Without this limit each would hold a large value at once. */
+    private static final long MAX_BYTES = 4 << 20;
+
     private final Host host;
     private int underWay;
+    private long bytesUnderWay;
 
     Fills(Host host) {
         this.host = host;
@@ -24,9 +29,25 @@ final class Fills {
         return fill.get().onComplete(result -> underWay--);
     }
 
-    Future<Void> portion(Supplier<Future<Void>> portion) {
-        long begun = host.timing().now();
-        return portion.get().compose(done -> rest(host.timing().now() - begun));
+    /** Waits for other portions if they hold too many bytes. Each of those has a time limit. */
+    Future<Void> portion(long bytes, Supplier<Future<Void>> portion) {
+        Promise<Void> room = Promise.promise();
+        awaitRoom(room);
+        return room.future().compose(ready -> {
+            long begun = host.timing().now();
+            Future<Void> brought = portion.get();
+            bytesUnderWay += bytes;
+            return brought.andThen(done -> bytesUnderWay -= bytes)
+                    .compose(done -> rest(host.timing().now() - begun));
+        });
+    }
+
+    private void awaitRoom(Promise<Void> room) {
+        if (bytesUnderWay < MAX_BYTES) {
+            room.complete();
+        } else {
+            host.timing().after(host.settings().times().resend(), () -> awaitRoom(room));
+        }
     }
 
     private Future<Void> rest(long took) {

@@ -2,12 +2,14 @@ package io.trivet.register.leader;
 
 import io.trivet.register.host.Settings;
 import io.trivet.register.row.Bytes;
+import io.trivet.register.row.Content;
 import io.trivet.register.row.Floor;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * The keys that a leader keeps in memory, the longest unused first. Beyond a limit, idle ones that may be forgotten are
@@ -45,9 +47,9 @@ public final class Keys {
      * A key may go only when nothing of it is pending and the leader's own acceptor holds exactly what is known: after
      * verification the own row is what the next operation on the key will believe.
      */
-    private void forgetSome(int toCome) {
+    private void forgetWhile(BooleanSupplier tooMuch, int lookedAt) {
         Iterator<KeyQueue> eldest = queues.values().iterator();
-        for (int i = 0; i < LOOKED_AT && isMore(toCome) && eldest.hasNext(); i++) {
+        for (int i = 0; i < lookedAt && tooMuch.getAsBoolean() && eldest.hasNext(); i++) {
             KeyQueue queue = eldest.next();
             boolean floor = queue.key().equals(Floor.KEY);
             if (!floor
@@ -55,14 +57,23 @@ public final class Keys {
                             .rules()
                             .mayForget(queue.isIdle(), queue.knowledge().isHeld())) {
                 eldest.remove();
-                bytes -= queue.knowledge().bytes();
+                grew(-queue.knowledge().bytes());
                 pack(queue);
             }
         }
     }
 
+    private void forgetSome(int toCome) {
+        forgetWhile(() -> isMore(toCome), LOOKED_AT);
+    }
+
+    void shrinkTo(long maxBytes) {
+        forgetWhile(() -> bytes > maxBytes, queues.size());
+    }
+
+    /** Large values are not packed: each would displace thousands of small ones. */
     private void pack(KeyQueue queue) {
-        if (queue.knowledge().isHeld() && !leader.isOver()) {
+        if (queue.knowledge().isHeld() && !leader.isOver() && queue.knowledge().bytes() <= Content.LARGE) {
             packed.put(queue.key(), queue.knowledge().row());
         }
     }
@@ -74,10 +85,14 @@ public final class Keys {
 
     /** A known value has become so much larger, or smaller. */
     void grew(long by) {
+        if (leader.isOver()) {
+            return;
+        }
         bytes += by;
         if (by > 0) {
             forgetSome(0);
         }
+        leader.lane().values().grew(this, by);
     }
 
     /** Known keys that the own acceptor does not hold yet: they cannot be forgotten. */
@@ -104,12 +119,16 @@ public final class Keys {
 
     /** More is kept than should be: because the own acceptor does not hold it yet, or nobody came since it could go. */
     boolean isFull() {
-        return queues.size() > leader.settings().sizes().knownKeys();
+        return queues.size() > leader.settings().sizes().knownKeys()
+                || bytes > 0 && leader.lane().values().isFull();
     }
 
     /** No room for this key, until others can be forgotten. */
     boolean isCrowded(Bytes key) {
-        return queues.size() > 2 * leader.settings().sizes().knownKeys() + LOOKED_AT && !queues.containsKey(key);
+        boolean tooMany = queues.size() > 2 * leader.settings().sizes().knownKeys() + LOOKED_AT;
+        boolean tooLarge = bytes > leader.settings().sizes().knownBytes()
+                && leader.lane().values().isFull();
+        return (tooMany || tooLarge) && !queues.containsKey(key);
     }
 
     void beginAll() {
@@ -119,6 +138,7 @@ public final class Keys {
     void end(int hint) {
         List<KeyQueue> all = new ArrayList<>(queues.values());
         queues.clear();
+        leader.lane().values().remove(this, bytes);
         bytes = 0;
         if (leader.host().rules().forgetsPacked()) {
             packed.clear();

@@ -10,12 +10,14 @@ public final class Lane {
     private final Fills fills;
     private final Scans scans;
     private final Room room;
+    private final ValueMemory values;
 
     public Lane(Host host, RowPacking packing) {
         this.host = host;
         this.rollCalls = new RollCalls(host);
         this.fills = new Fills(host);
         this.scans = new Scans(host.timing());
+        this.values = new ValueMemory(host.settings().sizes().laneKnownBytes());
         this.room = new Room(packing, host.settings().sizes().packedBytes());
     }
 
@@ -33,6 +35,10 @@ public final class Lane {
 
     Scans scans() {
         return scans;
+    }
+
+    ValueMemory values() {
+        return values;
     }
 
     Room room() {

@@ -12,9 +12,14 @@ import java.util.TreeMap;
 
 /** How a leader comes to know a key: from a quorum, or from its own acceptor once the partition is verified. */
 final class Learning {
+    /** Smaller values load even when memory is full. The number of keys bounds them. */
+    private static final int SMALL = 1 << 10;
+
     private final Leader leader;
     private final Bytes key;
     private final Map<Integer, Optional<Row>> answers = new TreeMap<>();
+    private long reserved;
+    private long missing;
 
     Learning(Leader leader, Bytes key) {
         this.leader = leader;
@@ -28,11 +33,54 @@ final class Learning {
         WorkerSet targets = own ? WorkerSet.of(leader.host().self()) : claim.members();
         Request read = claim.read(key);
         return Poll.of(claim, targets, read, leader.settings().times().stepLimit(), (worker, answer) -> {
-                    answers.put(worker, ((Answer.Rows) answer).rows().get(0));
-                    return own || claim.isQuorum(WorkerSet.ofAll(answers.keySet()));
+                    remember(worker, ((Answer.Rows) answer).rows().get(0));
+                    return missing > 0 || own || claim.isQuorum(WorkerSet.ofAll(answers.keySet()));
                 })
                 .onFailure(cause -> leader.resign("a key could not be learned in time"))
-                .compose(enough -> own ? trust(queue) : judge(queue, claim));
+                .compose(enough -> {
+                    if (missing > 0) {
+                        answers.clear();
+                        return retryWithRoom(
+                                queue, leader.now() + leader.settings().times().stepLimit());
+                    }
+                    return own ? trust(queue) : judge(queue, claim);
+                })
+                .andThen(done -> release());
+    }
+
+    /** Only an answer tells how large the value is. If it does not fit, the answers are dropped and read again later. */
+    private void remember(int worker, Optional<Row> row) {
+        answers.put(worker, row);
+        int size = row.map(found -> found.state().content().length()).orElse(0);
+        if (size > SMALL && reserved == 0) {
+            missing = size;
+            tryReserve();
+        }
+    }
+
+    private boolean tryReserve() {
+        if (leader.lane().values().tryLoad(missing)) {
+            reserved = missing;
+            missing = 0;
+        }
+        return missing == 0;
+    }
+
+    private void release() {
+        leader.lane().values().loaded(reserved);
+        reserved = 0;
+    }
+
+    private Future<Void> retryWithRoom(KeyQueue queue, long deadline) {
+        return leader.host().timing().rest(leader.settings().times().resend()).compose(rested -> {
+            if (leader.now() >= deadline) {
+                leader.resign("there was no memory to load a key");
+            }
+            if (leader.isOver()) {
+                return Future.failedFuture(LeadershipOver.OVER);
+            }
+            return tryReserve() ? learn(queue) : retryWithRoom(queue, deadline);
+        });
     }
 
     private Future<Void> trust(KeyQueue queue) {

@@ -13,6 +13,9 @@ public sealed interface Outcome {
     /** It happened: a read, and what was there, without the operations that the row remembers. */
     record Found(Optional<Row> row) implements Outcome {}
 
+    /** A read found a value of more bytes than it accepts. */
+    record TooLarge(int size) implements Outcome {}
+
     /** It did not happen, and this send of it never will. */
     record NotTaken(Reason reason, int hint, OperationId newest) implements Outcome {
         public static final int NO_HINT = -1;

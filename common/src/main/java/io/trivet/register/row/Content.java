@@ -2,6 +2,9 @@ package io.trivet.register.row;
 
 /** What a row says of its key: a value, or that it was deleted. */
 public sealed interface Content {
+    /** Values above this many bytes take long enough to move that they wait for their turn. */
+    int LARGE = 64 << 10;
+
     record Value(Bytes bytes, String type) implements Content {
         /** What decoding puts where bytes are no text. */
         private static final char UNDECODABLE = '\uFFFD';

@@ -2,15 +2,17 @@ package io.trivet.rest.batch;
 
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Fields;
+import io.trivet.rest.http.Admission;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.http.Endpoint;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import io.trivet.rest.http.Response;
+import io.trivet.rest.json.ContentParser;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The endpoint: reads the batch, has it run, and answers every operation by itself. */
 public final class Batch implements Endpoint {
@@ -26,8 +28,10 @@ public final class Batch implements Endpoint {
             "if_none_match");
 
     private final DataPlane data;
+    private final ContentParser parser;
 
-    public Batch(DataPlane data) {
+    public Batch(DataPlane data, ContentParser parser) {
+        this.parser = parser;
         this.data = data;
     }
 
@@ -42,7 +46,10 @@ public final class Batch implements Endpoint {
             }
         });
         int mostValueBytes = data.settings().sizes().value();
-        List<BatchItem> items = BatchReader.read(call.content(), mostValueBytes);
-        return new BatchRun(data, items, data.timeout(call)).begin();
+        BatchPace pace = new BatchPace(data.timeout(call), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        // The run must not refer to the call: the parsed values take the place of its content in memory.
+        Admission.Ticket ticket = call.ticket();
+        return parser.parse(call.content(), content -> BatchReader.read(content, mostValueBytes))
+                .compose(items -> new BatchRun(data, items, pace, ticket).begin());
     }
 }

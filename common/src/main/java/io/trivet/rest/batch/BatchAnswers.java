@@ -5,20 +5,60 @@ import io.trivet.rest.data.Etags;
 import io.trivet.rest.data.Fields;
 import io.trivet.rest.data.Seen;
 import io.trivet.rest.data.Written;
+import io.trivet.rest.http.Admission;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
+import io.trivet.rest.http.Response;
 import io.trivet.rest.json.ValueJson;
 import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** The answers to the operations of one batch; what they hold of values is bounded. */
 final class BatchAnswers {
     private static final String STATUS = "status";
 
+    private static final String VALUE = "value";
+    private static final byte[] START = "{\"results\":[".getBytes(StandardCharsets.US_ASCII);
+
+    /** An operation and its result, without key and value. */
+    private static final int BYTES_PER_OPERATION = 600;
+
     private final int mostBytes;
+    private final Admission.Ticket ticket;
+    private final byte[][] results;
     private long bytes;
 
-    BatchAnswers(int mostBytes) {
+    /** Throws a {@link Refusal} if there is no memory for so many results. */
+    BatchAnswers(int operations, int mostBytes, Admission.Ticket ticket) {
+        ticket.reserveAnswer((long) operations * BYTES_PER_OPERATION);
         this.mostBytes = mostBytes;
+        this.ticket = ticket;
+        this.results = new byte[operations][];
+    }
+
+    /**
+     * Encodes each result as it arrives, so that no turn of the event loop encodes a whole batch. Throws a {@link Refusal}
+     * if there is no memory for its value.
+     */
+    void set(int index, BatchItem item, JsonObject result) {
+        byte[] encoded = result.put("key", item.key().text()).toBuffer().getBytes();
+        if (result.containsKey(VALUE)) {
+            ticket.reserve(encoded.length);
+        }
+        results[index] = encoded;
+    }
+
+    Response response() {
+        int length = START.length
+                + Arrays.stream(results).mapToInt(result -> result.length + 1).sum()
+                + 1;
+        ByteBuffer json = ByteBuffer.allocate(length).put(START);
+        for (int i = 0; i < results.length; i++) {
+            json.put(results[i]).put((byte) (i + 1 < results.length ? ',' : ']'));
+        }
+        return Response.of(200).content(Response.JSON, json.put((byte) '}').array());
     }
 
     JsonObject written(Written written) {
@@ -48,7 +88,7 @@ final class BatchAnswers {
                 .put("etag", Etags.text(seen.state().etag()))
                 .put("version", seen.state().version())
                 .put("type", seen.content().type())
-                .put("value", ValueJson.tagged(seen.content().bytes()));
+                .put(VALUE, ValueJson.tagged(seen.content().bytes()));
         seen.id().ifPresent(id -> answer.put("operation", id.toString()));
         seen.expiry().ifPresent(instant -> answer.put("expires_at", instant));
         return answer;

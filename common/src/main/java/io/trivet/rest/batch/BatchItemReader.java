@@ -74,13 +74,13 @@ final class BatchItemReader {
 
     private byte[] text() throws IOException {
         typeOfValue = MediaType.TEXT;
-        return Utf8.encode(input.string("text"))
+        return Utf8.encode(input.longString("text"))
                 .orElseThrow(() -> JsonInput.refusal("The text holds half a surrogate pair: send it as base64."));
     }
 
     private byte[] base64() throws IOException {
         try {
-            return Base64.getDecoder().decode(input.string("base64"));
+            return Base64.getDecoder().decode(input.longString("base64"));
         } catch (IllegalArgumentException notBase64) {
             throw JsonInput.refusal("'base64' is no base64.");
         }

@@ -1,99 +1,111 @@
 package io.trivet.rest.batch;
 
+import io.trivet.register.row.Action;
 import io.trivet.register.row.Bytes;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.DataPlane.Terms;
+import io.trivet.rest.http.Admission;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import io.trivet.rest.http.Response;
-import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** A batch that is under way: many keys at once, and the operations on one key one after the other. */
 final class BatchRun {
-    /** A few large batches must be no more to carry than many clients that send one operation each. */
-    private static final int AT_ONCE = 64;
+    /** Large values of one batch go one after the other, so that other clients get their turns between them. */
+    private static final int BYTES_AT_ONCE = 256 << 10;
 
     private final DataPlane data;
     private final List<BatchItem> items;
-    private final Iterator<List<Integer>> keys;
-    private final long begun = System.nanoTime();
-    private final long timeoutMillis;
+    private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
+    private final BatchPace pace;
     private final BatchAnswers answers;
-    private final JsonObject[] results;
     private final Set<Bytes> unknown = new HashSet<>();
     private final Promise<Response> end = Promise.promise();
-    private int left;
+    private int underWay;
+    private long bytesUnderWay;
+    private boolean starting;
 
-    BatchRun(DataPlane data, List<BatchItem> items, long timeoutMillis) {
+    BatchRun(DataPlane data, List<BatchItem> items, BatchPace pace, Admission.Ticket ticket) {
         this.data = data;
         this.items = items;
-        this.timeoutMillis = timeoutMillis;
-        this.answers = new BatchAnswers(data.settings().sizes().batch());
-        this.results = new JsonObject[items.size()];
-        this.left = items.size();
-        this.keys = byKey(items);
+        this.pace = pace;
+        this.answers = new BatchAnswers(items.size(), data.settings().sizes().batch(), ticket);
+        byKey(items).forEach(operations -> keys.add(operations.iterator()));
     }
 
-    private static Iterator<List<Integer>> byKey(List<BatchItem> items) {
+    private static Collection<List<Integer>> byKey(List<BatchItem> items) {
         Map<Bytes, List<Integer>> byKey = new LinkedHashMap<>();
         for (int i = 0; i < items.size(); i++) {
             byKey.computeIfAbsent(items.get(i).key(), key -> new ArrayList<>()).add(i);
         }
-        return byKey.values().iterator();
+        return byKey.values();
     }
 
     Future<Response> begin() {
-        for (int i = 0; i < AT_ONCE; i++) {
-            goOn(Collections.emptyIterator());
-        }
+        startMore();
         return end.future();
     }
 
-    /**
-     * The rest of what is to be done with one key, and then the next keys. A loop, and no chain of futures: a thousand
-     * operations that are refused at once must not nest.
-     */
-    private void goOn(Iterator<Integer> rest) {
-        Iterator<Integer> operations = rest;
-        while (operations.hasNext() || keys.hasNext()) {
-            if (!operations.hasNext()) {
-                operations = keys.next().iterator();
-            }
-            int index = operations.next();
-            BatchItem item = items.get(index);
-            Future<JsonObject> one = unknown.contains(item.key()) ? held() : run(item);
-            if (!one.isComplete()) {
-                Iterator<Integer> following = operations;
-                one.onComplete(result -> {
-                    finish(index, result);
-                    goOn(following);
-                });
-                return;
-            }
-            finish(index, one);
+    /** A loop instead of recursion: a thousand operations may be refused as soon as they start. */
+    private void startMore() {
+        if (starting) {
+            return;
+        }
+        starting = true;
+        while (!keys.isEmpty() && underWay < pace.atOnce() && bytesUnderWay < BYTES_AT_ONCE) {
+            startNext(keys.poll());
+        }
+        starting = false;
+        if (underWay == 0 && !end.future().isComplete()) {
+            end.complete(answers.response());
         }
     }
 
-    private Future<JsonObject> run(BatchItem item) {
-        long spent = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        long millis = timeoutMillis - spent;
-        if (millis <= 0) {
+    private void startNext(Iterator<Integer> operationsOfKey) {
+        int index = operationsOfKey.next();
+        BatchItem item = items.get(index);
+        int bytes = item.action() instanceof Action.Put put ? put.value().length() : 0;
+        long millis = pace.millisLeft();
+        underWay++;
+        bytesUnderWay += bytes;
+        Future.succeededFuture()
+                .compose(now -> unknown.contains(item.key()) ? held() : run(item, millis))
+                .andThen(result -> {
+                    if (result.succeeded()) {
+                        answers.set(index, item, result.result());
+                    }
+                })
+                .onComplete(result -> {
+                    underWay--;
+                    bytesUnderWay -= bytes;
+                    pace.finished(millis - pace.millisLeft());
+                    if (result.failed()) {
+                        failed(index, result.cause());
+                    }
+                    if (operationsOfKey.hasNext()) {
+                        keys.addFirst(operationsOfKey);
+                    }
+                    startMore();
+                });
+    }
+
+    private Future<JsonObject> run(BatchItem item, long millis) {
+        if (pace.isTooLate()) {
             return Future.failedFuture(new Refusal(
-                    ProblemType.UNAVAILABLE, "The batch's time was over before this was begun. Send it again."));
+                    ProblemType.UNAVAILABLE,
+                    "The batch ran out of time before this operation started. Nothing was changed. Send it again."));
         }
         if (item.isRead()) {
             return data.readLinearizable(item.key(), millis).map(answers::seen);
@@ -110,22 +122,15 @@ final class BatchRun {
                         + " begun. Settle that one first."));
     }
 
-    private void finish(int index, AsyncResult<JsonObject> result) {
-        Bytes key = items.get(index).key();
-        if (result.succeeded()) {
-            results[index] = result.result();
-        } else if (result.cause() instanceof Refusal refusal) {
-            results[index] = BatchAnswers.refused(refusal);
+    private void failed(int index, Throwable cause) {
+        BatchItem item = items.get(index);
+        if (cause instanceof Refusal refusal) {
+            answers.set(index, item, BatchAnswers.refused(refusal));
             if (refusal.type().isUnknown()) {
-                unknown.add(key);
+                unknown.add(item.key());
             }
         } else {
-            end.tryFail(result.cause());
-            return;
-        }
-        results[index].put("key", key.text());
-        if (--left == 0) {
-            end.tryComplete(Response.json(200, new JsonObject().put("results", new JsonArray(Arrays.asList(results)))));
+            end.tryFail(cause);
         }
     }
 }

@@ -60,7 +60,7 @@ record Envelope(Optional<Bytes> key, Bytes value, String type, long version) {
                 return Bytes.of(input.verbatim());
             }
             type = MediaType.TEXT;
-            return Bytes.of(Utf8.encode(input.string("value"))
+            return Bytes.of(Utf8.encode(input.longString("value"))
                     .orElseThrow(() -> JsonInput.refusal("The value holds half a surrogate pair, which is no text.")));
         }
 

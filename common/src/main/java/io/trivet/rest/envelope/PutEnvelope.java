@@ -14,6 +14,7 @@ import io.trivet.rest.data.Written;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.http.Endpoint;
 import io.trivet.rest.http.Response;
+import io.trivet.rest.json.ContentParser;
 import io.trivet.rest.json.JsonInput;
 import io.trivet.rest.json.JsonSplice;
 import io.trivet.rest.json.ValueJson;
@@ -29,9 +30,11 @@ public final class PutEnvelope implements Endpoint {
 
     private final DataPlane data;
     private final Replication replication;
+    private final ContentParser parser;
     private final boolean keyInPath;
 
-    public PutEnvelope(DataPlane data, Replication replication, boolean keyInPath) {
+    public PutEnvelope(DataPlane data, Replication replication, ContentParser parser, boolean keyInPath) {
+        this.parser = parser;
         this.data = data;
         this.replication = replication;
         this.keyInPath = keyInPath;
@@ -39,8 +42,14 @@ public final class PutEnvelope implements Endpoint {
 
     @Override
     public Future<Response> serve(Call call) {
-        Envelope envelope =
-                Envelope.read(call.content(), data.settings().sizes().value());
+        int maxValue = data.settings().sizes().value();
+        return parser.parse(call.content(), content -> Envelope.read(content, maxValue))
+                .compose(envelope -> put(call, envelope));
+    }
+
+    private Future<Response> put(Call call, Envelope envelope) {
+        // The value is read back for the answer.
+        call.ticket().reserveAnswer(envelope.value().length());
         Bytes key = key(call, envelope);
         Terms terms = data.terms(call);
         Condition fields = terms.condition();

@@ -1,24 +1,36 @@
 package io.trivet.rest.http;
 
+import io.trivet.memory.MemoryBudget;
+import io.trivet.memory.MemoryBudget.Priority;
+import io.trivet.register.row.Content;
 import io.trivet.rest.port.RestSettings.Load;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How much one process takes on at once: requests, and bytes of content. All its event loops share it. What is over the
- * limit is refused before anything of it is read, so that a flood costs next to nothing and what was accepted is
- * served.
+ * Limits the requests that one node works on, in number and in bytes. A request above a limit is refused before its
+ * content is read. So a flood costs little, and admitted requests are served. All event loops share it.
  */
 public final class Admission {
-    private final Load limits;
+    /** Large requests leave this part of the clients' memory to small ones. */
+    private static final int PART_FOR_SMALL = 16;
+
+    /** A request that needs more than this is bulk work, which gives way to single values. */
+    private static final int BULK = 3 << 20;
+
+    private final MemoryBudget clients;
+    private final MemoryBudget memory;
     private final Throttle throttle;
     private final AtomicInteger requests = new AtomicInteger();
-    private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
 
-    /** @param slowMillis operations that take longer are too many at once */
-    public Admission(Load limits, long slowMillis) {
-        this.limits = limits;
+    /**
+     * @param slowMillis operations that take longer are too many at once
+     * @param clients the part of the node's memory budget that is for clients
+     */
+    public Admission(Load limits, long slowMillis, MemoryBudget clients) {
+        this.clients = clients;
+        this.memory = clients.part(limits.bytes());
         this.throttle = new Throttle(limits.requests(), slowMillis, System.nanoTime());
     }
 
@@ -37,7 +49,7 @@ public final class Admission {
     }
 
     public long bytes() {
-        return bytes.get();
+        return memory.used();
     }
 
     /** How many requests were refused so far. */
@@ -45,29 +57,27 @@ public final class Admission {
         return refused.get();
     }
 
-    /** Has a request tell what it wants, or throws. It takes up no place yet: whoever sends slowly keeps nobody out. */
-    Ticket open() {
-        if (requests.get() >= limit() || isFull()) {
+    /** Throws if the node is overloaded. The request takes no place yet, so a slow sender keeps nobody out. */
+    void check() {
+        if (requests.get() >= limit() || !memory.hasRoom(0, Priority.SMALL)) {
             throw overloaded();
         }
+    }
+
+    public Ticket ticket() {
         return new Ticket();
     }
 
-    /** Whether contents and answers hold all that they may. Those that are read slowly keep others out, too. */
-    boolean isFull() {
-        return bytes.get() > limits.bytes();
-    }
-
-    Refusal overloaded() {
+    public Refusal overloaded() {
         refused.incrementAndGet();
         return new Refusal(
                 ProblemType.OVERLOADED,
-                "This node has as many requests under way as it may, so this one was refused before it was looked at;"
-                        + " nothing was done. Send it again after a while, or to another node.");
+                "This node is overloaded: it holds too many requests or bytes. Nothing was changed."
+                        + " Retry in a second, or ask another node.");
     }
 
-    /** What a request takes up, until it is released. Belongs to the request's event loop. */
-    final class Ticket {
+    /** The place and the bytes of one request. Belongs to the request's event loop. */
+    public final class Ticket {
         private long held;
         private boolean inside;
         private boolean released;
@@ -83,27 +93,45 @@ public final class Admission {
             inside = true;
         }
 
-        /** Makes room for content that is to come, or throws. */
-        void reserve(long more) {
-            if (bytes.addAndGet(more) > limits.bytes()) {
-                bytes.addAndGet(-more);
+        /** Throws if {@link #reserve} would throw now. */
+        void checkRoom(long more) {
+            checkRoom(more, held + more > BULK ? Priority.BULK : Priority.NEW_REQUEST);
+        }
+
+        private void checkRoom(long more, Priority ofLarge) {
+            boolean fits = held + more <= Content.LARGE
+                    ? memory.hasRoom(more, Priority.SMALL)
+                    : memory.hasRoom(more, ofLarge)
+                            && clients.used() + more <= clients.limit() - clients.limit() / PART_FOR_SMALL;
+            if (!fits) {
                 throw overloaded();
             }
-            held += more;
         }
 
-        /** Counts what is there already, and can no longer be refused. */
-        void hold(long more) {
-            bytes.addAndGet(more);
-            held += more;
+        /** Makes room for content that is about to arrive, or throws. */
+        public void reserve(long more) {
+            checkRoom(more);
+            resize(held + more);
         }
 
-        void release() {
+        /** Makes room for an answer, or throws. */
+        public void reserveAnswer(long more) {
+            checkRoom(more, Priority.TRANSFER);
+            resize(held + more);
+        }
+
+        /** Counts exactly this many bytes from now on. They exist already and cannot be refused. */
+        void resize(long bytes) {
             if (!released) {
-                released = true;
-                requests.addAndGet(inside ? -1 : 0);
-                bytes.addAndGet(-held);
+                memory.reserve(bytes - held);
+                held = bytes;
             }
+        }
+
+        public void release() {
+            resize(0);
+            requests.addAndGet(inside && !released ? -1 : 0);
+            released = true;
         }
     }
 }

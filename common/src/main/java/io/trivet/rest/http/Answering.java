@@ -1,5 +1,6 @@
 package io.trivet.rest.http;
 
+import io.trivet.rest.port.RestSettings.Times;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -8,6 +9,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.util.function.LongSupplier;
 
 /** Sends answers, each with the fields that all have. */
@@ -25,13 +27,13 @@ final class Answering {
     private static final CharSequence SANDBOX = HttpHeaders.createOptimized("sandbox; default-src 'none'");
 
     private final Vertx vertx;
-    private final long lingerMillis;
+    private final Times times;
     private final LongSupplier wallClock;
     private final HttpDate date = new HttpDate();
 
-    Answering(Vertx vertx, long lingerMillis, LongSupplier wallClock) {
+    Answering(Vertx vertx, Times times, LongSupplier wallClock) {
         this.vertx = vertx;
-        this.lingerMillis = lingerMillis;
+        this.times = times;
         this.wallClock = wallClock;
     }
 
@@ -64,7 +66,7 @@ final class Answering {
                 .add(SECURITY_POLICY, SANDBOX);
     }
 
-    private static Future<Void> end(HttpServerRequest request, Response answer) {
+    private Future<Void> end(HttpServerRequest request, Response answer) {
         if (answer.stream().isPresent()) {
             return stream(request, answer.stream().get());
         }
@@ -76,7 +78,14 @@ final class Answering {
             }
             return request.response().end();
         }
-        return request.response().end(Buffer.buffer(content));
+        return content.length > LargeAnswer.PIECE
+                ? LargeAnswer.send(request, content, vertx, times.content())
+                : request.response().end(Buffer.buffer(content));
+    }
+
+    /** Closes the connection and drops its unsent bytes. A normal close would wait until the client has read them. */
+    static void abort(HttpServerRequest request) {
+        ((ConnectionBase) request.connection()).channelHandlerContext().close();
     }
 
     private static Future<Void> stream(HttpServerRequest request, Stream stream) {
@@ -92,14 +101,14 @@ final class Answering {
             stream.over();
             over.tryComplete();
         });
-        stream.begin(response);
+        stream.begin(response, () -> abort(request));
         return over.future();
     }
 
     /** Closing at once could reset the connection and take the answer with it: the rest is thrown away for a while. */
     private void linger(HttpServerRequest request, boolean closes) {
         request.handler(thrownAway -> {});
-        long timer = vertx.setTimer(lingerMillis, over -> request.connection().close());
+        long timer = vertx.setTimer(times.linger(), over -> request.connection().close());
         request.exceptionHandler(broken -> vertx.cancelTimer(timer));
         request.endHandler(ended -> {
             vertx.cancelTimer(timer);

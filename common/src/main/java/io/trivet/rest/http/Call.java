@@ -9,9 +9,16 @@ import java.util.Optional;
  * A request that has been read whole.
  *
  * @param variable what the path's variable stands for, not decoded
+ * @param ticket counts the memory that the request holds
  * @param gone when the client is, before it was answered; only where answers are held back
  */
-public record Call(MultiMap headers, String variable, Query query, byte[] content, Optional<Future<Void>> gone) {
+public record Call(
+        MultiMap headers,
+        String variable,
+        Query query,
+        byte[] content,
+        Admission.Ticket ticket,
+        Optional<Future<Void>> gone) {
     /** The value of a field that may come only once. */
     public Optional<String> header(CharSequence name) {
         List<String> values = headers.getAll(name);

@@ -7,7 +7,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Arrays;
-import java.util.Optional;
 
 /** Reads the content of one request: all of it or, when it breaks off, is too long or too slow, nothing. */
 final class ContentReader {
@@ -18,25 +17,27 @@ final class ContentReader {
     private final HttpServerRequest request;
     private final int limit;
     private final int most;
-    private final Optional<Ticket> ticket;
+    private final boolean chunked;
+    private final Ticket ticket;
     private final Promise<byte[]> end = Promise.promise();
     private byte[] bytes;
     private int size;
 
-    private ContentReader(HttpServerRequest request, Framing framing, int limit, Optional<Ticket> ticket) {
+    private ContentReader(HttpServerRequest request, Framing framing, int limit, Ticket ticket) {
         this.request = request;
         this.limit = limit;
         this.ticket = ticket;
-        boolean chunked = framing.length() == Framing.CHUNKED;
+        this.chunked = framing.length() == Framing.CHUNKED;
         this.most = chunked ? limit : (int) framing.length();
         this.bytes = new byte[chunked ? 0 : Math.min(most, ANNOUNCED_BYTES)];
     }
 
     /** The framing has been checked. Fails with a {@link Refusal}. */
     static Future<byte[]> read(
-            HttpServerRequest request, Framing framing, int limit, Optional<Ticket> ticket, Vertx vertx, long millis) {
+            HttpServerRequest request, Framing framing, int limit, Ticket ticket, Vertx vertx, long millis) {
+        ticket.checkRoom(Math.max(0, framing.length()));
         ContentReader reader = new ContentReader(request, framing, limit, ticket);
-        ticket.ifPresent(room -> room.reserve(reader.bytes.length));
+        ticket.reserve(reader.bytes.length);
         return reader.begin(framing, vertx, millis);
     }
 
@@ -55,7 +56,12 @@ final class ContentReader {
                 end.future().onComplete(done -> vertx.cancelTimer(timer));
             }
         });
-        return end.future();
+        return end.future().andThen(done -> detach());
+    }
+
+    /** An idle connection may still refer to its last request, which must not keep the content in memory. */
+    private void detach() {
+        request.handler(null).endHandler(null).exceptionHandler(null);
     }
 
     private void add(Buffer more) {
@@ -77,8 +83,9 @@ final class ContentReader {
             throw Framing.tooLarge(limit);
         }
         if (size + more > bytes.length) {
-            int room = Math.min(most, Math.max(Math.max(FIRST_BYTES, size + more), 2 * size));
-            ticket.ifPresent(place -> place.reserve(room - bytes.length));
+            // An announced length is reserved in one step. Otherwise many uploads would each get half and all fail.
+            int room = chunked ? Math.min(most, Math.max(Math.max(FIRST_BYTES, size + more), 2 * size)) : most;
+            ticket.reserve(room - bytes.length);
             bytes = Arrays.copyOf(bytes, room);
         }
     }

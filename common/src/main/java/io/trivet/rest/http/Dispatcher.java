@@ -30,7 +30,7 @@ public final class Dispatcher implements Handler<HttpServerRequest> {
         this.guard = new Guard(settings.access());
         this.admission = admission;
         this.instruments = instruments;
-        this.answering = new Answering(vertx, settings.times().linger(), wallClock);
+        this.answering = new Answering(vertx, settings.times(), wallClock);
     }
 
     @Override

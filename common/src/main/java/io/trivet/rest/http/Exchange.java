@@ -2,7 +2,6 @@ package io.trivet.rest.http;
 
 import io.trivet.rest.http.Admission.Ticket;
 import io.trivet.rest.http.RouteTable.Match;
-import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpHeaders;
@@ -17,16 +16,21 @@ final class Exchange {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     private static final String NO_ROUTE = "none";
 
+    /** Smaller views are always answered: operators need them most when the node is overloaded. */
+    private static final int LARGE_VIEW = 256 << 10;
+
     private final Dispatcher server;
     private final HttpServerRequest request;
     private final long begun = System.nanoTime();
-    private Optional<Ticket> ticket = Optional.empty();
+    private final Ticket ticket;
+    private boolean data;
     private String route = NO_ROUTE;
     private boolean waits;
 
     Exchange(Dispatcher server, HttpServerRequest request) {
         this.server = server;
         this.request = request;
+        this.ticket = server.admission.ticket();
     }
 
     void begin() {
@@ -60,8 +64,9 @@ final class Exchange {
         query.only(found.parameters());
         Framing framing = Framing.of(request);
         framing.check(request.headers(), found.contentLimit());
-        if (found.kind() == Route.Kind.DATA) {
-            ticket = Optional.of(server.admission.open());
+        data = found.kind() == Route.Kind.DATA;
+        if (data) {
+            server.admission.check();
         }
         waits = found.mayWait(query);
         if (waits) {
@@ -69,10 +74,14 @@ final class Exchange {
         }
         content(framing, found.contentLimit())
                 .compose(bytes -> {
-                    ticket.filter(outside -> !waits).ifPresent(Ticket::enter);
-                    return found.endpoint().serve(new Call(request.headers(), match.variable(), query, bytes, gone()));
+                    if (data && !waits) {
+                        ticket.enter();
+                    }
+                    return found.endpoint()
+                            .serve(new Call(request.headers(), match.variable(), query, bytes, ticket, gone()));
                 })
-                .onComplete(this::served);
+                .map(this::reserved)
+                .onComplete(result -> answer(result.succeeded() ? result.result() : responseTo(result.cause())));
     }
 
     private Optional<Future<Void>> gone() {
@@ -92,13 +101,13 @@ final class Exchange {
         return ContentReader.read(request, framing, limit, ticket, server.vertx, millis);
     }
 
-    /** One change may answer very many who wait, and nobody knows how fast they read. */
-    private void served(AsyncResult<Response> result) {
-        if (waits && server.admission.isFull()) {
-            refuse(server.admission.overloaded());
-        } else {
-            answer(result.succeeded() ? result.result() : responseTo(result.cause()));
+    /** The answer to a read is refused if it does not fit. The answer to a write is not: the write has taken effect. */
+    private Response reserved(Response response) {
+        int bytes = response.content().length;
+        if (request.method().equals(HttpMethod.GET) && (data || bytes > LARGE_VIEW)) {
+            ticket.reserveAnswer(bytes);
         }
+        return response;
     }
 
     private Response withoutRoute(Target target) {
@@ -126,13 +135,14 @@ final class Exchange {
     private void answer(Response response) {
         if (request.response().headWritten()) {
             // What followed its header made no sense, and was refused by another exchange.
-            ticket.ifPresent(Ticket::release);
+            ticket.release();
             return;
         }
-        ticket.ifPresent(held -> held.hold(response.content().length));
+        ticket.resize(response.content().length);
+        int status = response.status();
         server.answering.send(request, response).onComplete(sent -> {
-            ticket.ifPresent(Ticket::release);
-            server.instruments.answered(route, request.method().name(), response.status(), System.nanoTime() - begun);
+            ticket.release();
+            server.instruments.answered(route, request.method().name(), status, System.nanoTime() - begun);
         });
     }
 }

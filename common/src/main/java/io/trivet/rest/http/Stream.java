@@ -4,8 +4,12 @@ import io.vertx.core.http.HttpServerResponse;
 
 /** Content that comes bit by bit, for as long as the client listens. */
 public interface Stream {
-    /** The header has been made; from now on content may be written, and in the end the response is ended. */
-    void begin(HttpServerResponse response);
+    /**
+     * Starts the content. The header is ready.
+     *
+     * @param abort closes the connection and drops its unsent bytes
+     */
+    void begin(HttpServerResponse response, Runnable abort);
 
     /** The client is gone, or wanted the header only. */
     void over();

@@ -42,7 +42,7 @@ public final class Utf8 {
     /** Empty when the text holds half a surrogate pair, which no UTF-8 can express. */
     public static Optional<byte[]> encode(String text) {
         try {
-            ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+            ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text.toCharArray()));
             byte[] bytes = new byte[encoded.remaining()];
             encoded.get(bytes);
             return Optional.of(bytes);

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import io.trivet.rest.http.Utf8;
@@ -16,7 +18,16 @@ import java.util.Set;
 
 /** Reads a request's JSON from front to back. What is not expected is refused, duplicate members included. */
 public final class JsonInput {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** The largest allowed value fits as base64. A string takes several times its length while it is read. */
+    private static final int MAX_STRING = 3 << 20;
+
+    /** Keys, types and conditions are no longer in JSON than in a request's header. */
+    private static final int MAX_SHORT_STRING = 16 << 10;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxStringLength(MAX_STRING).build())
+            .build();
 
     private final byte[] content;
     private final JsonParser parser;
@@ -120,8 +131,21 @@ public final class JsonInput {
     }
 
     public String string(String name) throws IOException {
+        String text = longString(name);
+        if (text.length() > MAX_SHORT_STRING) {
+            throw refusal("'" + name + "' is too long.");
+        }
+        return text;
+    }
+
+    /** Reads a string that holds a value. */
+    public String longString(String name) throws IOException {
         expect(JsonToken.VALUE_STRING, "'" + name + "' is a string.");
-        return parser.getText();
+        try {
+            return parser.getText();
+        } catch (StreamConstraintsException tooLong) {
+            throw new Refusal(ProblemType.CONTENT_TOO_LARGE, "'" + name + "' is longer than MAX_VALUE_SIZE allows.");
+        }
     }
 
     public long integer(String name) throws IOException {

@@ -26,7 +26,8 @@ public final class IncrementKey implements Endpoint {
     public Future<Response> serve(Call call) {
         if (PostKey.isMeant(call.query())) {
             String whole = call.variable() + "/increment";
-            return post.serve(new Call(call.headers(), whole, call.query(), call.content(), call.gone()));
+            return post.serve(
+                    new Call(call.headers(), whole, call.query(), call.content(), call.ticket(), call.gone()));
         }
         call.query().only(PARAMETERS);
         return counting.count(Keys.ofPath(call.variable()), call.query().get("by"), call);

@@ -1,5 +1,7 @@
 package io.trivet.rest.port;
 
+import io.trivet.memory.MemoryBudget;
+import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.node.HttpSettings;
 import io.trivet.node.settings.Configuration;
 import io.trivet.node.settings.Kind;
@@ -44,7 +46,7 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             SOME,
             "64MiB",
             "How many bytes of content the requests under way and their answers may hold; what is over it is refused"
-                    + " with 503.");
+                    + " with 503. They never get more than 3/16 of the heap.");
     private static final Setting<Integer> MAX_CONNECTIONS = Setting.of(
             "MAX_CONNECTIONS",
             Kinds.count(1, 1_000_000),
@@ -52,8 +54,11 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             "How many clients may be connected; one more is turned away.");
     private static final Setting<Duration> REQUEST_TIMEOUT =
             Setting.of("REQUEST_TIMEOUT", TIMEOUT, "5s", "How long a request that names no `timeout` may take.");
-    private static final Setting<Duration> CONTENT_TIMEOUT =
-            Setting.of("CONTENT_TIMEOUT", AWHILE, "30s", "How long the content of a request may take to arrive.");
+    private static final Setting<Duration> CONTENT_TIMEOUT = Setting.of(
+            "CONTENT_TIMEOUT",
+            AWHILE,
+            "30s",
+            "How long the content of a request may take to arrive, and a client to read a large answer.");
     private static final Setting<Duration> IDLE_TIMEOUT = Setting.of(
             "IDLE_TIMEOUT", LONGER_THAN_ANY_CALL, "60s", "A connection on which nothing moves for so long is closed.");
 
@@ -63,6 +68,13 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
                     && settings.get(MAX_BATCH_SIZE) <= settings.get(MAX_REQUEST_BYTES),
             "MAX_VALUE_SIZE is at most MAX_BATCH_SIZE, and that at most MAX_REQUEST_BYTES: what is allowed by one has"
                     + " to fit into the next.");
+
+    private static final Rule BATCH_FITS_HEAP = new Rule(
+            List.of(MAX_BATCH_SIZE),
+            settings -> settings.get(MAX_BATCH_SIZE)
+                    <= Priority.BULK.of(MemoryBudget.ofHeap().limit()),
+            "MAX_BATCH_SIZE is more than a tenth of the heap, so such a batch would always be refused."
+                    + " Lower it, or give Java more memory with -Xmx.");
 
     public static final SettingGroup GROUP = new SettingGroup(
             "Limits of HTTP",
@@ -75,7 +87,7 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
                     REQUEST_TIMEOUT,
                     CONTENT_TIMEOUT,
                     IDLE_TIMEOUT),
-            List.of(SIZES_FIT));
+            List.of(SIZES_FIT, BATCH_FITS_HEAP));
 
     public static final RestSettings DEFAULTS =
             new RestSettings(Sizes.DEFAULTS, Load.DEFAULTS, Times.DEFAULTS, Access.DEFAULTS);

@@ -4,29 +4,39 @@ import io.trivet.rest.http.Stream;
 import io.trivet.watch.hub.Listener;
 import io.trivet.watch.hub.Subscription;
 import io.trivet.watch.hub.Told;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import java.util.ArrayDeque;
+import java.util.LinkedList;
 import java.util.Optional;
 
 /**
- * One client's stream of events. What it does not read waits for it, up to a bound; over that the client is cut off,
- * with an event that says so.
+ * One client's stream of events. Events that the client has not read wait in a backlog. If the backlog grows too large,
+ * the stream ends with an event that says so.
  */
 final class EventStream implements Stream, Listener {
+    /** Each connection gets its own copy of what is written, so it gets only this much at a time. */
+    private static final int PIECE = 16 << 10;
+
     private final EventText texts;
-    private final int most;
-    private final ArrayDeque<Buffer> backlog = new ArrayDeque<>();
+    private final EventStreams streams;
+    private final int maxBacklog;
+
+    /** Linked, because an array would keep its largest size for as long as the client stays. */
+    private final LinkedList<Buffer> backlog = new LinkedList<>();
+
     private Optional<HttpServerResponse> response = Optional.empty();
     private Optional<Subscription> subscription = Optional.empty();
-    private long waiting;
-    private long onItsWay;
-    private boolean full;
+    private Optional<Buffer> unsent = Optional.empty();
+    private Runnable abort = () -> {};
+    private long backlogBytes;
+    private int writtenOfFirst;
+    private boolean ending;
 
-    /** @param most bytes that may wait */
-    EventStream(EventText texts, int most) {
+    EventStream(EventText texts, EventStreams streams, int maxBacklog) {
         this.texts = texts;
-        this.most = most;
+        this.streams = streams;
+        this.maxBacklog = maxBacklog;
     }
 
     void subscribed(Subscription present) {
@@ -34,78 +44,135 @@ final class EventStream implements Stream, Listener {
     }
 
     @Override
-    public void begin(HttpServerResponse made) {
+    public void begin(HttpServerResponse made, Runnable abortConnection) {
         response = Optional.of(made);
-        made.drainHandler(drained -> drain(made));
-        write(made, EventText.BEGIN);
+        abort = abortConnection;
+        streams.opened(this);
+        add(EventText.BEGIN);
+        write();
     }
 
     @Override
     public void over() {
-        subscription.ifPresent(Subscription::end);
-        subscription = Optional.empty();
+        unsubscribe();
         response = Optional.empty();
-        backlog.clear();
-        waiting = 0;
+        dropBacklog(0);
+        sent();
+        streams.closed(this);
+    }
+
+    void abort() {
+        over();
+        abort.run();
     }
 
     @Override
     public void told(Told told) {
-        response.ifPresent(open -> {
-            offer(open, texts.of(told));
-            // Unless that was too much, and it has ended already.
-            if (told instanceof Told.End && response.isPresent()) {
-                end(open, Buffer.buffer());
-            }
-        });
-    }
-
-    /**
-     * Then whatever it is told next is written at once, and counts for no backlog. Vert.x calls its queue full when 16
-     * writes wait in it, however long they are, and one may be all that a partition has to tell: so bytes count, too.
-     */
-    @Override
-    public boolean hasRoom() {
-        return !full
-                && backlog.isEmpty()
-                && response.filter(open -> !open.writeQueueFull()).isPresent();
-    }
-
-    private void offer(HttpServerResponse open, Buffer text) {
-        if (backlog.isEmpty() && !open.writeQueueFull()) {
-            write(open, text);
+        Buffer text = texts.of(told);
+        boolean fits = streams.makeRoomFor(text);
+        if (response.isEmpty() || ending) {
             return;
         }
-        backlog.add(text);
-        waiting += text.length();
-        if (waiting > most) {
-            backlog.clear();
-            end(open, EventText.SLOW);
+        if (told instanceof Told.End) {
+            end(text);
+        } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
+            // An event that is partly written is finished, so that the client can read the reason.
+            dropBacklog(writtenOfFirst > 0 ? 1 : 0);
+            end(EventText.SLOW);
+        } else {
+            add(text);
+            streams.writeSoon(this);
         }
     }
 
-    private void drain(HttpServerResponse open) {
-        while (!backlog.isEmpty() && !open.writeQueueFull()) {
-            Buffer text = backlog.poll();
-            waiting -= text.length();
-            write(open, text);
+    /** The text being written does not count against the backlog: one partition may tell more than the limit at once. */
+    private int firstLength() {
+        return backlog.isEmpty() ? 0 : backlog.getFirst().length();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return response.isPresent() && !ending && !isBlocked() && backlogBytes <= maxBacklog / 4;
+    }
+
+    /** Whether the connection has not taken the last piece yet. */
+    boolean isBlocked() {
+        return unsent.isPresent();
+    }
+
+    /** Writes as much of the backlog as the connection takes. */
+    void write() {
+        while (!isBlocked() && !backlog.isEmpty()) {
+            Buffer piece = nextPiece();
+            Future<Void> written = response.orElseThrow().write(piece);
+            if (!written.isComplete() && response.isPresent()) {
+                await(piece, written);
+            }
+        }
+        if (ending && !isBlocked()) {
+            Optional<HttpServerResponse> open = response;
+            over();
+            open.ifPresent(HttpServerResponse::end);
         }
     }
 
-    /** Once it is full all has to go first: for a little room much would be fetched that finds none. */
-    private void write(HttpServerResponse open, Buffer text) {
-        onItsWay += text.length();
-        full |= onItsWay > most / 4;
-        open.write(text).onComplete(written -> {
-            onItsWay -= text.length();
-            full &= onItsWay > 0;
+    private void await(Buffer piece, Future<Void> written) {
+        unsent = Optional.of(piece);
+        streams.hold(piece);
+        written.onComplete(result -> {
+            sent();
+            write();
         });
+        if (streams.isOverLimit()) {
+            abort();
+        }
     }
 
-    /** After what waits: that is dropped if the client does not read, and then it was told in whole blocks. */
-    private void end(HttpServerResponse open, Buffer last) {
-        backlog.forEach(open::write);
-        over();
-        open.end(last);
+    private void sent() {
+        unsent.ifPresent(streams::release);
+        unsent = Optional.empty();
+    }
+
+    private Buffer nextPiece() {
+        Buffer piece = Buffer.buffer((int) Math.min(PIECE, backlogBytes - writtenOfFirst));
+        while (piece.length() < PIECE && !backlog.isEmpty()) {
+            int length = Math.min(PIECE - piece.length(), firstLength() - writtenOfFirst);
+            piece.appendBuffer(backlog.getFirst(), writtenOfFirst, length);
+            writtenOfFirst += length;
+            if (writtenOfFirst == firstLength()) {
+                writtenOfFirst = 0;
+                removed(backlog.removeFirst());
+            }
+        }
+        return piece;
+    }
+
+    private void add(Buffer text) {
+        streams.hold(text);
+        backlog.add(text);
+        backlogBytes += text.length();
+    }
+
+    private void dropBacklog(int keep) {
+        while (backlog.size() > keep) {
+            removed(backlog.removeLast());
+        }
+    }
+
+    private void removed(Buffer text) {
+        streams.release(text);
+        backlogBytes -= text.length();
+    }
+
+    private void end(Buffer last) {
+        ending = true;
+        unsubscribe();
+        add(last);
+        write();
+    }
+
+    private void unsubscribe() {
+        subscription.ifPresent(Subscription::end);
+        subscription = Optional.empty();
     }
 }

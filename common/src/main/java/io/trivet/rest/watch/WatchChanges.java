@@ -1,5 +1,7 @@
 package io.trivet.rest.watch;
 
+import io.trivet.memory.MemoryBudget;
+import io.trivet.register.host.Timing;
 import io.trivet.register.row.Bytes;
 import io.trivet.rest.data.ListTerms;
 import io.trivet.rest.http.Call;
@@ -20,8 +22,10 @@ public final class WatchChanges implements Endpoint {
 
     private final Watching watching;
     private final EventText texts = new EventText();
+    private final EventStreams streams;
 
-    public WatchChanges(Watching watching) {
+    public WatchChanges(Watching watching, Timing timing, MemoryBudget memory) {
+        this.streams = new EventStreams(timing, memory);
         this.watching = watching;
     }
 
@@ -30,7 +34,7 @@ public final class WatchChanges implements Endpoint {
         Wanted wanted = new Wanted(
                 Bytes.utf8(call.query().get("prefix").orElse("")),
                 call.query().get("values").map(ListTerms::flag).orElse(false));
-        EventStream stream = new EventStream(texts, watching.backlog());
+        EventStream stream = new EventStream(texts, streams, watching.backlog());
         stream.subscribed(watching.watchers().watch(wanted, since(call), stream).orElseThrow(WatchChanges::tooMany));
         return Future.succeededFuture(Response.stream("text/event-stream", stream));
     }

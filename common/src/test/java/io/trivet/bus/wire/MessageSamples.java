@@ -65,6 +65,7 @@ public class MessageSamples extends Samples {
                 () -> new Outcome.Done(reply()),
                 () -> new Outcome.Found(perhaps(this::row)),
                 () -> new NotTaken(reasons[random.nextInt(reasons.length)], random.nextInt(300) - 1, id()),
+                () -> new Outcome.TooLarge(1 << 20),
                 Outcome.Unknown::new);
     }
 

@@ -3,6 +3,7 @@ package io.trivet.node.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.junit5.VertxExtension;
@@ -28,7 +29,7 @@ final class InboxTest {
                         test.completeNow();
                     }
                 },
-                3);
+                new MemoryBudget(3));
         for (int i = 1; i <= 3; i++) {
             assertTrue(inbox.take(Buffer.buffer("" + i)));
         }
@@ -46,7 +47,7 @@ final class InboxTest {
                     test.verify(release::await);
                     handled.countDown();
                 },
-                4L << 20);
+                new MemoryBudget(4L << 20));
         assertTrue(inbox.take(LARGE));
         test.verify(begun::await);
         // The first has left the queue: the event loop stands still in it.

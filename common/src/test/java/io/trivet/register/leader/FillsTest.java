@@ -31,7 +31,7 @@ class FillsTest {
 
         private void next() {
             if (!end.future().isComplete()) {
-                fills.portion(this::bring).onComplete(rested -> next());
+                fills.portion(1, this::bring).onComplete(rested -> next());
             }
         }
 
@@ -95,11 +95,24 @@ class FillsTest {
         fills.run(() -> Promise.<Void>promise().future());
         fills.run(() -> Promise.<Void>promise().future());
         Promise<Void> slow = Promise.promise();
-        Future<Void> rested = fills.portion(slow::future);
+        Future<Void> rested = fills.portion(1, slow::future);
         timing.pass(60_000);
         slow.complete();
         assertFalse(rested.isComplete());
         timing.pass(2_000);
         assertTrue(rested.succeeded());
+    }
+
+    @Test
+    void aPortionWaitsWhileOthersHoldTooManyBytes() {
+        Promise<Void> large = Promise.promise();
+        fills.run(() -> Promise.<Void>promise().future());
+        fills.portion(4 << 20, large::future);
+        Future<Void> next = fills.portion(1, Future::succeededFuture);
+        timing.pass(1_000);
+        assertFalse(next.isComplete());
+        large.complete();
+        timing.pass(1_000);
+        assertTrue(next.succeeded());
     }
 }

@@ -24,16 +24,15 @@ import org.junit.jupiter.api.Test;
 class KeysTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final Settings SETTINGS =
-            new Settings(Settings.Times.DEFAULT, new Settings.Sizes(8, 4, 30, 0, 100, 100, 10));
+            new Settings(Settings.Times.DEFAULT, new Settings.Sizes(8, 4, 30, 50, 0, 100, 100, 10));
 
     private final Host host = Fakes.alone(new HandTiming(), SETTINGS);
-    private final Keys keys = new Leader(
-                    new Lane(host, RowCodec.PACKING),
-                    0,
-                    PartitionConfig.of(1, WorkerSet.of(1, 2, 3)),
-                    BALLOT,
-                    new NoOthers())
-            .keys();
+    private final Lane lane = new Lane(host, RowCodec.PACKING);
+    private Keys keys = keysOf(0);
+
+    private Keys keysOf(int partition) {
+        return new Leader(lane, partition, PartitionConfig.of(1, WorkerSet.of(1, 2, 3)), BALLOT, new NoOthers()).keys();
+    }
 
     private static final class NoOthers implements Ballots {
         @Override
@@ -91,5 +90,24 @@ class KeysTest {
         know("b", 20, true);
         assertFalse(used.isIdle());
         assertTrue(isKept("a"));
+    }
+
+    @Test
+    void thePartitionsOfALaneShareOneLimit() {
+        Keys first = keys;
+        know("a", 30, true);
+        keys = keysOf(1);
+        know("b", 30, true);
+        assertFalse(first.contains(Bytes.utf8("a")));
+        assertTrue(isKept("b"));
+    }
+
+    @Test
+    void noKeyIsLoadedWhileTooManyBytesCannotBeEvicted() {
+        know("a", 101, false);
+        assertTrue(keys.isCrowded(Bytes.utf8("b")));
+        assertFalse(lane.values().tryLoad(1));
+        keys.get(Bytes.utf8("a")).knowledge().heldNow();
+        assertTrue(lane.values().tryLoad(1));
     }
 }

@@ -26,7 +26,7 @@ class PackedTest {
     private static final int BESIDE_THE_ROW = 121;
     private static final int ROW = BESIDE_THE_ROW + RowCodec.PACKING.pack(row(1)).length;
     private static final Settings SETTINGS =
-            new Settings(Settings.Times.DEFAULT, new Settings.Sizes(8, 1, 1 << 20, 4 * ROW, 100, 100, 10));
+            new Settings(Settings.Times.DEFAULT, new Settings.Sizes(8, 1, 1 << 20, 1 << 20, 4 * ROW, 100, 100, 10));
 
     private final Lane lane = new Lane(Fakes.alone(new HandTiming(), SETTINGS), RowCodec.PACKING);
     private final Keys keys = keys(0);

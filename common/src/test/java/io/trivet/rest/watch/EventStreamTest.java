@@ -4,79 +4,112 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.memory.MemoryBudget;
+import io.trivet.register.Fakes.HandTiming;
 import io.trivet.watch.hub.Told;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerResponse;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Who comes back is told what it has missed while there is room, however little may wait for it. */
 class EventStreamTest {
-    private final EventStream stream = new EventStream(new EventText(), 10);
-    private final StringBuilder written = new StringBuilder();
-    private boolean full;
-    /** What becomes of the next that is written. */
-    private Future<Void> sent = Future.succeededFuture();
+    private static final Told LONG = new Told.Mark("x".repeat(100_000));
 
-    private void begin() {
-        begin(stream);
-    }
+    private final HandTiming timing = new HandTiming();
+    private final MemoryBudget memory = new MemoryBudget(4 << 20);
+    private final EventStreams streams = new EventStreams(timing, memory);
+    private final EventText texts = new EventText();
 
-    private void begin(EventStream one) {
-        ClassLoader loader = HttpServerResponse.class.getClassLoader();
-        one.begin((HttpServerResponse)
-                Proxy.newProxyInstance(loader, new Class<?>[] {HttpServerResponse.class}, this::respond));
-    }
+    private final class Client {
+        private final EventStream stream;
+        private final StringBuilder received = new StringBuilder();
+        private Promise<Void> reading = Promise.promise();
+        private int writes;
+        private boolean ended;
+        private boolean aborted;
 
-    private Object respond(Object response, Method method, Object[] arguments) {
-        return switch (method.getName()) {
-            case "writeQueueFull" -> full;
-            case "write", "end" -> {
-                written.append(arguments[0]);
-                yield sent;
-            }
-            default -> response;
-        };
-    }
+        Client(int backlog) {
+            stream = new EventStream(texts, streams, backlog);
+            assertFalse(stream.hasRoom(), "it has not begun");
+            reading.complete();
+            ClassLoader loader = HttpServerResponse.class.getClassLoader();
+            stream.begin(
+                    (HttpServerResponse)
+                            Proxy.newProxyInstance(loader, new Class<?>[] {HttpServerResponse.class}, this::respond),
+                    () -> aborted = true);
+        }
 
-    @Test
-    void thereIsRoomWhileNothingWaits() {
-        assertFalse(stream.hasRoom(), "it has not begun");
-        begin();
-        assertTrue(stream.hasRoom());
-        full = true;
-        assertFalse(stream.hasRoom());
-        stream.told(new Told.Alive());
-        full = false;
-        assertFalse(stream.hasRoom(), "that waits");
-    }
+        Client stopReading() {
+            reading = Promise.promise();
+            return this;
+        }
 
-    /** However few writes they are: Vert.x counts those. */
-    @Test
-    void whenTooManyBytesAreOnTheirWayAllHaveToGo() {
-        EventStream wide = new EventStream(new EventText(), 200);
-        begin(wide);
-        Promise<Void> first = Promise.promise();
-        sent = first.future();
-        wide.told(new Told.Ready(true, "17"));
-        assertTrue(wide.hasRoom(), "less than a quarter of 200");
-        Promise<Void> second = Promise.promise();
-        sent = second.future();
-        wide.told(new Told.Alive());
-        assertFalse(wide.hasRoom());
-        first.complete();
-        assertFalse(wide.hasRoom());
-        second.complete();
-        assertTrue(wide.hasRoom());
+        private Object respond(Object response, Method method, Object[] arguments) {
+            ended = method.getName().equals("end");
+            received.append(ended ? "" : arguments[0]);
+            writes++;
+            return reading.future();
+        }
     }
 
     @Test
-    void nobodyIsCutOffByWhatThereIsRoomFor() {
-        begin();
-        stream.told(new Told.Ready(true, "17"));
-        assertTrue(stream.hasRoom());
-        assertEquals("retry: 1000\n\nid: 17\nevent: ready\ndata: {\"resumed\":true}\n\n", written.toString());
+    void hasRoomOnlyWhileTheClientReads() {
+        Client client = new Client(10).stopReading();
+        assertTrue(client.stream.hasRoom());
+        client.stream.told(new Told.Alive());
+        assertFalse(client.stream.hasRoom());
+        client.reading.complete();
+        assertTrue(client.stream.hasRoom());
+    }
+
+    @Test
+    void sendsATextThatIsLongerThanTheBacklog() {
+        Client client = new Client(10).stopReading();
+        client.stream.told(LONG);
+        client.stream.told(new Told.Alive());
+        client.reading.complete();
+        assertEquals("retry: 1000\n\n" + texts.of(LONG) + ": alive\n\n", client.received.toString());
+    }
+
+    @Test
+    void finishesTheCurrentEventBeforeItEndsASlowStream() {
+        Client client = new Client(10).stopReading();
+        client.stream.told(LONG);
+        client.stream.told(LONG);
+        client.reading.complete();
+        assertEquals("retry: 1000\n\n" + texts.of(LONG) + EventText.SLOW, client.received.toString());
+        assertTrue(client.ended);
+        assertEquals(0, memory.used());
+    }
+
+    @Test
+    void disconnectsOnlySlowClientsWhenMemoryIsShort() {
+        Client slow = new Client(1 << 30).stopReading();
+        Client fast = new Client(1 << 30);
+        for (int i = 0; i < 20; i++) {
+            Told told = new Told.Mark("x".repeat(100_000));
+            fast.stream.told(told);
+            slow.stream.told(told);
+        }
+        assertTrue(slow.aborted);
+        assertEquals(13 + 20 * texts.of(LONG).length(), fast.received.length());
+        assertEquals(0, memory.used());
+    }
+
+    @Test
+    void manyStreamsShareOneTextAndGetSeveralEventsInOneWrite() {
+        List<Client> clients =
+                IntStream.range(0, 100).mapToObj(i -> new Client(1 << 20)).toList();
+        Told told = new Told.Mark("x".repeat(5_000));
+        for (int i = 0; i < 3; i++) {
+            clients.forEach(client -> client.stream.told(told));
+        }
+        assertTrue(memory.used() < 20_000, "bytes: " + memory.used());
+        timing.pass(1_000);
+        clients.forEach(client -> assertEquals(2, client.writes));
+        assertEquals(0, memory.used());
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import io.trivet.ListenerFailures;
 import io.trivet.register.host.Timing;
 
 /**
@@ -24,6 +25,10 @@ public final class VirtualTime {
     private long sequence;
     private long executed;
     private long executedBefore;
+
+    public VirtualTime() {
+        ListenerFailures.rethrowOnThisThread();
+    }
 
     public long now() {
         return now;

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -33,8 +34,10 @@ public final class Connections {
     }
 
     public Future<HttpClientResponse> send(RequestOptions options, Buffer content) {
-        return client.request(options)
-                .recover(failure -> Future.failedFuture(new NotSent(failure)))
-                .compose(sending -> sending.send(content));
+        return request(options).compose(sending -> sending.send(content));
+    }
+
+    public Future<HttpClientRequest> request(RequestOptions options) {
+        return client.request(options).recover(failure -> Future.failedFuture(new NotSent(failure)));
     }
 }

@@ -25,8 +25,8 @@ final class SharedServer implements ParameterResolver {
                 .getStore(NAMESPACE)
                 .computeIfAbsent(
                         PostgresServer.class, shared -> PostgresServer.temporary(SETTINGS), PostgresServer.class);
-        Database database = test.getStore(NAMESPACE)
-                .computeIfAbsent(Database.class, own -> new Database(server), Database.class);
+        Database database =
+                test.getStore(NAMESPACE).computeIfAbsent(Database.class, own -> new Database(server), Database.class);
         database.empty();
         return database;
     }

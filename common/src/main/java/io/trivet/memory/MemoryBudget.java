@@ -1,0 +1,93 @@
+package io.trivet.memory;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the bytes that a node holds for clients and for other nodes. A node has one budget. Its components take
+ * {@linkplain #part parts} of it, each with a limit of its own. Any thread may use it.
+ */
+public final class MemoryBudget {
+    /** The rest of the heap is for caches, for the node itself, and for copies that live for one turn. */
+    private static final int PART_OF_HEAP = 4;
+
+    private final Optional<MemoryBudget> parent;
+    private final long limit;
+    private final AtomicLong used = new AtomicLong();
+
+    /**
+     * Says how full the node's budget may get for one kind of bytes. Each stage of a request may fill it further than
+     * the stage before. Otherwise new requests could take the memory that admitted requests need to finish.
+     */
+    public enum Priority {
+        BULK(40),
+        NEW_REQUEST(70),
+        OPERATION(85),
+        TRANSFER(95),
+        SMALL(100);
+
+        private final int percent;
+
+        Priority(int percent) {
+            this.percent = percent;
+        }
+
+        public long of(long budget) {
+            return budget * percent / 100;
+        }
+    }
+
+    public MemoryBudget(long limit) {
+        this(Optional.empty(), limit);
+    }
+
+    private MemoryBudget(Optional<MemoryBudget> parent, long limit) {
+        this.parent = parent;
+        this.limit = limit;
+    }
+
+    public static MemoryBudget ofHeap() {
+        return new MemoryBudget(Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+    }
+
+    /** The bytes of a part also count against this budget. */
+    public MemoryBudget part(long maxBytes) {
+        return new MemoryBudget(Optional.of(this), Math.min(limit, maxBytes));
+    }
+
+    public long limit() {
+        return limit;
+    }
+
+    public long used() {
+        return used.get();
+    }
+
+    public boolean hasRoom(long bytes, Priority priority) {
+        return parent.isPresent()
+                ? used() + bytes <= limit && parent.get().hasRoom(bytes, priority)
+                : used() + bytes <= priority.of(limit);
+    }
+
+    /** Counts before it checks, so that two threads cannot both take the last free bytes. */
+    public boolean tryReserve(long bytes, Priority priority) {
+        reserve(bytes);
+        if (hasRoom(0, priority)) {
+            return true;
+        }
+        release(bytes);
+        return false;
+    }
+
+    /** Counts bytes that cannot be refused. The caller must bound them in another way. */
+    public void reserve(long bytes) {
+        used.addAndGet(bytes);
+        if (parent.isPresent()) {
+            parent.get().reserve(bytes);
+        }
+    }
+
+    public void release(long bytes) {
+        reserve(-bytes);
+    }
+}

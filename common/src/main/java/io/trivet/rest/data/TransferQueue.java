@@ -1,0 +1,87 @@
+package io.trivet.rest.data;
+
+import io.trivet.register.host.Timing;
+import io.trivet.register.host.Timing.Cancellable;
+import io.trivet.rest.http.Refusal;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Lets only a few large values travel between this gateway and the workers at a time. More would not get done faster.
+ * They would fill the workers' memory and delay small operations until healthy leaders look frozen.
+ */
+final class TransferQueue {
+    /** A transfer that takes longer gives up its place, so that an unavailable partition does not block the others. */
+    private static final long STUCK_MILLIS = 1_000;
+
+    private final Timing timing;
+    private final long window;
+    private final Supplier<Refusal> overloaded;
+    private final ArrayDeque<Transfer> waiting = new ArrayDeque<>();
+    private long underWay;
+    private boolean starting;
+
+    private record Transfer(long since, Promise<Void> turn) {}
+
+    /** @param window no transfer starts while this many bytes are under way */
+    TransferQueue(Timing timing, long window, Supplier<Refusal> overloaded) {
+        this.timing = timing;
+        this.window = window;
+        this.overloaded = overloaded;
+    }
+
+    /**
+     * Fails with a {@link Refusal} if the transfer cannot start in time, if possible at once.
+     *
+     * @param work gets the milliseconds that are left
+     */
+    <T> Future<T> run(long bytes, long timeoutMillis, LongFunction<Future<T>> work) {
+        long now = timing.now();
+        if (timeoutMillis <= 0 || !waiting.isEmpty() && now - waiting.peek().since > timeoutMillis / 3) {
+            return Future.failedFuture(overloaded.get());
+        }
+        Transfer transfer = new Transfer(now, Promise.promise());
+        // A write that starts just before its deadline would end with an unknown outcome.
+        Cancellable expiry = timing.after(timeoutMillis - timeoutMillis / 5, () -> {
+            waiting.remove(transfer);
+            transfer.turn.fail(overloaded.get());
+        });
+        Future<T> result = transfer.turn.future().compose(turn -> {
+            expiry.cancel();
+            return occupy(bytes, work.apply(Math.max(1, now + timeoutMillis - timing.now())));
+        });
+        waiting.add(transfer);
+        startNext();
+        return result;
+    }
+
+    private <T> Future<T> occupy(long bytes, Future<T> work) {
+        underWay += bytes;
+        Promise<Void> left = Promise.promise();
+        Cancellable stuck = timing.after(STUCK_MILLIS, left::tryComplete);
+        left.future().onSuccess(free -> {
+            stuck.cancel();
+            underWay -= bytes;
+            startNext();
+        });
+        return work.andThen(done -> left.tryComplete());
+    }
+
+    /** A loop instead of recursion: thousands of transfers may end as soon as they start. */
+    private void startNext() {
+        if (starting) {
+            return;
+        }
+        starting = true;
+        try {
+            while (underWay < window && !waiting.isEmpty()) {
+                waiting.poll().turn.complete();
+            }
+        } finally {
+            starting = false;
+        }
+    }
+}

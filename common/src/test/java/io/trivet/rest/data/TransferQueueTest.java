@@ -1,0 +1,70 @@
+package io.trivet.rest.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.trivet.register.Fakes.HandTiming;
+import io.trivet.rest.http.ProblemType;
+import io.trivet.rest.http.Refusal;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TransferQueueTest {
+    private final HandTiming timing = new HandTiming();
+    private final TransferQueue queue =
+            new TransferQueue(timing, 100, () -> new Refusal(ProblemType.OVERLOADED, "overloaded"));
+    private final List<Promise<Long>> started = new ArrayList<>();
+
+    private Future<Long> transfer(int bytes, long timeout) {
+        return queue.run(bytes, timeout, left -> {
+            Promise<Long> work = Promise.promise();
+            started.add(work);
+            return work.future().map(left);
+        });
+    }
+
+    @Test
+    void aTransferWaitsForRoomAndGetsTheTimeThatIsLeft() {
+        transfer(60, 5_000);
+        transfer(60, 5_000);
+        Future<Long> third = transfer(60, 5_000);
+        timing.pass(300);
+        assertEquals(2, started.size());
+        started.get(0).fail("a failure makes room too");
+        started.get(2).complete();
+        assertEquals(4_700, third.result());
+    }
+
+    @Test
+    void aStuckTransferGivesUpItsPlace() {
+        transfer(100, 30_000);
+        transfer(100, 30_000);
+        timing.pass(5_000);
+        assertEquals(2, started.size());
+    }
+
+    @Test
+    void aTransferThatWaitedTooLongNeverStarts() {
+        transfer(100, 5_000);
+        Future<Long> late = transfer(100, 500);
+        timing.pass(450);
+        assertInstanceOf(Refusal.class, late.cause());
+        started.get(0).complete();
+        assertEquals(1, started.size());
+    }
+
+    @Test
+    void refusesAtOnceWhenTheQueueIsTooSlowForTheTimeout() {
+        transfer(100, 5_000);
+        transfer(100, 5_000);
+        transfer(100, 5_000);
+        timing.pass(600);
+        started.get(0).complete();
+        assertInstanceOf(Refusal.class, transfer(100, 500).cause());
+        assertFalse(transfer(100, 30_000).isComplete());
+    }
+}

@@ -1,0 +1,259 @@
+package io.trivet.deploy.walk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.deploy.strip.Connections;
+import io.trivet.register.row.Content;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The clients of {@link CrowdTest}. All of them run on one event loop. */
+final class Crowd {
+    static final int CLIENTS = 250;
+    static final int WATCHERS = 2_000;
+
+    private static final int BATCHES = 30;
+    private static final int SHARED_KEYS = 25;
+    private static final int WATCHED_SIZE = 4 << 10;
+    private static final int LIMIT_MILLIS = 30_000;
+    private static final long RETRY_AFTER = 1_000;
+    private static final Buffer NOTHING = Buffer.buffer();
+
+    private final Vertx vertx;
+    private final Connections connections;
+    private final CrowdValues values = new CrowdValues();
+    private final Map<String, Integer> confirmed = new TreeMap<>();
+    private final Map<Integer, String> unknown = new HashMap<>();
+    private final Set<Integer> toldWatchers = ConcurrentHashMap.newKeySet();
+    private final List<HttpConnection> watches = new ArrayList<>();
+
+    /** Both have about 8 MB: one with many values, one with large values. */
+    private final List<Buffer> batches =
+            List.of(values.batchOfPuts("many/", 1_000, 6_000), values.batchOfPuts("few/", 6, 1_000_000));
+
+    private int lastNumber;
+
+    private record Answer(int status, Buffer body, long millis) {
+        boolean isServed() {
+            return status / 100 == 2;
+        }
+    }
+
+    /** The results of one {@link #rush}. */
+    record Rush(CrowdAnswers first, CrowdAnswers all, CrowdAnswers batches, Set<Integer> served) {}
+
+    Crowd(Vertx vertx) {
+        this.vertx = vertx;
+        this.connections = new Connections(vertx, LIMIT_MILLIS, WATCHERS);
+    }
+
+    /** Returns the results of the batch's operations. */
+    Future<CrowdAnswers> firstImport(Node node) {
+        return send(node, HttpMethod.POST, "/v1/batch", values.batchOfPuts("import/", 1_000, 100))
+                .map(answer -> {
+                    assertEquals(200, answer.status, "the first batch");
+                    CrowdAnswers results = new CrowdAnswers();
+                    answer.body
+                            .toJsonObject()
+                            .getJsonArray("results")
+                            .forEach(result -> results.add(((JsonObject) result).getInteger("status"), answer.millis));
+                    return results;
+                });
+    }
+
+    Future<?> writeSharedKeys(Node node) {
+        Future<?> written = Future.succeededFuture();
+        for (int i = 0; i < SHARED_KEYS; i++) {
+            String key = "shared" + i;
+            written = written.compose(before -> untilServed(() -> write(node, key), 10));
+        }
+        return written;
+    }
+
+    Future<CrowdAnswers> readOneValue(List<Node> nodes) {
+        CrowdAnswers answers = new CrowdAnswers();
+        return each(CLIENTS, i -> counted(read(nodes.get(i % nodes.size()), "shared0"), answers))
+                .map(answers);
+    }
+
+    /** Every tenth watcher never reads. */
+    Future<?> watch(List<Node> nodes) {
+        return each(
+                WATCHERS,
+                i -> connections
+                        .send(
+                                options(
+                                        nodes.get(i % nodes.size()),
+                                        HttpMethod.GET,
+                                        "/v1/watch?prefix=crowd/&values=true"),
+                                NOTHING)
+                        .map(stream -> {
+                            assertEquals(200, stream.statusCode(), "a watch");
+                            watches.add(stream.request().connection());
+                            stream.exceptionHandler(closedByTheTest -> {});
+                            return i < WATCHERS / 10
+                                    ? stream.pause()
+                                    : stream.handler(events -> {
+                                        if (!toldWatchers.contains(i)
+                                                && events.toString().contains("event: put")) {
+                                            toldWatchers.add(i);
+                                        }
+                                    });
+                        }));
+    }
+
+    int toldWatchers() {
+        return toldWatchers.size();
+    }
+
+    Future<?> stopWatching() {
+        return Future.join(watches.stream().map(HttpConnection::close).toList());
+    }
+
+    /** All clients start at the same moment and go on without a pause. After a refusal they obey Retry-After. */
+    Future<Rush> rush(List<Node> nodes, Duration time) {
+        Rush rush = new Rush(new CrowdAnswers(), new CrowdAnswers(), new CrowdAnswers(), new HashSet<>());
+        long end = System.nanoTime() + time.toNanos();
+        Future<?> batchers = each(
+                BATCHES,
+                i -> repeat(
+                        end,
+                        round -> counted(
+                                send(nodes.get(i % nodes.size()), HttpMethod.POST, "/v1/batch", batches.get(i % 2)),
+                                rush.batches)));
+        Future<?> clients =
+                each(CLIENTS, i -> repeat(end, round -> readOrWrite(nodes.get(i / 2 % nodes.size()), i, round, rush)));
+        // Watchers are sent the size of the large values only. This value is the largest that they are sent in full.
+        Future<?> news = repeat(
+                end,
+                round -> vertx.timer(RETRY_AFTER / 2)
+                        .compose(due -> send(
+                                nodes.get(0), HttpMethod.PUT, "/v1/kv/crowd/news", values.make(round, WATCHED_SIZE))));
+        return Future.all(batchers, clients, news).map(rush);
+    }
+
+    private Future<Answer> readOrWrite(Node node, int client, int round, Rush rush) {
+        String own = "client" + client;
+        Future<Answer> answered = (client + round) % 2 == 0
+                ? write(node, own)
+                : read(node, confirmed.containsKey(own) ? own : "shared" + client % SHARED_KEYS);
+        return counted(round == 0 ? counted(answered, rush.first) : answered, rush.all)
+                .onSuccess(answer -> {
+                    if (answer.isServed()) {
+                        rush.served.add(client);
+                    }
+                });
+    }
+
+    /** Returns the number of values read. */
+    Future<Integer> readEverything(Node node) {
+        Future<?> checked = Future.succeededFuture();
+        for (String key : confirmed.keySet()) {
+            checked = checked.compose(before -> untilServed(() -> read(node, key), 10));
+        }
+        return checked.map(confirmed.size());
+    }
+
+    private Future<Answer> write(Node node, String key) {
+        int number = ++lastNumber;
+        return send(node, HttpMethod.PUT, "/v1/kv/crowd/" + key, values.make(number, CrowdValues.LARGE))
+                .onSuccess(answer -> {
+                    if (answer.isServed()) {
+                        confirmed.put(key, number);
+                    } else if (answer.status != 503) {
+                        unknown.put(number, key);
+                    }
+                });
+    }
+
+    private Future<Answer> read(Node node, String key) {
+        return send(node, HttpMethod.GET, "/v1/kv/crowd/" + key, NOTHING).map(answer -> {
+            if (answer.isServed()) {
+                int number = values.check(answer.body, CrowdValues.LARGE);
+                assertTrue(
+                        number == confirmed.get(key) || key.equals(unknown.get(number)),
+                        key + " has a stale or refused value");
+            }
+            return answer;
+        });
+    }
+
+    private Future<?> untilServed(Supplier<Future<Answer>> request, int attempts) {
+        return request.get().compose(answer -> {
+            assertTrue(
+                    answer.isServed() || answer.status > 500 && attempts > 1, () -> answer.status + " " + answer.body);
+            return answer.isServed()
+                    ? Future.succeededFuture()
+                    : vertx.timer(RETRY_AFTER)
+                            .compose(due -> untilServed(request, attempts - 1).mapEmpty());
+        });
+    }
+
+    private Future<Void> repeat(long end, IntFunction<Future<Answer>> request) {
+        return repeat(end, request, 0);
+    }
+
+    private Future<Void> repeat(long end, IntFunction<Future<Answer>> request, int round) {
+        return System.nanoTime() > end
+                ? Future.succeededFuture()
+                : request.apply(round)
+                        .compose(answer -> vertx.timer(answer.isServed() ? 1 : RETRY_AFTER))
+                        .compose(due -> repeat(end, request, round + 1));
+    }
+
+    private static Future<?> each(int count, IntFunction<Future<?>> client) {
+        return Future.all(IntStream.range(0, count).mapToObj(client).toList());
+    }
+
+    private static Future<Answer> counted(Future<Answer> answered, CrowdAnswers answers) {
+        return answered.onSuccess(answer -> answers.add(answer.status, answer.millis));
+    }
+
+    private Future<Answer> send(Node node, HttpMethod method, String path, Buffer body) {
+        return connections
+                .request(options(node, method, path))
+                .compose(request -> {
+                    long begun = System.nanoTime();
+                    request.exceptionHandler(alsoFailsTheResponse -> {});
+                    if (body.length() > Content.LARGE) {
+                        // As curl does. Sending refused content would take the processor time that the nodes need.
+                        request.putHeader("Expect", "100-continue").putHeader("Content-Length", "" + body.length());
+                        request.continueHandler(go -> request.end(body)).writeHead();
+                    } else {
+                        request.end(body);
+                    }
+                    return request.response()
+                            .compose(response -> response.body()
+                                    .map(content -> new Answer(
+                                            response.statusCode(), content, (System.nanoTime() - begun) / 1_000_000)));
+                })
+                .otherwise(failure -> new Answer(CrowdAnswers.NO_ANSWER, Buffer.buffer(failure.toString()), 0));
+    }
+
+    private static RequestOptions options(Node node, HttpMethod method, String path) {
+        return new RequestOptions()
+                .setMethod(method)
+                .setHost("127.0.0.1")
+                .setPort(node.port())
+                .setURI(path)
+                .setIdleTimeout(LIMIT_MILLIS);
+    }
+}
