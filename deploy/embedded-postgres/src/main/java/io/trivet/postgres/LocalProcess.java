@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -33,10 +34,18 @@ public record LocalProcess(long pid, String mark) {
                 .isPresent();
     }
 
-    /** For a moment there is none, while a process becomes another program: a long one where the disk stands still. */
+    /**
+     * A process has no command line during an exec, so this waits for one. It returns the very line that ended the
+     * wait: a second read could fall into an exec, and a starting node would count as ended.
+     */
     private static Optional<String> commandLine(ProcessHandle handle) {
-        await(handle.pid(), () -> handle.info().commandLine().isPresent() || !isMoving(handle.pid()), CHANGE_LIMIT);
-        return handle.info().commandLine();
+        AtomicReference<Optional<String>> line = new AtomicReference<>();
+        BooleanSupplier isKnown = () -> {
+            line.set(handle.info().commandLine());
+            return line.get().isPresent() || !isMoving(handle.pid());
+        };
+        await(handle.pid(), isKnown, CHANGE_LIMIT);
+        return line.get();
     }
 
     /** Freezes it as it stands (SIGSTOP); returns when nothing of it moves any more. */

@@ -87,4 +87,19 @@ class LocalProcessTest {
         stranger.terminate();
         assertEquals(List.of(true, true), List.of(process.isAlive(), child.isAlive()));
     }
+
+    /** A node starts as a shell that executes Java. During that exec the process has no command line. */
+    @Test
+    void staysAliveWhileItExecutesAnotherProgram() throws IOException {
+        String script = "[ $1 -gt 0 ] && exec sh -c \"$0\" \"$0\" $(($1 - 1)); echo; read forever # the mark";
+        Process shell = new ProcessBuilder("sh", "-c", script, script, "1000").start();
+        try {
+            LocalProcess executing = new LocalProcess(shell.pid(), "the mark");
+            while (shell.getInputStream().available() == 0) {
+                assertTrue(executing.isAlive());
+            }
+        } finally {
+            shell.destroyForcibly();
+        }
+    }
 }
