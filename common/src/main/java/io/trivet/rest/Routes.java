@@ -117,7 +117,8 @@ final class Routes {
         data(POST, key, post, "increment", "touch", "ttl", "acks", "timeout");
         data(GET, "/v1/kv", new ListKeys(data, ports.listing()), "prefix", "after", "limit", "values", "timeout");
         data(POST, "/v1/batch", batch, new Batch(data, parser), "timeout");
-        view("/v1/watch", new WatchChanges(watching, VertxTiming.here(vertx), memory), "prefix", "values", "since");
+        WatchChanges watch = new WatchChanges(watching, ports.cluster(), VertxTiming.here(vertx), memory);
+        view("/v1/watch", watch, "prefix", "values", "since");
     }
 
     private void envelopeFace() {

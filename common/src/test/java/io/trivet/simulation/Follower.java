@@ -88,7 +88,7 @@ final class Follower {
         int mine = ++connection;
         told.clear();
         hub = Optional.of(node().hub());
-        Optional<Positions> since = id.map(text -> Ids.positions(text).orElseThrow());
+        Optional<Positions> since = id.map(this::positions);
         cluster.trace()
                 .add(() -> this + " watches at " + node()
                         + (since.isPresent() ? " " + since.get().each() : ""));
@@ -120,10 +120,12 @@ final class Follower {
         }
     }
 
+    private Positions positions(String text) {
+        return Ids.positions(text, cluster.profile().shape().partitions()).orElseThrow();
+    }
+
     private void seen(String newId, boolean mustList) {
-        cluster.trace()
-                .add(() ->
-                        this + " is told " + Ids.positions(newId).orElseThrow().each() + (mustList ? ", lists" : ""));
+        cluster.trace().add(() -> this + " is told " + positions(newId).each() + (mustList ? ", lists" : ""));
         if (mustList) {
             list();
         }

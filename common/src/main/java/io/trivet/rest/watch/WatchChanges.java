@@ -9,6 +9,7 @@ import io.trivet.rest.http.Endpoint;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import io.trivet.rest.http.Response;
+import io.trivet.rest.port.Cluster;
 import io.trivet.rest.port.Watching;
 import io.trivet.watch.hub.Ids;
 import io.trivet.watch.hub.Positions;
@@ -21,10 +22,12 @@ public final class WatchChanges implements Endpoint {
     private static final String LAST_EVENT_ID = "Last-Event-ID";
 
     private final Watching watching;
+    private final Cluster cluster;
     private final EventText texts = new EventText();
     private final EventStreams streams;
 
-    public WatchChanges(Watching watching, Timing timing, MemoryBudget memory) {
+    public WatchChanges(Watching watching, Cluster cluster, Timing timing, MemoryBudget memory) {
+        this.cluster = cluster;
         this.streams = new EventStreams(timing, memory);
         this.watching = watching;
     }
@@ -39,11 +42,12 @@ public final class WatchChanges implements Endpoint {
         return Future.succeededFuture(Response.stream("text/event-stream", stream));
     }
 
-    private static Optional<Positions> since(Call call) {
+    private Optional<Positions> since(Call call) {
+        int partitions = cluster.map().map(map -> map.partitions().size()).orElse(0);
         return call.header(LAST_EVENT_ID)
                 .or(() -> call.query().get("since"))
                 .filter(id -> !id.isEmpty())
-                .map(id -> Ids.positions(id).orElseThrow(WatchChanges::noId));
+                .map(id -> Ids.positions(id, partitions).orElseThrow(WatchChanges::noId));
     }
 
     private static Refusal noId() {

@@ -77,7 +77,8 @@ public final class Hub {
     }
 
     private static boolean isOf(ClusterMap map, Positions positions) {
-        return positions.cluster() == cluster(map)
+        return positions.isWhole()
+                && positions.cluster() == cluster(map)
                 && positions.partitions() == map.partitions().size();
     }
 

@@ -56,38 +56,47 @@ public final class Ids {
         }
     }
 
-    /** Nothing when it is no id of any gateway. */
-    public static Optional<Positions> positions(String text) {
-        try {
-            return text.length() > LONGEST
-                    ? Optional.empty()
-                    : Optional.of(read(inflated(Base64.getUrlDecoder().decode(text))));
-        } catch (IllegalArgumentException | DataFormatException | BufferUnderflowException malformed) {
+    /**
+     * Decodes an id; empty if it is malformed. An id with another number of partitions is returned without positions.
+     * Only its head is inflated, because a forged id of 2 KB can claim 65,536 partitions.
+     *
+     * @param partitions the number of partitions in the cluster map
+     */
+    public static Optional<Positions> positions(String text, int partitions) {
+        if (text.length() > LONGEST) {
             return Optional.empty();
         }
-    }
-
-    private static ByteBuffer inflated(byte[] bytes) throws DataFormatException {
         Inflater inflater = new Inflater();
         try {
-            inflater.setInput(bytes);
-            byte[] out = new byte[HEAD + EACH * MOST_PARTITIONS];
-            int length = inflater.inflate(out);
-            if (!inflater.finished()) {
-                throw new DataFormatException("it does not end");
-            }
-            return ByteBuffer.wrap(out, 0, length);
+            inflater.setInput(Base64.getUrlDecoder().decode(text));
+            return Optional.of(read(inflater, partitions));
+        } catch (IllegalArgumentException | DataFormatException | BufferUnderflowException malformed) {
+            return Optional.empty();
         } finally {
             inflater.end();
         }
     }
 
-    private static Positions read(ByteBuffer in) {
-        byte form = in.get();
-        int cluster = in.getInt();
-        int partitions = in.getInt();
-        if (form != FORM || partitions < 1 || in.remaining() != (long) EACH * partitions) {
-            throw new IllegalArgumentException("no id");
+    private static ByteBuffer inflate(Inflater inflater, int maxBytes) throws DataFormatException {
+        byte[] out = new byte[maxBytes];
+        return ByteBuffer.wrap(out, 0, inflater.inflate(out));
+    }
+
+    private static Positions read(Inflater inflater, int partitions) throws DataFormatException {
+        ByteBuffer head = inflate(inflater, HEAD);
+        byte form = head.get();
+        int cluster = head.getInt();
+        int claimed = head.getInt();
+        if (form != FORM || claimed < 1 || claimed > MOST_PARTITIONS) {
+            throw new DataFormatException("malformed head");
+        }
+        if (claimed != partitions) {
+            return new Positions(cluster, claimed, Map.of());
+        }
+        // The spare byte lets the inflater reach the end of its input and verify the checksum.
+        ByteBuffer in = inflate(inflater, EACH * partitions + 1);
+        if (!inflater.finished() || in.remaining() != EACH * partitions) {
+            throw new DataFormatException("wrong length");
         }
         long[] ballots = new long[partitions];
         for (int partition = 0; partition < partitions; partition++) {

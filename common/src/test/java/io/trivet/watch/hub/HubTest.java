@@ -32,7 +32,7 @@ class HubTest {
 
     private SlowClient backWith(String id) {
         SlowClient client = new SlowClient();
-        hub.watch(KEYS, Ids.positions(id), client).orElseThrow();
+        hub.watch(KEYS, Ids.positions(id, OneLane.PARTITIONS), client).orElseThrow();
         return client;
     }
 

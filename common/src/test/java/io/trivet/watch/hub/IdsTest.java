@@ -3,6 +3,7 @@ package io.trivet.watch.hub;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.Allocation;
 import io.trivet.register.row.Ballot;
 import io.trivet.watch.Position;
 import java.util.Map;
@@ -28,7 +29,7 @@ class IdsTest {
     void anIdComesBackAsItWas() {
         Positions some = positions(128);
         String text = Ids.text(some);
-        assertEquals(Optional.of(some), Ids.positions(text));
+        assertEquals(Optional.of(some), Ids.positions(text, 128));
         assertTrue(text.length() < 1_500, () -> text.length() + " characters");
     }
 
@@ -49,7 +50,7 @@ class IdsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "17", "AAAA", "not base64!", "eJwDAAAAAAE", "eJxjYGBgAAAABAAB"})
     void whatNobodyMadeIsNone(String text) {
-        assertEquals(Optional.empty(), Ids.positions(text));
+        assertEquals(Optional.empty(), Ids.positions(text, 128));
     }
 
     @Test
@@ -59,7 +60,19 @@ class IdsTest {
         for (int i = 0; i < 2_000; i++) {
             StringBuilder damaged = new StringBuilder(text);
             damaged.setCharAt(random.nextInt(text.length()), (char) ('A' + random.nextInt(26)));
-            Ids.positions(damaged.substring(0, 1 + random.nextInt(text.length())));
+            Ids.positions(damaged.substring(0, 1 + random.nextInt(text.length())), 16);
         }
+    }
+
+    @Test
+    void aForgedIdWithManyPartitionsIsNotInflated() {
+        Map<Integer, Position> each = new TreeMap<>();
+        for (int partition = 0; partition < 65_536; partition++) {
+            each.put(partition, new Position(new Ballot(1), 1));
+        }
+        String forged = Ids.text(new Positions(1, each.size(), each));
+
+        Allocation.assertAtMost(32 << 10, () -> Ids.positions(forged, 128));
+        assertEquals(Optional.of(new Positions(1, each.size(), Map.of())), Ids.positions(forged, 128));
     }
 }
