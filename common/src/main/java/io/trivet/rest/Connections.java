@@ -1,27 +1,54 @@
 package io.trivet.rest;
 
+import io.netty.util.NetUtil;
+import io.trivet.rest.port.RestSettings.Load;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
-import java.util.concurrent.atomic.AtomicInteger;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
 
-/** Counts the clients that are connected; one too many is turned away, for there is no request to answer yet. */
+/** Limits the HTTP connections, in total and per address. A connection above a limit is closed without an answer. */
 final class Connections implements Handler<HttpConnection> {
-    private final int most;
-    private final AtomicInteger open = new AtomicInteger();
+    private final Load limits;
+    private final Map<InetAddress, Integer> openByAddress = new HashMap<>();
+    private int open;
 
-    Connections(int most) {
-        this.most = most;
+    Connections(Load limits) {
+        this.limits = limits;
     }
 
-    int open() {
-        return open.get();
+    synchronized int open() {
+        return open;
     }
 
     @Override
     public void handle(HttpConnection connection) {
-        connection.closeHandler(closed -> open.decrementAndGet());
-        if (open.incrementAndGet() > most) {
+        // A connection that the client has already reset may have no address.
+        SocketAddress remote = connection.remoteAddress();
+        InetAddress address =
+                remote == null ? null : NetUtil.createInetAddressFromIpAddressString(remote.hostAddress());
+        if (address != null && admit(address)) {
+            connection.closeHandler(closed -> release(address));
+        } else {
             connection.close();
         }
+    }
+
+    private synchronized boolean admit(InetAddress address) {
+        boolean addressIsFull = !address.isLoopbackAddress()
+                && openByAddress.getOrDefault(address, 0) >= limits.connectionsPerAddress();
+        if (addressIsFull || open >= limits.connections()) {
+            return false;
+        }
+        open++;
+        openByAddress.merge(address, 1, Integer::sum);
+        return true;
+    }
+
+    private synchronized void release(InetAddress address) {
+        open--;
+        openByAddress.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
     }
 }

@@ -18,6 +18,7 @@ import io.trivet.rest.port.Watching;
 import io.trivet.rest.view.Pace;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,6 +43,8 @@ public final class RestApi {
     private static final int CHUNK = 64 << 10;
     private static final int BACKLOG = 1_024;
     private static final String DISABLE_WEBSOCKETS = "vertx.disableWebsockets";
+    private static final CharSequence RESOURCE_POLICY = HttpHeaders.createOptimized("Cross-Origin-Resource-Policy");
+    private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
 
     private final Vertx vertx;
     private final RestSettings settings;
@@ -56,7 +59,7 @@ public final class RestApi {
         this.vertx = vertx;
         this.settings = settings;
         this.admission = new Admission(settings.load(), settings.times().timeout() / SLOW_PART, clients);
-        this.connections = new Connections(settings.load().connections());
+        this.connections = new Connections(settings.load());
         String document = document();
         Ports known = ports.with(timed(withMap(ports.cluster(), ports.operations())));
         Ports queued = LargeValues.around(known, admission, VertxTiming.here(vertx), memory);
@@ -128,9 +131,16 @@ public final class RestApi {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
         }
         return vertx.createHttpServer(options().setHost(host).setPort(port))
-                .requestHandler(request -> (isForKey(request) ? dispatcher : router).handle(request))
-                .invalidRequestHandler(dispatcher::malformed)
+                .requestHandler(
+                        request -> (isForKey(request) ? dispatcher : router).handle(withResourcePolicy(request)))
+                .invalidRequestHandler(request -> dispatcher.malformed(withResourcePolicy(request)))
                 .connectionHandler(connections);
+    }
+
+    /** Pages of other origins must not embed an answer. The header is set here to cover the console's routes too. */
+    private static HttpServerRequest withResourcePolicy(HttpServerRequest request) {
+        request.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
+        return request;
     }
 
     /** Nobody but the dispatcher knows these, and they are most by far: the router is spared them. */

@@ -107,7 +107,14 @@ class ConnectionTest {
                     client.send(lines.replace("\\r\\n", "\r\n") + "\r\n\r\n").read();
             assertEquals(status, answer.status(), answer::text);
             answer.has("content-type", "application/problem+json").has("x-content-type-options", "nosniff");
+            answer.has("cross-origin-resource-policy", "same-origin");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/v1/kv/a", "/v1/cluster", "/health/live", "/metrics", "/unknown", "/%zz"})
+    void otherOriginsMayNotEmbedAnAnswer(String path) {
+        STAGE.get(path).has("cross-origin-resource-policy", "same-origin");
     }
 
     @Test

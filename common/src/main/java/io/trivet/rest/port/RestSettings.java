@@ -52,6 +52,12 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             Kinds.count(1, 1_000_000),
             "4096",
             "How many clients may be connected; one more is turned away.");
+    private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
+            "MAX_CONNECTIONS_PER_ADDRESS",
+            Kinds.count(1, 1_000_000),
+            "How many connections one IP address may hold; further ones are closed. The default is half of"
+                    + " `MAX_CONNECTIONS`. Loopback addresses are exempt. Raise it if all clients come through one"
+                    + " proxy.");
     private static final Setting<Duration> REQUEST_TIMEOUT =
             Setting.of("REQUEST_TIMEOUT", TIMEOUT, "5s", "How long a request that names no `timeout` may take.");
     private static final Setting<Duration> CONTENT_TIMEOUT = Setting.of(
@@ -84,6 +90,7 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
                     MAX_REQUESTS,
                     MAX_REQUEST_BYTES,
                     MAX_CONNECTIONS,
+                    MAX_CONNECTIONS_PER_ADDRESS,
                     REQUEST_TIMEOUT,
                     CONTENT_TIMEOUT,
                     IDLE_TIMEOUT),
@@ -115,11 +122,20 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
      * @param requests that read or write keys
      * @param bytes of content, of requests and of answers
      */
-    public record Load(int requests, long bytes, int connections) {
+    public record Load(int requests, long bytes, int connections, int connectionsPerAddress) {
         public static final Load DEFAULTS = new Load(4_096, 64L << 20, 4_096);
 
         public Load {
-            Check.that(requests > 0 && bytes > 0 && connections > 0, "limits are above 0");
+            Check.that(requests > 0 && bytes > 0 && connections > 0 && connectionsPerAddress > 0, "limits are above 0");
+        }
+
+        /** One address may hold half of the connections. */
+        public Load(int requests, long bytes, int connections) {
+            this(requests, bytes, connections, (connections + 1) / 2);
+        }
+
+        Load withConnectionsPerAddress(int limit) {
+            return new Load(requests, bytes, connections, limit);
         }
     }
 
@@ -177,6 +193,10 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
                 configuration.get(MAX_REQUESTS),
                 configuration.get(MAX_REQUEST_BYTES),
                 configuration.get(MAX_CONNECTIONS));
+        load = configuration
+                .get(MAX_CONNECTIONS_PER_ADDRESS)
+                .map(load::withConnectionsPerAddress)
+                .orElse(load);
         Times times = new Times(
                 configuration.get(REQUEST_TIMEOUT).toMillis(),
                 configuration.get(CONTENT_TIMEOUT).toMillis(),

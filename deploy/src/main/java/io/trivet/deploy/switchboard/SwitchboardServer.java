@@ -55,6 +55,7 @@ public final class SwitchboardServer {
 
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
+            exchange.getResponseHeaders().set("Cross-Origin-Resource-Policy", "same-origin");
             Optional<String> origin = gate.origin(exchange.getRequestHeaders());
             if (origin.isEmpty()) {
                 answer(exchange, 403, said("Only the pages of this cluster's controllers may call."));
