@@ -6,10 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.DeskCounters.Count;
 import io.trivet.bus.wire.Damage;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.MapDifference;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Whatever comes in is counted, and nothing comes out of it: no exception, and no answer to what was not asked. */
@@ -66,5 +73,29 @@ class GarbageTest {
 
         assertEquals(1, desk.count(Count.MALFORMED));
         assertEquals(0, desk.count(Count.QUESTIONS));
+    }
+
+    @Test
+    void falseLengthsInEveryKindOfQuestionAndResponseAllocateLittle() {
+        for (int seed = 0; seed < 2; seed++) {
+            new ParcelSamples(seed)
+                    .each()
+                    .map(parcel -> ParcelCodecTest.seal(parcel).getBytes())
+                    .forEach(parcel -> Damage.assertFalseLengthsAllocateLittle(
+                            parcel, bytes -> ParcelCodec.open(Buffer.buffer(bytes))));
+        }
+    }
+
+    @Test
+    void falseLengthsInPublishedMapsAllocateLittle() {
+        ClusterMap map = new ParcelSamples(5).map();
+        Worker added = new Worker(4, new UUID(1, 2), "w4", 1, 1, Worker.State.ACTIVE, "address", "zone");
+        PartitionConfig moved = PartitionConfig.of(map.config(0).epoch() + 1, WorkerSet.of(3));
+        ClusterMap next = map.withWorker(added).withPartition(0, moved, 3);
+
+        for (Buffer published : List.of(MapCodec.encode(next), MapCodec.encode(MapDifference.between(map, next)))) {
+            Damage.assertFalseLengthsAllocateLittle(
+                    published.getBytes(), bytes -> MapCodec.decode(Buffer.buffer(bytes), Optional.of(map)));
+        }
     }
 }

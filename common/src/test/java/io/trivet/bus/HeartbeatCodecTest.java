@@ -47,6 +47,15 @@ class HeartbeatCodecTest {
     }
 
     @Test
+    void falseLengthsAllocateLittle() {
+        for (int i = 0; i < 10; i++) {
+            Damage.assertFalseLengthsAllocateLittle(
+                    HeartbeatCodec.encode(heartbeat()).getBytes(),
+                    bytes -> HeartbeatCodec.decode(Buffer.buffer(bytes)));
+        }
+    }
+
+    @Test
     void anUnknownFormatIsRefused() {
         byte[] bytes = HeartbeatCodec.encode(heartbeat()).getBytes();
         bytes[0] = 2;

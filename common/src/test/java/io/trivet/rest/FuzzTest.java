@@ -9,12 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Ten thousand requests with something wrong about them do no harm, and none is answered with a 5xx. */
+/** Twenty thousand requests with something wrong about them do no harm, and none is answered with a 5xx. */
 class FuzzTest {
-    private static final int REQUESTS = 10_000;
+    private static final int REQUESTS = 20_000;
+
+    /** More than the cores, because incomplete requests mostly wait for a timeout. */
+    private static final int CLIENTS = 8;
+
     private static final long SEED = 42_000_000;
     private static final byte[] LAST =
             "\r\n\r\nGET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
@@ -24,13 +29,35 @@ class FuzzTest {
     void malformedRequestsDoNoHarm() {
         ConcurrentHashMap<Integer, Integer> statuses = new ConcurrentHashMap<>();
         try (Stage stage = new Stage(RestSettings.DEFAULTS.with(new Times(5_000, 60, 60, 60_000)))) {
-            IntStream.range(0, REQUESTS).parallel().forEach(i -> send(stage, SEED + i, statuses));
+            ForkJoinPool clients = new ForkJoinPool(CLIENTS);
+            try {
+                clients.submit(() ->
+                                IntStream.range(0, REQUESTS).parallel().forEach(i -> send(stage, SEED + i, statuses)))
+                        .join();
+            } finally {
+                clients.shutdownNow();
+            }
             assertTrue(statuses.keySet().stream().allMatch(status -> status < 500), () -> "" + new TreeMap<>(statuses));
             assertTrue(statuses.size() > 11, () -> "too tame: " + new TreeMap<>(statuses));
             Stage.awaitThat(() -> stage.api().admission().requests() == 0);
             assertEquals(0, stage.api().admission().bytes());
             stage.put("/v1/kv/after", "all is well").is(201);
             stage.get("/v1/kv/after").is(200).says("all is well");
+        }
+    }
+
+    /** A proxy could take such bytes for part of the previous request (CVE-2026-50020). Empty lines are legal. */
+    @Test
+    void controlCharactersBeforeTheRequestLineAreRejected() {
+        try (Stage stage = new Stage(RestSettings.DEFAULTS)) {
+            IntStream.range(0, 128)
+                    .filter(c -> Character.isISOControl(c) && c != '\r' && c != '\n')
+                    .forEach(c -> {
+                        try (RawHttp client = stage.connect()) {
+                            client.send((char) c + "GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                            assertEquals(400, client.read().status(), "character " + c);
+                        }
+                    });
         }
     }
 

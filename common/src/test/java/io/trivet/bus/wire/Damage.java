@@ -3,8 +3,11 @@ package io.trivet.bus.wire;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.Allocation;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** What becomes of messages on their way, and the one thing that a reader may do with it: refuse, or read it right. */
@@ -52,5 +55,41 @@ public final class Damage {
         }
         byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
         assertThrows(IllegalArgumentException.class, () -> decode.apply(longer));
+    }
+
+    /**
+     * Writes large lengths over every position of a message, as variable-length and as four-byte numbers. The decoder
+     * may only throw {@link IllegalArgumentException}, and must allocate in proportion to the real size.
+     */
+    public static void assertFalseLengthsAllocateLittle(byte[] bytes, Consumer<byte[]> decode) {
+        for (int at = 0; at < bytes.length; at++) {
+            for (int length : new int[] {1_000_000, Integer.MAX_VALUE, -1}) {
+                WireWriter number = new WireWriter();
+                number.number(length);
+                assertAllocatesLittle(replace(bytes, at, 1, number.bytes()), decode);
+                assertAllocatesLittle(
+                        replace(
+                                bytes,
+                                at,
+                                4,
+                                ByteBuffer.allocate(4).putInt(length).array()),
+                        decode);
+            }
+        }
+    }
+
+    private static byte[] replace(byte[] bytes, int at, int count, byte[] replacement) {
+        byte[] rest = Arrays.copyOfRange(bytes, Math.min(at + count, bytes.length), bytes.length);
+        return joined(joined(Arrays.copyOf(bytes, at), replacement), rest);
+    }
+
+    private static void assertAllocatesLittle(byte[] bytes, Consumer<byte[]> decode) {
+        Allocation.assertAtMost((64 << 10) + 64L * bytes.length, () -> {
+            try {
+                decode.accept(bytes);
+            } catch (IllegalArgumentException rejected) {
+                return;
+            }
+        });
     }
 }
