@@ -90,6 +90,7 @@ final class HazelcastConfig {
                 Long.toString(settings.evictAfter().toSeconds()));
         // Members tell each other apart by what is written here.
         config.setProperty("hazelcast.local.localAddress", address.text());
+        FilteredJavaSerializer.install(config.getSerializationConfig());
         config.getMetricsConfig().setEnabled(false);
         config.getMemberAttributeConfig().setAttribute(NODE_ID, session);
         config.addListenerConfig(new ListenerConfig(listener));
