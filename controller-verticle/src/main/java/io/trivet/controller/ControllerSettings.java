@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.plan.PlanSettings;
 import io.trivet.console.ConsoleSettings;
 import io.trivet.node.settings.Configuration;
@@ -32,7 +31,8 @@ record ControllerSettings(ProcessSettings process, Founding founding, PlanSettin
             "When all electors are there: how long to wait for `FIRST_WORKERS` before it is founded without.");
     private static final Setting<Integer> PARTITIONS = Setting.of(
             "PARTITIONS",
-            Kinds.count(1, ClusterMap.MAX_PARTITIONS),
+            // A cluster map must fit into one frame of the event bus.
+            Kinds.count(1, 65_536),
             "128",
             "Into how many partitions keys are divided. Fixed when the cluster is founded.");
     private static final Setting<Integer> REPLICAS = Setting.of(

@@ -127,6 +127,8 @@ final class BorrowedTransport implements Transport, io.vertx.core.transport.Tran
 
     @Override
     public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap bootstrap) {
+        // The event bus is the only server of a session, and Vert.x offers no other access to its connections.
+        bootstrap.handler(BusFrameDecoder.installer());
         lender.configure(options, domainSocket, bootstrap);
     }
 }

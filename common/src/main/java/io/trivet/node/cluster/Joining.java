@@ -1,6 +1,5 @@
 package io.trivet.node.cluster;
 
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
@@ -101,7 +100,7 @@ final class Joining {
         JoinAttempt attempt = new JoinAttempt(again, Greeting.withoutTheSilent(met, GREETING));
         ClusterSettings settings = parts.settings();
         try {
-            return Hazelcast.newHazelcastInstance(
+            return BoundedNodeExtension.startHazelcast(
                     HazelcastConfig.of(settings, address, stay.session(), attempt, event -> happened(event, stay)));
         } catch (RuntimeException e) {
             throw UNANSWERED.equals(e.getMessage())

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * What a session's Vert.x has no other place for. A message that could not be written, because the peer has just ended,
- * comes here too, disguised: Vert.x 5.0 fails a promise of its own whose {@code tryFail} always answers that it was
+ * comes here too, disguised: Vert.x fails a promise of its own whose {@code tryFail} always answers that it was
  * completed before. Such a message is lost as any other may be; only that is left out.
  */
 final class Unhandled implements Handler<Throwable> {

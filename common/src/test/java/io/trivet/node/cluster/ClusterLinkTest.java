@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.multimap.MultiMap;
 import io.trivet.node.settings.Endpoint;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** Two processes' links in one: what they carry, and what becomes of it when a session is replaced. */
 @Timeout(60)
@@ -227,5 +232,33 @@ final class ClusterLinkTest {
         assertThrows(IllegalStateException.class, () -> listen(link, "late"));
         assertThrows(IllegalStateException.class, () -> subscribe(link, "late"));
         assertThrows(IllegalStateException.class, () -> link.start(local));
+    }
+
+    /** The receiver closes the connection in the middle of a write, as a killed node does. */
+    @Test
+    void failedWritesAreNotLoggedAsPromiseAlreadyCompleted() throws Exception {
+        ClusterLink sender = link(0, new Story());
+        ClusterLink receiver = link(1, new Story());
+        BlockingQueue<Buffer> desk = listen(receiver, "desk");
+        await(sender.start(local));
+        await(receiver.start(local));
+        String address = receiver.address("desk").orElseThrow();
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        log.start();
+        root.addAppender(log);
+        try {
+            sender.send(address, Buffer.buffer(new byte[4 * BusFrameDecoder.MAX_FRAME_BYTES]));
+            do {
+                sender.send(address, HELLO);
+            } while (desk.poll(50, MILLISECONDS) == null);
+        } finally {
+            root.detachAppender(log);
+        }
+
+        for (ILoggingEvent event : List.copyOf(log.list)) {
+            String entry = event + ThrowableProxyUtil.asString(event.getThrowableProxy());
+            assertFalse(entry.contains("already complete"), entry);
+        }
     }
 }
