@@ -98,4 +98,22 @@ class GarbageTest {
                     published.getBytes(), bytes -> MapCodec.decode(Buffer.buffer(bytes), Optional.of(map)));
         }
     }
+
+    @Test
+    void falseLengthsInPiecesAndRelayMessagesAllocateLittle() {
+        String node = Topics.session("w1", "s1");
+        Buffer body = Buffer.buffer("body");
+        Damage.assertFalseLengthsAllocateLittle(
+                Piece.of(node, 1, body, 0).encode().getBytes(), bytes -> Piece.decode(Buffer.buffer(bytes)));
+        List<RelayMessage> messages = List.of(
+                new RelayMessage.Forward(node, body),
+                new RelayMessage.Probe(node, node, true),
+                new RelayMessage.Echo(node, node, body),
+                new RelayMessage.Heard(node, List.of(node)));
+        for (RelayMessage message : messages) {
+            assertEquals(message, RelayMessage.decode(message.encode()));
+            Damage.assertFalseLengthsAllocateLittle(
+                    message.encode().getBytes(), bytes -> RelayMessage.decode(Buffer.buffer(bytes)));
+        }
+    }
 }

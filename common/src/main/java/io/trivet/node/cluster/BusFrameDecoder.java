@@ -17,7 +17,7 @@ final class BusFrameDecoder extends SimpleChannelInboundHandler<ByteBuf> impleme
     /** The largest message is a cluster map: 65,536 partitions of up to 50 bytes each, and the workers. */
     static final int MAX_FRAME_BYTES = 4 << 20;
 
-    /** Enough for 64 nodes that each send 256 KiB at the same moment. */
+    /** Enough for 256 nodes that each send 64 KiB at the same moment. */
     static final int MAX_INCOMPLETE_BYTES = 16 << 20;
 
     private final Channel channel;
