@@ -86,12 +86,12 @@ final class Inbox {
         }
     }
 
-    /** A leader asks its members again by itself; a gateway is told that nothing was done. */
+    /** A gateway is told that nothing was done. A leader asks again by itself, and is told only to free its rows. */
     private void turnAway(Sender from, Asked asked) {
         if (asked.question() instanceof Question.Operate) {
             Performed notTaken = new Performed(NotTaken.because(Reason.OVERLOADED), 0);
             desk.answer(from, new Answered(asked.correlation(), new Response.Operated(notTaken)));
-        } else if (asked.question().expires()) {
+        } else if (asked.question().expires() || asked.question().retainedBytes() > 0) {
             fail(from, asked, "overloaded");
         }
     }

@@ -88,7 +88,7 @@ final class Line {
     void release(Ask ask) {
         questions--;
         bytes -= ask.bytes();
-        queue.release(ask.bytes());
+        queue.release(local ? 0 : ask.question().retainedBytes());
     }
 
     void close() {

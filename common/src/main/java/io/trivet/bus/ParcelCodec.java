@@ -53,7 +53,7 @@ final class ParcelCodec {
         return new Asked(correlation, question.expires() ? in.number(Integer.MAX_VALUE) : 0, question);
     }
 
-    static Buffer seal(Sender from, long sentAt, int count, WireWriter items) {
+    static Buffer seal(Sender from, long sentAt, int count, WireWriter items, int start, int length) {
         WireWriter header = new WireWriter();
         header.octet(FORMAT);
         header.text(from.address());
@@ -61,9 +61,9 @@ final class ParcelCodec {
         header.number(from.standing().mapVersion());
         header.number(sentAt);
         header.number(count);
-        Buffer parcel = Buffer.buffer(HEADER_BYTES + items.length());
+        Buffer parcel = Buffer.buffer(HEADER_BYTES + length);
         header.appendTo(parcel);
-        items.appendTo(parcel);
+        items.appendTo(parcel, start, length);
         return parcel;
     }
 

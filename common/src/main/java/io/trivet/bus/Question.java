@@ -30,6 +30,11 @@ public sealed interface Question {
         return OVERHEAD;
     }
 
+    /** The memory that the asking node holds until the answer arrives, unless a client's request counts it. */
+    default long retainedBytes() {
+        return 0;
+    }
+
     /** Whether it reads keys for a client and changes nothing. */
     default boolean isRead() {
         return this instanceof Listing || this instanceof Stored || this instanceof StoredPage || this instanceof Watch;
@@ -58,6 +63,11 @@ public sealed interface Question {
                 }
             }
             return bytes;
+        }
+
+        @Override
+        public long retainedBytes() {
+            return heapBytes() - OVERHEAD;
         }
 
         /** One answer for each row, or key, that was asked about. */

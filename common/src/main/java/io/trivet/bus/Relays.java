@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends messages through a third node while the direct connection to their receiver is broken.
  *
- * <p>A node that does not answer is probed directly and through two other nodes. If a relayed probe comes back before
- * the direct one, all messages take that relay until a direct probe comes back. Each message takes one route, so it is
- * still delivered at most once. A wrong decision only costs a hop.
+ * <p>A node that does not answer is probed directly and through two other nodes. If a relayed probe comes back well
+ * before the direct one, all messages take that relay until a direct probe comes back. Each message takes one route,
+ * so it is still delivered at most once. A wrong decision only costs a hop.
  *
  * <p>Any thread may send. Everything else runs on the main event loop.
  */
@@ -224,15 +224,23 @@ public final class Relays implements Courier {
                 LOG.info("The direct connection to {} works again", name(echo.from()));
             }
         } else if (route.awaitsEcho) {
+            route.awaitsEcho = false;
+            route.echoAt = timing.now();
+            // On a busy node the direct echo may only be late. It gets as long again as the relayed echo took.
+            timing.after(route.isRelayed() ? 0 : timing.now() - route.since, () -> relay(route, echo));
+        }
+    }
+
+    private void relay(Route route, Echo echo) {
+        if (routes.get(echo.from()) == route) {
             if (route.isRelayed() && !route.logged && timing.now() - route.since > LOG_AFTER) {
                 route.logged = true;
                 LOG.warn(
-                        "{} cannot be reached directly, so messages go through {}. Check the network between the two nodes.",
+                        "{} cannot be reached directly, so messages go through {}."
+                                + " Check the network between the two nodes.",
                         name(echo.from()),
                         name(echo.via()));
             }
-            route.awaitsEcho = false;
-            route.echoAt = timing.now();
             route.via = echo.via();
         }
     }

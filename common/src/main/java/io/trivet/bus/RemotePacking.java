@@ -1,16 +1,34 @@
 package io.trivet.bus;
 
 import io.trivet.bus.wire.WireWriter;
-import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** A parcel for another process: bytes, over the event bus. */
+/**
+ * Items for another node, as bytes. They are sent as parcels of at most one {@link Piece}, and each larger item as a
+ * parcel of its own. So a small item never waits in the queue behind large values.
+ */
 final class RemotePacking implements Packing {
+    /** Leaves room for the parcel's header. */
+    private static final int MAX_SMALL = Piece.SIZE - 1_024;
+
     private final Desk desk;
     private final SendQueue queue;
     private final WireWriter items = new WireWriter();
+    private final List<Section> sections = new ArrayList<>(1);
     private final long since;
-    private int count;
+
+    /** The items that make one parcel. */
+    private static final class Section {
+        private final int start;
+        private int length;
+        private int count;
+
+        Section(int start) {
+            this.start = start;
+        }
+    }
 
     RemotePacking(Desk desk, SendQueue queue) {
         this.desk = desk;
@@ -20,37 +38,49 @@ final class RemotePacking implements Packing {
 
     @Override
     public int add(Parcel.Item item) {
-        int before = items.length();
-        boolean written = false;
+        int start = items.length();
+        boolean taken = false;
         try {
             ParcelCodec.write(items, item);
-            // A question takes its size twice: as bytes until they are written, and as objects until it is answered.
-            written = queue.tryReserve((item instanceof Parcel.Asked ? 2L : 1L) * (items.length() - before));
+            long retained =
+                    item instanceof Parcel.Asked asked ? asked.question().retainedBytes() : 0;
+            taken = queue.tryReserve(items.length() - start + retained);
         } finally {
-            if (!written) {
-                items.cutTo(before);
+            if (!taken) {
+                items.cutTo(start);
             }
         }
-        if (!written) {
+        if (!taken) {
             return NO_ROOM;
         }
-        count++;
-        return items.length() - before;
+        if (sections.isEmpty() || items.length() - last().start > MAX_SMALL) {
+            sections.add(new Section(start));
+        }
+        last().length = items.length() - last().start;
+        last().count++;
+        return items.length() - start;
+    }
+
+    private Section last() {
+        return sections.get(sections.size() - 1);
     }
 
     @Override
     public boolean isFull() {
-        return items.length() >= desk.settings().parcel();
+        return items.length() >= MAX_SMALL;
     }
 
     @Override
     public boolean send() {
         queue.release(items.length());
         Optional<Sender> self = desk.remoteSelf();
-        if (self.isEmpty() || count == 0) {
-            return false;
+        boolean sent = false;
+        for (Section section : sections) {
+            sent |= self.isPresent()
+                    && queue.send(
+                            self.get().address(),
+                            ParcelCodec.seal(self.get(), since, section.count, items, section.start, section.length));
         }
-        Buffer parcel = ParcelCodec.seal(self.get(), since, count, items);
-        return queue.send(self.get().address(), parcel);
+        return sent;
     }
 }

@@ -20,9 +20,9 @@ final class SendQueue {
     static final int TINY = 1 << 10;
 
     /** One address gets this part of the budget, so that a frozen node leaves room for the others. */
-    private static final int PART_OF_BUDGET = 8;
+    private static final int PART_OF_BUDGET = 6;
 
-    private static final int PIECES_AT_ONCE = 4;
+    private static final int PIECES_AT_ONCE = 16;
 
     private final Desk desk;
     private final String address;

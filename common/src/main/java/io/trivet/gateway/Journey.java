@@ -25,8 +25,10 @@ import java.util.Optional;
  * </ol>
  */
 final class Journey {
-    /** A large value gets more time. Sending it again too early would double the load that made it slow. */
-    private static final int BYTES_PER_MILLI = 1 << 10;
+    /** A large value gets one more attempt time for so many bytes. Sending it again too early doubles the load. */
+    private static final int BYTES_PER_ATTEMPT_TIME = 128 << 10;
+
+    private static final long MAX_TRANSFER_MILLIS = 2_500;
 
     private final Shared shared;
     private final Submission submission;
@@ -76,7 +78,9 @@ final class Journey {
             ledger.takeNewId(OperationId.NONE);
         }
         Sent sent = ledger.open(route, shared.routing.leader(partition()));
-        long transfer = submission.action().largeBytes() / BYTES_PER_MILLI;
+        long transfer = Math.min(
+                MAX_TRANSFER_MILLIS,
+                shared.attemptTime.millis(false) * submission.action().largeBytes() / BYTES_PER_ATTEMPT_TIME);
         step(shared.attemptTime.millis(route.takeover()) + transfer, () -> unanswered(sent));
         awaited = Optional.of(sent);
         shared.workers

@@ -30,6 +30,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The part of a process that clients talk to: a gateway and its HTTP interface, on the process' main event loop. */
 public final class Front {
@@ -91,7 +92,7 @@ public final class Front {
         membership.onHeartbeat((peer, beat) -> beat.node()
                 .number()
                 .ifPresent(number -> gateway.heard(number, beat.duties().leads())));
-        health.readyIf("cluster", membership::trouble);
+        warmUp();
         health.readyIf("staying", () -> leaving ? Optional.of("this process is about to end") : Optional.empty());
         ProcessFigures.register(metrics, gateway, membership, desk);
         metrics.gauge("watchers", "Streams of changes and long polls", hub, Hub::watchers);
@@ -175,6 +176,27 @@ public final class Front {
                                 + settings.node().http().host(),
                         cause)))
                 .mapEmpty();
+    }
+
+    private void warmUp() {
+        LeaderSearch search = new LeaderSearch(gateway::submit);
+        WarmUp warmUp = new WarmUp(
+                membership.timing(),
+                () -> membership.trouble().isEmpty(),
+                () -> partitions()
+                        .map(partition -> cluster.leader(partition).isPresent() ? 1 : 0)
+                        .average()
+                        .orElse(0),
+                millis -> search.find(
+                        cluster.map().orElseThrow(),
+                        partitions().limit(WarmUp.MAX_READS).boxed().toList(),
+                        millis));
+        health.readyIf("cluster", () -> membership.trouble().or(warmUp::trouble));
+        warmUp.start();
+    }
+
+    private IntStream partitions() {
+        return IntStream.range(0, cluster.map().orElseThrow().partitions().size());
     }
 
     /** What is under way is answered first; no more is taken. */

@@ -32,7 +32,7 @@ final class Challenge {
         if (host.peers().isAway(leader)) {
             return Future.succeededFuture(false);
         }
-        long limit = host.settings().times().askLimit();
+        long limit = host.askLimit();
         ask(false).onSuccess(leads -> {
             isThere = leads;
             if (!leads) {
@@ -45,7 +45,7 @@ final class Challenge {
                 met.tryComplete(false);
             }
         });
-        host.timing().after(PATIENCE * limit, () -> met.tryComplete(false));
+        host.timing().after(limit + (PATIENCE - 1) * host.settings().times().askLimit(), () -> met.tryComplete(false));
         return met.future();
     }
 

@@ -50,6 +50,7 @@ public final class RestApi {
     private final RestSettings settings;
     private final Admission admission;
     private final Connections connections;
+    private final MemoryBudget headers;
     private final List<Route> routes;
     private final Dispatcher dispatcher;
 
@@ -59,6 +60,7 @@ public final class RestApi {
         this.vertx = vertx;
         this.settings = settings;
         this.admission = new Admission(settings.load(), settings.times().timeout() / SLOW_PART, clients);
+        this.headers = clients.part(clients.limit() / 4);
         this.connections = new Connections(settings.load());
         String document = document();
         Ports known = ports.with(timed(withMap(ports.cluster(), ports.operations())));
@@ -134,7 +136,10 @@ public final class RestApi {
                 .requestHandler(
                         request -> (isForKey(request) ? dispatcher : router).handle(withResourcePolicy(request)))
                 .invalidRequestHandler(request -> dispatcher.malformed(withResourcePolicy(request)))
-                .connectionHandler(connections);
+                .connectionHandler(connection -> {
+                    ConnectionMemory.install(connection, headers);
+                    connections.handle(connection);
+                });
     }
 
     /** Pages of other origins must not embed an answer. The header is set here to cover the console's routes too. */

@@ -55,7 +55,7 @@ class DeskTest {
 
         assertTrue(answers.stream().allMatch(Future::succeeded));
         assertEquals(
-                3,
+                30,
                 town.parcels.stream()
                         .filter(Piece::isPiece)
                         .map(piece -> Piece.decode(piece).parcel())

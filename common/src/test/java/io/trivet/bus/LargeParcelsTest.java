@@ -50,9 +50,9 @@ class LargeParcelsTest {
     @Test
     void readsAboveTheLimitOfAnAddressAreRefusedAtOnce() {
         List<Future<Response>> answers = read(150);
-        assertEquals(6, answers.stream().filter(Future::succeeded).count());
+        assertEquals(8, answers.stream().filter(Future::succeeded).count());
         assertEquals(
-                144,
+                142,
                 answers.stream()
                         .filter(answer -> answer.cause() instanceof PeerFailed)
                         .count());
@@ -63,7 +63,7 @@ class LargeParcelsTest {
         worker.blocked = true;
         read(150);
         read(150);
-        assertTrue(worker.memory.used() > 5 * MIB && worker.memory.used() < 8 * MIB);
+        assertTrue(worker.memory.used() > 5 * MIB && worker.memory.used() < 10 * MIB);
         town.pass(SendQueue.TIME_LIMIT);
         assertTrue(worker.memory.used() < MIB);
         lane.desk().forget(reader.address());
@@ -96,5 +96,16 @@ class LargeParcelsTest {
         Future<Response> confirmed = reader.ask(lane, Clerks.confirm());
         town.pass(10);
         assertTrue(confirmed.succeeded());
+    }
+
+    @Test
+    void aSmallAnswerOvertakesLargeOnes() {
+        IntStream.range(0, 3).forEach(i -> reader.ask(lane, Clerks.stored("key")));
+        Future<Response> small = reader.ask(lane, Clerks.confirm());
+        Future<Response> large = reader.ask(lane, Clerks.stored("key"));
+        Future<Integer> stillWaiting = small.map(answer -> reader.desk().pending());
+        town.pass(100);
+        assertEquals(4, stillWaiting.result());
+        assertTrue(large.succeeded());
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LingeringTest {
     private static final int LINGER = 8;
     private static final DeskSettings SETTINGS =
-            new DeskSettings(100, 100, 1 << 20, 1 << 20, 10, 100, new DeskSettings.Times(LINGER, 50));
+            new DeskSettings(100, 100, 1 << 20, 10, 100, new DeskSettings.Times(LINGER, 50));
 
     private final Town town = new Town(1);
     private final House here = town.house("w1", SETTINGS);

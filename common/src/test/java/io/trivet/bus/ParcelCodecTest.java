@@ -114,6 +114,6 @@ class ParcelCodecTest {
     static Buffer seal(Parcel parcel) {
         WireWriter items = new WireWriter();
         parcel.items().forEach(item -> ParcelCodec.write(items, item));
-        return ParcelCodec.seal(parcel.from(), parcel.sentAt(), parcel.items().size(), items);
+        return ParcelCodec.seal(parcel.from(), parcel.sentAt(), parcel.items().size(), items, 0, items.length());
     }
 }

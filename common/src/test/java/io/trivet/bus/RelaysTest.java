@@ -127,7 +127,7 @@ class RelaysTest {
             cuts.add(List.of(w2, w1));
         }
         w1.relays.suspect(w2.prefix + Topics.DESK);
-        pass(10);
+        pass(15);
         assertEachMessageArrivesOnce();
     }
 

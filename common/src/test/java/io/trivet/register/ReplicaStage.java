@@ -39,7 +39,7 @@ final class ReplicaStage {
 
     /** The lane of the first worker is closed by its host as soon as its store is lost. */
     void open(int primary) {
-        WatchedStore watched = new WatchedStore(store, timing, 1_000, new WatchedStore.Listener() {
+        WatchedStore watched = new WatchedStore(store, timing, () -> 1_000, new WatchedStore.Listener() {
             @Override
             public void lost(Throwable cause) {
                 replicas.get(SELF).close("the store is lost");

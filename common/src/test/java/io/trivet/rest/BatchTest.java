@@ -155,7 +155,7 @@ class BatchTest {
         List<Integer> begun = statuses(results("/v1/batch?timeout=1s", puts)).stream()
                 .filter(status -> status == 504)
                 .toList();
-        assertTrue(!begun.isEmpty() && begun.size() <= 8, "begun before the time was over: " + begun.size());
+        assertTrue(!begun.isEmpty() && begun.size() <= 32, "begun before the time was over: " + begun.size());
     }
 
     @Test

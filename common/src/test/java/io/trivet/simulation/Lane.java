@@ -70,7 +70,7 @@ final class Lane implements WatchedStore.Listener {
     }
 
     void open() {
-        WatchedStore watched = new WatchedStore(store, process.time(), STALL_LIMIT, this);
+        WatchedStore watched = new WatchedStore(store, process.time(), () -> STALL_LIMIT, this);
         Host host = new Host(
                 process.node().number(),
                 process.session(),

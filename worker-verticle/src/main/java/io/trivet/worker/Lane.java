@@ -95,8 +95,12 @@ final class Lane {
 
     private void open(Connection present) {
         int as = number;
+        // Giving up leaderships does not help while the other replicas are just as slow.
         WatchedStore watched = new WatchedStore(
-                present.store, home.access().timing(), home.tuning().stall(), present);
+                present.store,
+                home.access().timing(),
+                () -> Math.max(home.tuning().stall(), peers.patience()),
+                present);
         present.watched = Optional.of(watched);
         Replica.open(host(as), watched, RowCodec.PACKING, home::owns).onSuccess(replica -> {
             if (isPresent(present)) {

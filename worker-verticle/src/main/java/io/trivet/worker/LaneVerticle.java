@@ -4,7 +4,9 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Standing;
 import io.trivet.bus.Topics;
 import io.trivet.node.VertxTiming;
+import io.trivet.node.telemetry.Metrics;
 import io.trivet.process.Membership;
+import io.trivet.process.ProcessFigures;
 import io.trivet.register.host.Timing;
 import io.trivet.register.leader.Leader;
 import io.trivet.register.row.Ballot;
@@ -25,6 +27,7 @@ final class LaneVerticle extends VerticleBase {
 
     private final int index;
     private final Membership membership;
+    private final Metrics metrics;
     private final Function<Timing, LaneHome> home;
     private final Consumer<LaneReport> reports;
     private final Supplier<Future<Void>> farewell;
@@ -36,11 +39,13 @@ final class LaneVerticle extends VerticleBase {
     LaneVerticle(
             int index,
             Membership membership,
+            Metrics metrics,
             Function<Timing, LaneHome> home,
             Consumer<LaneReport> reports,
             Supplier<Future<Void>> farewell) {
         this.index = index;
         this.membership = membership;
+        this.metrics = metrics;
         this.home = home;
         this.reports = reports;
         this.farewell = farewell;
@@ -57,6 +62,7 @@ final class LaneVerticle extends VerticleBase {
         at.listener().lookout().over(lane::replica);
         Desk desk = membership.seat(Topics.lane(index), context, timing, this::standing, answering);
         peers.sit(desk);
+        ProcessFigures.of(metrics, desk.name(), desk.counters());
         vertx.setPeriodic(REPORT_EVERY, tick -> reports.accept(report()));
         vertx.setPeriodic(PROBE_EVERY, tick -> lane.probe());
         return Future.succeededFuture();

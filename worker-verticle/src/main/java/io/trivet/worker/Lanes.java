@@ -57,6 +57,7 @@ final class Lanes {
         return new LaneVerticle(
                 index,
                 membership,
+                front.metrics(),
                 ofLoop -> new LaneHome(
                         index,
                         settings.lanes(),

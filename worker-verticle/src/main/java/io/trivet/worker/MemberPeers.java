@@ -6,6 +6,7 @@ import io.trivet.bus.Response;
 import io.trivet.process.Directory;
 import io.trivet.register.Replica;
 import io.trivet.register.host.Peers;
+import io.trivet.register.host.Settings;
 import io.trivet.register.host.Timing;
 import io.trivet.register.message.Answer;
 import io.trivet.register.message.Request;
@@ -21,11 +22,15 @@ final class MemberPeers implements Peers {
     /** A request that may move a large value is not sent to the same worker again within this many milliseconds. */
     private static final long REPEAT_AFTER = 1_000;
 
+    /** A large row holds memory until it is answered, or for this many milliseconds if it is lost. */
+    private static final long LARGE_LIMIT = 5_000;
+
     /** Half of the time that a leader has to prove itself. */
     private static final long ASK_LEADER_AGAIN = 50;
 
     private final Directory directory;
     private final Timing timing;
+    private final ReplicaLatency latency = new ReplicaLatency();
     private final Map<Sent, Long> unanswered = new HashMap<>();
     private final long limit;
     private Optional<Desk> desk = Optional.empty();
@@ -78,16 +83,23 @@ final class MemberPeers implements Peers {
         if (request instanceof Request.Leading) {
             return askTwice(worker, question);
         }
-        return request instanceof Request.Read || question.heapBytes() > Content.LARGE
-                ? askUnlessRepeated(worker, question)
+        boolean mayBeLarge = request instanceof Request.Read || question.heapBytes() > Content.LARGE;
+        long repeatAfter = Math.max(patience(), mayBeLarge ? REPEAT_AFTER : 0);
+        return repeatAfter > Settings.Times.DEFAULT.resend()
+                ? askUnlessRepeated(worker, question, repeatAfter)
                 : send(worker, question);
+    }
+
+    @Override
+    public long patience() {
+        return latency.patience(timing.now());
     }
 
     /** The first question may be lost on a connection that has just broken. The second takes the relay found since. */
     private Future<Answer> askTwice(int worker, Question.OfMember question) {
         Promise<Answer> answer = Promise.promise();
         send(worker, question).onSuccess(answer::tryComplete);
-        timing.after(ASK_LEADER_AGAIN, () -> {
+        timing.after(Math.max(ASK_LEADER_AGAIN, patience() / 2), () -> {
             if (!answer.future().isComplete()) {
                 send(worker, question).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
             }
@@ -95,11 +107,11 @@ final class MemberPeers implements Peers {
         return answer.future();
     }
 
-    /** Leaders repeat requests quickly. With large values the repetitions would overload the replica that is slow. */
-    private Future<Answer> askUnlessRepeated(int worker, Question.OfMember question) {
+    /** Leaders repeat requests quickly. Under load, or with large values, that would slow a replica further. */
+    private Future<Answer> askUnlessRepeated(int worker, Question.OfMember question, long repeatAfter) {
         Sent sent = new Sent(worker, question.request());
         Long since = unanswered.get(sent);
-        if (since != null && (worker == number || timing.now() - since < REPEAT_AFTER)) {
+        if (since != null && (worker == number || timing.now() - since < repeatAfter)) {
             return Future.failedFuture("the same request is still under way");
         }
         unanswered.put(sent, timing.now());
@@ -111,10 +123,17 @@ final class MemberPeers implements Peers {
         if (worker == number && own.isPresent()) {
             return own.get().answer(request);
         }
+        long timeLimit = question.heapBytes() > Content.LARGE ? Math.min(limit, LARGE_LIMIT) : limit;
+        long askedAt = timing.now();
         return directory
                 .lane(worker, request.partition())
-                .flatMap(address -> desk.map(from -> from.ask(address, question, limit)))
+                .flatMap(address -> desk.map(from -> from.ask(address, question, timeLimit)))
                 .orElseGet(() -> Future.failedFuture("w" + worker + " was not heard of lately"))
-                .map(response -> ((Response.OfMember) response).answer());
+                .map(response -> {
+                    if (!(request instanceof Request.Digest || request instanceof Request.Fetch)) {
+                        latency.answered(askedAt, timing.now());
+                    }
+                    return ((Response.OfMember) response).answer();
+                });
     }
 }

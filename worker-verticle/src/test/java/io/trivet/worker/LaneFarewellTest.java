@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.node.VertxTiming;
 import io.trivet.node.settings.Configuration;
+import io.trivet.node.telemetry.Metrics;
 import io.trivet.process.Membership;
 import io.trivet.register.Life;
 import io.trivet.watch.WatchRules;
@@ -42,6 +43,7 @@ class LaneFarewellTest {
             return vertx.deployVerticle(new LaneVerticle(
                     0,
                     membership,
+                    new Metrics("w1"),
                     timing -> new LaneHome(
                             0,
                             1,

@@ -40,7 +40,11 @@ public final class WireWriter {
     }
 
     public void appendTo(Buffer buffer) {
-        buffer.appendBytes(out, 0, length);
+        appendTo(buffer, 0, length);
+    }
+
+    public void appendTo(Buffer buffer, int start, int count) {
+        buffer.appendBytes(out, start, count);
     }
 
     public void octet(int value) {

@@ -24,6 +24,11 @@ public record Host(
         return !WorkerSet.isController(self);
     }
 
+    /** The time limit for a question that a healthy replica answers quickly. */
+    public long askLimit() {
+        return Math.max(settings.times().askLimit(), peers.patience());
+    }
+
     /** About this long: two hosts that start together shall not stay in step. */
     public long jittered(long millis) {
         return millis - millis / 4 + Long.remainderUnsigned(random.getAsLong(), Math.max(1, millis / 2));

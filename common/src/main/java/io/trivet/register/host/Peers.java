@@ -15,6 +15,11 @@ public interface Peers {
         return "";
     }
 
+    /** Milliseconds within which a healthy replica answers at the present load. Short time limits grow to this. */
+    default long patience() {
+        return 0;
+    }
+
     /** Whether it is known that nothing can be asked there now. */
     default boolean isAway(int worker) {
         return false;

@@ -48,7 +48,7 @@ final class Learning {
                 .andThen(done -> release());
     }
 
-    /** Only an answer tells how large the value is. If it does not fit, the answers are dropped and read again later. */
+    /** Only an answer tells the size of the value. If the value does not fit, it is read again later. */
     private void remember(int worker, Optional<Row> row) {
         answers.put(worker, row);
         int size = row.map(found -> found.state().content().length()).orElse(0);

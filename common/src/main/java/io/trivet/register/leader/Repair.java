@@ -56,7 +56,7 @@ final class Repair {
 
     private Future<Optional<Row>> read(Bytes key) {
         Request read = claim.read(key);
-        return Poll.one(claim, worker, read, leader.settings().times().askLimit())
+        return Poll.one(claim, worker, read, leader.host().askLimit())
                 .map(answer -> ((Answer.Rows) answer).rows().get(0));
     }
 
@@ -77,7 +77,6 @@ final class Repair {
     private Future<Void> push(KeyQueue queue, Row row) {
         leader.sent().note(queue.key());
         Request accept = claim.accept(queue.key(), row);
-        return Poll.one(claim, worker, accept, leader.settings().times().askLimit())
-                .mapEmpty();
+        return Poll.one(claim, worker, accept, leader.host().askLimit()).mapEmpty();
     }
 }

@@ -8,11 +8,12 @@ public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private final byte[] bytes;
-    private final int hash;
+
+    /** Computed at its first use: only keys need it, and values are long. */
+    private int hash;
 
     private Bytes(byte[] bytes) {
         this.bytes = bytes;
-        this.hash = Arrays.hashCode(bytes);
     }
 
     /** Takes the array over: whoever hands it in must not write to it again. */
@@ -48,12 +49,17 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || other instanceof Bytes that && hash == that.hash && Arrays.equals(bytes, that.bytes);
+        return this == other || other instanceof Bytes that && Arrays.equals(bytes, that.bytes);
     }
 
     @Override
     public int hashCode() {
-        return hash;
+        int known = hash;
+        if (known == 0) {
+            known = Arrays.hashCode(bytes);
+            hash = known;
+        }
+        return known;
     }
 
     @Override

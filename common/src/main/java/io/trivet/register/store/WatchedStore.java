@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Watches a lane's store for its host: tells once when it is lost, and when a commit has had no answer for too long. A
@@ -29,7 +30,7 @@ public final class WatchedStore implements Store {
 
     private final Store store;
     private final Timing timing;
-    private final long limit;
+    private final LongSupplier limit;
     private final Listener listener;
     private int underWay;
     private long answeredAt;
@@ -38,7 +39,7 @@ public final class WatchedStore implements Store {
     private boolean lost;
 
     /** @param limit milliseconds without an answer after which a store counts as stalled */
-    public WatchedStore(Store store, Timing timing, long limit, Listener listener) {
+    public WatchedStore(Store store, Timing timing, LongSupplier limit, Listener listener) {
         this.store = store;
         this.timing = timing;
         this.limit = limit;
@@ -77,7 +78,7 @@ public final class WatchedStore implements Store {
     private void watch() {
         if (!watching) {
             watching = true;
-            timing.after(limit, this::look);
+            timing.after(limit.getAsLong(), this::look);
         }
     }
 
@@ -86,7 +87,7 @@ public final class WatchedStore implements Store {
         if (underWay == 0 || lost) {
             return;
         }
-        if (!stalled && timing.now() - answeredAt >= limit) {
+        if (!stalled && timing.now() - answeredAt >= limit.getAsLong()) {
             stalled = true;
             listener.stalled();
         }

@@ -39,8 +39,8 @@ final class BatchAnswers {
     }
 
     /**
-     * Encodes each result as it arrives, so that no turn of the event loop encodes a whole batch. Throws a {@link Refusal}
-     * if there is no memory for its value.
+     * Encodes each result as it arrives, so that no turn of the event loop encodes a whole batch. Throws a
+     * {@link Refusal} if there is no memory for its value.
      */
     void set(int index, BatchItem item, JsonObject result) {
         byte[] encoded = result.put("key", item.key().text()).toBuffer().getBytes();

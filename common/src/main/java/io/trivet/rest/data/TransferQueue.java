@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 final class TransferQueue {
     /** A transfer that takes longer gives up its place, so that an unavailable partition does not block the others. */
-    private static final long STUCK_MILLIS = 1_000;
+    private static final long STUCK_MILLIS = 2_000;
 
     private final Timing timing;
     private final long window;
@@ -24,7 +24,12 @@ final class TransferQueue {
     private long underWay;
     private boolean starting;
 
-    private record Transfer(long since, Promise<Void> turn) {}
+    /** The bytes that wait, and the time that recent transfers took. Together they tell the waiting time. */
+    private long queued;
+
+    private long usualMillis;
+
+    private record Transfer(long bytes, long latestStart, Promise<Void> turn) {}
 
     /** @param window no transfer starts while this many bytes are under way */
     TransferQueue(Timing timing, long window, Supplier<Refusal> overloaded) {
@@ -40,19 +45,21 @@ final class TransferQueue {
      */
     <T> Future<T> run(long bytes, long timeoutMillis, LongFunction<Future<T>> work) {
         long now = timing.now();
-        if (timeoutMillis <= 0 || !waiting.isEmpty() && now - waiting.peek().since > timeoutMillis / 3) {
+        // A write that starts just before its deadline would end with an unknown outcome.
+        long mayWait = timeoutMillis - Math.max(timeoutMillis / 5, Math.min(timeoutMillis / 2, 2 * usualMillis));
+        if (mayWait <= 0) {
             return Future.failedFuture(overloaded.get());
         }
-        Transfer transfer = new Transfer(now, Promise.promise());
-        // A write that starts just before its deadline would end with an unknown outcome.
-        Cancellable expiry = timing.after(timeoutMillis - timeoutMillis / 5, () -> {
-            waiting.remove(transfer);
-            transfer.turn.fail(overloaded.get());
-        });
-        Future<T> result = transfer.turn.future().compose(turn -> {
+        Transfer transfer = new Transfer(bytes, now + mayWait, Promise.promise());
+        Cancellable expiry = timing.after(mayWait, () -> refuse(transfer));
+        transfer.turn.future().onComplete(left -> {
             expiry.cancel();
-            return occupy(bytes, work.apply(Math.max(1, now + timeoutMillis - timing.now())));
+            queued -= bytes;
         });
+        queued += bytes;
+        Future<T> result = transfer.turn
+                .future()
+                .compose(turn -> occupy(bytes, work.apply(Math.max(1, now + timeoutMillis - timing.now()))));
         waiting.add(transfer);
         startNext();
         return result;
@@ -60,14 +67,21 @@ final class TransferQueue {
 
     private <T> Future<T> occupy(long bytes, Future<T> work) {
         underWay += bytes;
+        long begun = timing.now();
         Promise<Void> left = Promise.promise();
         Cancellable stuck = timing.after(STUCK_MILLIS, left::tryComplete);
         left.future().onSuccess(free -> {
             stuck.cancel();
+            usualMillis += (timing.now() - begun - usualMillis) / 4;
             underWay -= bytes;
             startNext();
         });
         return work.andThen(done -> left.tryComplete());
+    }
+
+    private void refuse(Transfer transfer) {
+        waiting.removeLastOccurrence(transfer);
+        transfer.turn.fail(overloaded.get());
     }
 
     /** A loop instead of recursion: thousands of transfers may end as soon as they start. */
@@ -79,6 +93,10 @@ final class TransferQueue {
         try {
             while (underWay < window && !waiting.isEmpty()) {
                 waiting.poll().turn.complete();
+            }
+            while (!waiting.isEmpty()
+                    && timing.now() + usualMillis * queued / window > waiting.peekLast().latestStart) {
+                refuse(waiting.peekLast());
             }
         } finally {
             starting = false;

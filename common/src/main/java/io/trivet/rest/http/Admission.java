@@ -59,9 +59,13 @@ public final class Admission {
 
     /** Throws if the node is overloaded. The request takes no place yet, so a slow sender keeps nobody out. */
     void check() {
-        if (requests.get() >= limit() || !memory.hasRoom(0, Priority.SMALL)) {
+        if (requests.get() >= limit() || isFull()) {
             throw overloaded();
         }
+    }
+
+    boolean isFull() {
+        return !memory.hasRoom(0, Priority.SMALL);
     }
 
     public Ticket ticket() {

@@ -1,5 +1,6 @@
 package io.trivet.rest.http;
 
+import io.netty.channel.Channel;
 import io.trivet.rest.port.RestSettings.Times;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -81,6 +82,11 @@ final class Answering {
         return content.length > LargeAnswer.PIECE
                 ? LargeAnswer.send(request, content, vertx, times.content())
                 : request.response().end(Buffer.buffer(content));
+    }
+
+    static boolean hasUnsentAnswers(HttpServerRequest request) {
+        Channel channel = ((ConnectionBase) request.connection()).channel();
+        return channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark() - 1_024;
     }
 
     /** Closes the connection and drops its unsent bytes. A normal close would wait until the client has read them. */

@@ -133,6 +133,10 @@ final class Exchange {
     }
 
     private void answer(Response response) {
+        if (server.admission.isFull() && Answering.hasUnsentAnswers(request)) {
+            // Even refusals take memory if the client asks again and again without reading them.
+            Answering.abort(request);
+        }
         if (request.response().headWritten()) {
             // What followed its header made no sense, and was refused by another exchange.
             ticket.release();

@@ -85,7 +85,7 @@ final class EventStream implements Stream, Listener {
         }
     }
 
-    /** The text being written does not count against the backlog: one partition may tell more than the limit at once. */
+    /** The first text does not count against the backlog: one partition may send more than the limit at once. */
     private int firstLength() {
         return backlog.isEmpty() ? 0 : backlog.getFirst().length();
     }

@@ -23,7 +23,7 @@ class WatchedStoreTest {
     private final HandTiming timing = new HandTiming();
     private final LateStore store = new LateStore(new MemoryStore(new MemoryRows(0)));
     private final List<String> told = new ArrayList<>();
-    private final WatchedStore watched = new WatchedStore(store, timing, LIMIT, listener());
+    private final WatchedStore watched = new WatchedStore(store, timing, () -> LIMIT, listener());
 
     private WatchedStore.Listener listener() {
         return new WatchedStore.Listener() {

@@ -13,11 +13,11 @@ class BatchPaceTest {
 
     @Test
     void runsMoreAtOnceWhileOperationsAreFastAndFewerWhileTheyAreSlow() {
-        assertEquals(8, pace.atOnce());
+        assertEquals(32, pace.atOnce());
         IntStream.range(0, 100).forEach(i -> pace.finished(10));
         assertEquals(64, pace.atOnce());
-        IntStream.range(0, 100).forEach(i -> pace.finished(1_000));
-        assertEquals(8, pace.atOnce());
+        IntStream.range(0, 100).forEach(i -> pace.finished(1_500));
+        assertEquals(4, pace.atOnce());
     }
 
     @Test

@@ -62,7 +62,7 @@ class TransferQueueTest {
         transfer(100, 5_000);
         transfer(100, 5_000);
         transfer(100, 5_000);
-        timing.pass(600);
+        timing.pass(1_500);
         started.get(0).complete();
         assertInstanceOf(Refusal.class, transfer(100, 500).cause());
         assertFalse(transfer(100, 30_000).isComplete());

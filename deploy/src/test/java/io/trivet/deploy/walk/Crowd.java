@@ -8,6 +8,7 @@ import io.trivet.register.row.Content;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -33,7 +35,13 @@ final class Crowd {
     private static final int BATCHES = 30;
     private static final int SHARED_KEYS = 25;
     private static final int WATCHED_SIZE = 4 << 10;
-    private static final int LIMIT_MILLIS = 30_000;
+    private static final int LIMIT_MILLIS = 60_000;
+    private static final int NO_VALUE = -1;
+    private static final String TYPE = "application/x-number-";
+
+    /** Two cores cannot store 125 MiB three times within the default timeout. */
+    private static final String TIMEOUT = "?timeout=" + System.getProperty("crowd.timeout", "30s");
+
     private static final long RETRY_AFTER = 1_000;
     private static final Buffer NOTHING = Buffer.buffer();
 
@@ -51,7 +59,8 @@ final class Crowd {
 
     private int lastNumber;
 
-    private record Answer(int status, Buffer body, long millis) {
+    /** @param number of the large value that was read, if it is intact */
+    private record Answer(int status, Buffer body, int number, long millis) {
         boolean isServed() {
             return status / 100 == 2;
         }
@@ -174,7 +183,12 @@ final class Crowd {
 
     private Future<Answer> write(Node node, String key) {
         int number = ++lastNumber;
-        return send(node, HttpMethod.PUT, "/v1/kv/crowd/" + key, values.make(number, CrowdValues.LARGE))
+        return send(
+                        node,
+                        HttpMethod.PUT,
+                        "/v1/kv/crowd/" + key + TIMEOUT,
+                        values.make(number, CrowdValues.LARGE),
+                        number)
                 .onSuccess(answer -> {
                     if (answer.isServed()) {
                         confirmed.put(key, number);
@@ -185,15 +199,16 @@ final class Crowd {
     }
 
     private Future<Answer> read(Node node, String key) {
-        return send(node, HttpMethod.GET, "/v1/kv/crowd/" + key, NOTHING).map(answer -> {
-            if (answer.isServed()) {
-                int number = values.check(answer.body, CrowdValues.LARGE);
-                assertTrue(
-                        number == confirmed.get(key) || key.equals(unknown.get(number)),
-                        key + " has a stale or refused value");
-            }
-            return answer;
-        });
+        return send(node, HttpMethod.GET, "/v1/kv/crowd/" + key + TIMEOUT, NOTHING)
+                .map(answer -> {
+                    if (answer.isServed()) {
+                        int number = answer.number;
+                        assertTrue(
+                                number == confirmed.get(key) || key.equals(unknown.get(number)),
+                                key + " has a damaged, stale or refused value");
+                    }
+                    return answer;
+                });
     }
 
     private Future<?> untilServed(Supplier<Future<Answer>> request, int attempts) {
@@ -228,11 +243,15 @@ final class Crowd {
     }
 
     private Future<Answer> send(Node node, HttpMethod method, String path, Buffer body) {
+        return send(node, method, path, body, 0);
+    }
+
+    private Future<Answer> send(Node node, HttpMethod method, String path, Buffer body, int number) {
         return connections
                 .request(options(node, method, path))
                 .compose(request -> {
                     long begun = System.nanoTime();
-                    request.exceptionHandler(alsoFailsTheResponse -> {});
+                    request.putHeader("Content-Type", TYPE + number).exceptionHandler(alsoFailsTheResponse -> {});
                     if (body.length() > Content.LARGE) {
                         // As curl does. Sending refused content would take the processor time that the nodes need.
                         request.putHeader("Expect", "100-continue").putHeader("Content-Length", "" + body.length());
@@ -241,11 +260,22 @@ final class Crowd {
                         request.end(body);
                     }
                     return request.response()
-                            .compose(response -> response.body()
-                                    .map(content -> new Answer(
-                                            response.statusCode(), content, (System.nanoTime() - begun) / 1_000_000)));
+                            .compose(response -> receive(response, () -> (System.nanoTime() - begun) / 1_000_000));
                 })
-                .otherwise(failure -> new Answer(CrowdAnswers.NO_ANSWER, Buffer.buffer(failure.toString()), 0));
+                .onFailure(failure -> System.out.println("[ 0 " + path + failure))
+                .otherwise(
+                        failure -> new Answer(CrowdAnswers.NO_ANSWER, Buffer.buffer(failure.toString()), NO_VALUE, 0));
+    }
+
+    private Future<Answer> receive(HttpClientResponse response, LongSupplier millis) {
+        String type = String.valueOf(response.getHeader("Content-Type"));
+        if (!type.startsWith(TYPE)) {
+            return response.body().map(body -> new Answer(response.statusCode(), body, NO_VALUE, millis.getAsLong()));
+        }
+        int number = Integer.parseInt(type.substring(TYPE.length()));
+        return values.matches(response, number)
+                .map(intact ->
+                        new Answer(response.statusCode(), NOTHING, intact ? number : NO_VALUE, millis.getAsLong()));
     }
 
     private static RequestOptions options(Node node, HttpMethod method, String path) {

@@ -1,37 +1,53 @@
 package io.trivet.deploy.walk;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Values that prove their own integrity: a number, followed by random bytes that the number determines. */
+/** Makes and checks values without copying them. Each is a slice of the same random bytes, from its number on. */
 final class CrowdValues {
     static final int LARGE = 1 << 20;
 
-    private final byte[] noise = new byte[2 * LARGE];
+    private final ByteBuf noise;
 
     CrowdValues() {
-        new Random(1).nextBytes(noise);
+        byte[] bytes = new byte[2 * LARGE];
+        new Random(1).nextBytes(bytes);
+        noise = direct(bytes);
+    }
+
+    /** Netty writes such a buffer as it is. */
+    private static ByteBuf direct(byte[] bytes) {
+        return Unpooled.unreleasableBuffer(Unpooled.directBuffer(bytes.length).writeBytes(bytes));
     }
 
     Buffer make(int number, int size) {
-        return Buffer.buffer(size).appendInt(number).appendBytes(noise, number, size - Integer.BYTES);
+        return BufferInternal.buffer(noise.slice(number, size));
     }
 
-    /** Returns the number of the value, or throws if the value is damaged. */
-    int check(Buffer value, int size) {
-        assertEquals(size, value.length(), "the length of a value");
-        int number = value.getInt(0);
-        assertTrue(
-                Arrays.equals(value.getBytes(), Integer.BYTES, size, noise, number, number + size - Integer.BYTES),
-                "a value is damaged");
-        return number;
+    /** Whether the body is exactly the large value with this number. */
+    Future<Boolean> matches(HttpClientResponse response, int number) {
+        ByteBuffer expected = noise.nioBuffer(number, LARGE);
+        AtomicBoolean same = new AtomicBoolean(true);
+        response.handler(piece -> {
+            int length = Math.min(piece.length(), expected.remaining());
+            same.compareAndSet(
+                    true,
+                    expected.slice()
+                            .limit(length)
+                            .equals(((BufferInternal) piece).getByteBuf().nioBuffer()));
+            expected.position(expected.position() + length);
+        });
+        return response.end().map(ended -> same.get() && !expected.hasRemaining());
     }
 
     Buffer batchOfPuts(String prefix, int count, int size) {
@@ -44,6 +60,7 @@ final class CrowdValues {
             operations.add(
                     new JsonObject().put("op", "put").put("key", prefix + i).put("value", value));
         }
-        return new JsonObject().put("operations", operations).toBuffer();
+        return BufferInternal.buffer(
+                direct(new JsonObject().put("operations", operations).toBuffer().getBytes()));
     }
 }

@@ -1,0 +1,75 @@
+package io.trivet.process;
+
+import io.trivet.register.host.Timing;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongFunction;
+
+/**
+ * Keeps a node from reporting that it is ready while a cluster that has just started is too slow to be useful. The node
+ * waits until the partitions have leaders, and then reads from all of them until that is fast. The reads load what
+ * leaders need before their first write, and make Java compile the code. A node that joins a running cluster skips
+ * all this.
+ */
+final class WarmUp {
+    static final int MAX_READS = 128;
+
+    private static final long LOOK_EVERY = 100;
+
+    /** After this many milliseconds a slow cluster is better than none. */
+    private static final long TIME_LIMIT = 8_000;
+
+    /** One read from each partition is fast if all are done within this many milliseconds. */
+    private static final long FAST = 300;
+
+    private final Timing timing;
+    private final BooleanSupplier inCluster;
+    private final DoubleSupplier ledShare;
+    private final LongFunction<Future<?>> readAll;
+    private volatile boolean over;
+    private long deadline;
+
+    /**
+     * @param ledShare the share of the partitions that have a leader, from 0 to 1
+     * @param readAll reads from each partition within so many milliseconds
+     */
+    WarmUp(Timing timing, BooleanSupplier inCluster, DoubleSupplier ledShare, LongFunction<Future<?>> readAll) {
+        this.timing = timing;
+        this.inCluster = inCluster;
+        this.ledShare = ledShare;
+        this.readAll = readAll;
+    }
+
+    void start() {
+        if (!inCluster.getAsBoolean()) {
+            timing.after(LOOK_EVERY, this::start);
+        } else if (ledShare.getAsDouble() > 0) {
+            over = true;
+        } else {
+            deadline = timing.now() + TIME_LIMIT;
+            next();
+        }
+    }
+
+    private void next() {
+        long begun = timing.now();
+        over |= begun >= deadline;
+        if (over) {
+            return;
+        }
+        if (ledShare.getAsDouble() < 1) {
+            timing.after(LOOK_EVERY, this::next);
+        } else {
+            readAll.apply(deadline - begun).onComplete(read -> {
+                over = timing.now() - begun <= FAST;
+                next();
+            });
+        }
+    }
+
+    Optional<String> trouble() {
+        return over ? Optional.empty() : Optional.of("the cluster has just started and is warming up");
+    }
+}

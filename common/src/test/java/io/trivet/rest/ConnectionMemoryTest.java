@@ -1,0 +1,62 @@
+package io.trivet.rest;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ConnectionMemoryTest {
+    private static final String HEAD = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
+    private static final String MANY_FIELDS = "a:b\r\n".repeat(3_000);
+
+    private final Stage stage = new Stage();
+
+    @AfterEach
+    void close() {
+        stage.close();
+    }
+
+    static Stream<String> unfinishedRequests() {
+        return Stream.of(
+                HEAD + MANY_FIELDS,
+                HEAD + "a: " + "b".repeat(15_000),
+                HEAD + "a: " + "b".repeat(15_000) + "\r\n",
+                HEAD + MANY_FIELDS + "\r\n",
+                "GET /v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n" + (HEAD + "\r\n").repeat(30),
+                "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n" + MANY_FIELDS);
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("unfinishedRequests")
+    void countsLongHeadersUntilTheConnectionCloses(String request) {
+        try (RawHttp client = stage.connect()) {
+            client.send(request);
+            Stage.awaitThat(() -> stage.memory.used() > 10_000);
+        }
+        Stage.awaitThat(() -> stage.memory.used() == 0);
+    }
+
+    @Test
+    void closesConnectionsWithLongHeadersWhenTheirMemoryIsUsedUp() {
+        List<RawHttp> clients = IntStream.range(0, 40)
+                .mapToObj(i -> stage.connect().send(HEAD + MANY_FIELDS))
+                .toList();
+        Stage.awaitThat(() -> stage.memory.used() > 8 << 20);
+        stage.put("/v1/kv/a", "1").is(201);
+        assertTrue(stage.memory.used() < 10 << 20);
+        clients.forEach(RawHttp::close);
+    }
+
+    @Test
+    void answersPipelinedRequests() {
+        try (RawHttp client = stage.connect()) {
+            client.send((HEAD + "\r\n").repeat(500));
+            IntStream.range(0, 500).forEach(i -> client.read().is(200));
+        }
+    }
+}
