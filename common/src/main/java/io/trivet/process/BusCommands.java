@@ -10,6 +10,7 @@ import io.trivet.rest.port.Commands;
 import io.trivet.rest.port.OrderUnknown;
 import io.trivet.rest.port.Unavailable;
 import io.vertx.core.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The way from an operator's call to the controller that keeps the map. */
@@ -17,13 +18,15 @@ final class BusCommands implements Commands {
     private final Desk desk;
     private final Roster roster;
     private final Timing timing;
-    private final Supplier<Future<Void>> leaving;
+    private final Supplier<Future<Void>> leave;
+    private final BooleanSupplier leaving;
 
-    /** @param leaving how this very process makes ready to be ended */
-    BusCommands(Desk desk, Roster roster, Timing timing, Supplier<Future<Void>> leaving) {
+    /** @param leave prepares this node to be stopped */
+    BusCommands(Desk desk, Roster roster, Timing timing, Supplier<Future<Void>> leave, BooleanSupplier leaving) {
         this.desk = desk;
         this.roster = roster;
         this.timing = timing;
+        this.leave = leave;
         this.leaving = leaving;
     }
 
@@ -34,7 +37,12 @@ final class BusCommands implements Commands {
 
     @Override
     public Future<Void> leave() {
-        return leaving.get();
+        return leave.get();
+    }
+
+    @Override
+    public boolean isLeaving() {
+        return leaving.getAsBoolean();
     }
 
     private static Future<Long> judge(Ordered ordered) {

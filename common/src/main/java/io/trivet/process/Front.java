@@ -127,7 +127,7 @@ public final class Front {
                 stores,
                 stores,
                 cluster,
-                new BusCommands(desk, membership.roster(), timing, this::leave),
+                new BusCommands(desk, membership.roster(), timing, this::leave, () -> leaving),
                 new Telemetry(health, metrics),
                 timing::wallClock);
     }

@@ -10,6 +10,7 @@ import io.trivet.rest.http.Dispatcher;
 import io.trivet.rest.http.Route;
 import io.trivet.rest.http.RouteTable;
 import io.trivet.rest.port.Cluster;
+import io.trivet.rest.port.Commands;
 import io.trivet.rest.port.Instruments;
 import io.trivet.rest.port.Operations;
 import io.trivet.rest.port.Ports;
@@ -53,11 +54,13 @@ public final class RestApi {
     private final MemoryBudget headers;
     private final List<Route> routes;
     private final Dispatcher dispatcher;
+    private final Commands commands;
 
     public RestApi(Vertx vertx, Ports ports, Watching watching, RestSettings settings, MemoryBudget memory) {
         // Clients must not be able to take the memory that replication needs.
         MemoryBudget clients = memory.part(memory.limit() * 3 / 4);
         this.vertx = vertx;
+        this.commands = ports.commands();
         this.settings = settings;
         this.admission = new Admission(settings.load(), settings.times().timeout() / SLOW_PART, clients);
         this.headers = clients.part(clients.limit() / 4);
@@ -133,8 +136,7 @@ public final class RestApi {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
         }
         return vertx.createHttpServer(options().setHost(host).setPort(port))
-                .requestHandler(
-                        request -> (isForKey(request) ? dispatcher : router).handle(withResourcePolicy(request)))
+                .requestHandler(request -> handle(withResourcePolicy(request), router))
                 .invalidRequestHandler(request -> dispatcher.malformed(withResourcePolicy(request)))
                 .connectionHandler(connection -> {
                     ConnectionMemory.install(connection, headers);
@@ -146,6 +148,14 @@ public final class RestApi {
     private static HttpServerRequest withResourcePolicy(HttpServerRequest request) {
         request.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
         return request;
+    }
+
+    private void handle(HttpServerRequest request, Router router) {
+        if (commands.isLeaving()) {
+            // A load balancer redirects only new connections. A kept connection would break when this node stops.
+            request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        }
+        (isForKey(request) ? dispatcher : router).handle(request);
     }
 
     /** Nobody but the dispatcher knows these, and they are most by far: the router is spared them. */

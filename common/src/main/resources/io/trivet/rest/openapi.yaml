@@ -802,6 +802,7 @@ paths:
       summary: The asked process makes ready to be ended
       description: |
         It is not ready from now on, hands over what it leads, and goes on passing requests to the others; then end it.
+        Answers to later requests carry `Connection: close`.
         A worker without which something would not be served refuses, and goes on as before: ask again later. It does
         not come back by itself: to have it serve again, start it anew.
       parameters:

@@ -28,7 +28,8 @@ final class BusCommandsTest {
             here.seat(Topics.DESK, (from, question) -> Future.failedFuture("asks only")),
             here.roster(),
             here.time(),
-            () -> Future.failedFuture(new OrderRefused("It has to stay.")));
+            () -> Future.failedFuture(new OrderRefused("It has to stay.")),
+            () -> false);
     private final List<String> asked = new ArrayList<>();
     private Future<Response> answer = Future.succeededFuture(new Ordered(Fate.DONE, 7, ""));
 

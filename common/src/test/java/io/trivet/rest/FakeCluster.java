@@ -38,6 +38,7 @@ final class FakeCluster implements Cluster, Commands {
 
     volatile Future<Long> answer = Future.succeededFuture(2L);
     volatile Future<Void> departure = Future.succeededFuture();
+    private volatile boolean leaving;
     final List<Order> orders = new CopyOnWriteArrayList<>();
 
     private static ClusterMap firstMap() {
@@ -105,7 +106,13 @@ final class FakeCluster implements Cluster, Commands {
 
     @Override
     public Future<Void> leave() {
+        leaving = !departure.failed();
         return departure;
+    }
+
+    @Override
+    public boolean isLeaving() {
+        return leaving;
     }
 
     @Override

@@ -154,6 +154,19 @@ class OrderTest {
     }
 
     @Test
+    void aLeavingNodeTellsClientsToCloseTheirConnections() {
+        try (Stage node = new Stage();
+                RawHttp client = node.connect()) {
+            byte[] put = Stage.request("PUT", "/v1/kv/a", new byte[1]);
+            client.send(put).read().is(201).hasNo("Connection");
+            node.post("/v1/leave").is(204);
+            client.send(put).read().is(200).has("Connection", "close");
+            node.get("/v1/cluster").is(200).has("Connection", "close");
+            node.get("/v1/kv/b").is(404).has("Connection", "close");
+        }
+    }
+
+    @Test
     void aConfirmedRecoveryIsGiven() {
         recover("{\"lost\":[\"w1\",\"1\",\"w1\"],\"confirm\":\"" + ID + "\"}").is(202);
         assertGiven(new Order.Recover(WorkerSet.of(0, 1)));

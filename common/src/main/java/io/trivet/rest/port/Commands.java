@@ -17,4 +17,7 @@ public interface Commands {
      * io.trivet.cluster.plan.OrderRefused} while something would not be served without it; then it goes on as before.
      */
     Future<Void> leave();
+
+    /** True from a call of {@link #leave} on, unless that call fails. */
+    boolean isLeaving();
 }
