@@ -137,8 +137,8 @@ final class Routes {
         view("/api/kv/workers", new WorkersText(ports.cluster()));
         data(GET, "/api/kv/worker/{id}", new EntriesOfWorker(data), "after", "limit", "timeout");
         data(GET, "/api/kv/{key}", new GetText(data), "consistency", "worker", "timeout");
-        data(PUT, "/api/kv/{key}", value, new PutText(data, replication), "timeout");
-        data(POST, "/api/kv/{key}", value, new PutText(data, replication), "timeout");
+        data(PUT, "/api/kv/{key}", value, new PutText(data, replication, 201), "timeout");
+        data(POST, "/api/kv/{key}", value, new PutText(data, replication, 200), "timeout");
     }
 
     private void views() {

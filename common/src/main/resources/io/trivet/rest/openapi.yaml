@@ -556,8 +556,11 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody: { $ref: '#/components/requestBodies/Text' }
       responses:
-        '200': { $ref: '#/components/responses/TextReplaced' }
-        '201': { $ref: '#/components/responses/TextCreated' }
+        '200':
+          description: The text was stored, whether or not the key existed
+          content:
+            text/plain:
+              schema: { type: string }
         '400': { $ref: '#/components/responses/Malformed' }
         '408': { $ref: '#/components/responses/TooSlow' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }

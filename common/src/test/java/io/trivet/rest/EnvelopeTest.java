@@ -192,7 +192,7 @@ class EnvelopeTest {
     void theTextFaceSpeaksInSentences() {
         JsonArray replicas = STAGE.get("/map?key=a").json().getJsonArray("replicas");
         STAGE.call("POST", "/api/kv/a", "héllo")
-                .is(201)
+                .is(200)
                 .says("Stored successfully. {Synchronous Replicas: [" + String.join(", ", names(replicas))
                         + "]}, {Asynchronous Replica: none}");
         int last = Integer.parseInt(replicas.getString(2).substring(1)) - 1;

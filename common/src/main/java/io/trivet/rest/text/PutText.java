@@ -22,10 +22,12 @@ public final class PutText implements Endpoint {
 
     private final DataPlane data;
     private final Replication replication;
+    private final int statusForNewKey;
 
-    public PutText(DataPlane data, Replication replication) {
+    public PutText(DataPlane data, Replication replication, int statusForNewKey) {
         this.data = data;
         this.replication = replication;
+        this.statusForNewKey = statusForNewKey;
     }
 
     @Override
@@ -40,8 +42,8 @@ public final class PutText implements Endpoint {
         return data.write(key, put, call)
                 .compose(written -> replication
                         .majority(key, written, MOST_MILLIS_TO_ASK)
-                        .map(progress ->
-                                written.mark(Response.text(written.created() ? 201 : 200, sentence(progress)))));
+                        .map(progress -> written.mark(
+                                Response.text(written.created() ? statusForNewKey : 200, sentence(progress)))));
     }
 
     private String sentence(Progress progress) {
