@@ -10,8 +10,8 @@ configMapGenerator:
   - name: settings
     behavior: merge
     literals:
-      # A worker that is away is given up soon, so that one need not wait to see it.
-      - TRIVET_REPLACE_AFTER=20s
+      # Short enough for the demo, but longer than a pod's restart on two cores (25 s), which should move no replicas.
+      - TRIVET_REPLACE_AFTER=45s
 secretGenerator:
   # Nobody outside the pod reaches its PostgreSQL. No token: whoever reaches the cluster may use it.
   - name: trivet

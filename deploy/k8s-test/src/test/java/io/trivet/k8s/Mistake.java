@@ -95,8 +95,8 @@ record Mistake(String problem, String overlay, String instead, String of) {
                                 + "              key: postgres-password\n              name: trivet",
                         "name: TRIVET_POSTGRES_PASSWORD\n          value: trivet"),
                 mistake("by variables such as TRIVET_PORT", "enableServiceLinks: false", "enableServiceLinks: true"),
-                mistake("TRIVET_REPLACE", "TRIVET_REPLACE_AFTER: 20s", "TRIVET_REPLACE_AFTR: 20s"),
-                mistake("REPLACE_AFTER", "TRIVET_REPLACE_AFTER: 20s", "TRIVET_REPLACE_AFTER: soon"),
+                mistake("TRIVET_REPLACE", "TRIVET_REPLACE_AFTER: 45s", "TRIVET_REPLACE_AFTR: 45s"),
+                mistake("REPLACE_AFTER", "TRIVET_REPLACE_AFTER: 45s", "TRIVET_REPLACE_AFTER: soon"),
                 mistake("listens on port 5709 for 'bus'", "TRIVET_BUS_PORT: \"5702\"", "TRIVET_BUS_PORT: \"5709\""),
                 mistake("does not listen where others reach it", "fieldPath: status.podIP", "fieldPath: status.hostIP"),
                 mistake(
