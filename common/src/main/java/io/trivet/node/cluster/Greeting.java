@@ -18,7 +18,15 @@ import java.util.concurrent.CompletableFuture;
 final class Greeting {
     private static final byte[] HELLO = Protocols.CLUSTER.getBytes(StandardCharsets.US_ASCII);
 
+    /** Milliseconds. The kernel accepts a connection at once, however busy the node is. */
+    private static final int CONNECT_LIMIT = 300;
+
     private Greeting() {}
+
+    /** Waits up to {@code limit} milliseconds until every node that accepts a connection has answered. */
+    static void awaitAnswers(List<Endpoint> nodes, int limit) {
+        greet(nodes, CONNECT_LIMIT, limit);
+    }
 
     /**
      * Who refuses the connection is not left out: Hazelcast waits for nobody there, and notices who comes.
@@ -26,9 +34,14 @@ final class Greeting {
      * @param limit milliseconds for the connection, and again for the answer
      */
     static List<Endpoint> withoutTheSilent(List<Endpoint> members, int limit) {
+        return greet(members, limit, limit);
+    }
+
+    private static List<Endpoint> greet(List<Endpoint> members, int connectLimit, int limit) {
         List<CompletableFuture<Optional<Endpoint>>> greeted = members.stream()
                 .map(member -> CompletableFuture.supplyAsync(
-                        () -> Optional.of(member).filter(each -> !isSilent(each, limit)), Greeting::onAThread))
+                        () -> Optional.of(member).filter(each -> !isSilent(each, connectLimit, limit)),
+                        Greeting::onAThread))
                 .toList();
         // All are under way before the first is waited for.
         return greeted.stream().flatMap(answer -> answer.join().stream()).toList();
@@ -40,9 +53,9 @@ final class Greeting {
         thread.start();
     }
 
-    private static boolean isSilent(Endpoint member, int limit) {
+    private static boolean isSilent(Endpoint member, int connectLimit, int limit) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(member.host(), member.port()), limit);
+            socket.connect(new InetSocketAddress(member.host(), member.port()), connectLimit);
             socket.setSoTimeout(limit);
             socket.getOutputStream().write(HELLO);
             socket.getInputStream().readNBytes(HELLO.length);

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param again whether the attempt before has failed
  * @param met whom the session before has met. {@code MEMBERS} may reach none of them: then it was they who found us
+ * @param startupWait milliseconds to wait for seed nodes that have opened their port but do not answer yet
  */
-record JoinAttempt(boolean again, List<Endpoint> met) {
-    static final JoinAttempt FIRST = new JoinAttempt(false, List.of());
+record JoinAttempt(boolean again, List<Endpoint> met, int startupWait) {
+    static final JoinAttempt FIRST = new JoinAttempt(false, List.of(), 0);
 }

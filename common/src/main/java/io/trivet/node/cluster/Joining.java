@@ -32,6 +32,9 @@ final class Joining {
     /** Milliseconds for whom the last session has met: one of them is enough, and a frozen one would only hinder. */
     private static final int GREETING = 300;
 
+    /** Milliseconds. Five nodes that start together on two busy cores begin to answer within this time. */
+    private static final int STARTUP_WAIT = 5_000;
+
     /** What Hazelcast says when it could not join in time; it means itself. */
     private static final String UNANSWERED = "Node failed to start!";
 
@@ -43,6 +46,9 @@ final class Joining {
 
     /** Whom the last session has met. MEMBERS may reach none of them: then it was they who found this process. */
     private List<Endpoint> met = List.of();
+
+    /** Only the first attempt waits. A frozen node looks like a starting node, and must not delay every rejoin. */
+    private int startupWait = STARTUP_WAIT;
 
     Joining(LinkParts parts, Vertx local) {
         this.parts = parts;
@@ -97,7 +103,8 @@ final class Joining {
     }
 
     private HazelcastInstance startHazelcast(Stay stay, OwnAddress address, boolean again) throws JoinFailed {
-        JoinAttempt attempt = new JoinAttempt(again, Greeting.withoutTheSilent(met, GREETING));
+        JoinAttempt attempt = new JoinAttempt(again, Greeting.withoutTheSilent(met, GREETING), startupWait);
+        startupWait = 0;
         ClusterSettings settings = parts.settings();
         try {
             return BoundedNodeExtension.startHazelcast(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ final class NamedMembers extends TcpIpConfig {
     private final JoinAttempt attempt;
     private final long begun = System.nanoTime();
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean waited = new AtomicBoolean();
 
     /**
      * To found a cluster, Hazelcast wants the consent of everybody who takes a connection; and that a frozen process
@@ -50,8 +52,20 @@ final class NamedMembers extends TcpIpConfig {
                 .flatMap(this::addresses)
                 .distinct()
                 .toList();
+        awaitStartingNodes(all);
         List<Endpoint> asked = attempt.again() ? Greeting.withoutTheSilent(all, PATIENCE) : all;
         return asked.stream().map(Endpoint::toString).toList();
+    }
+
+    /**
+     * Hazelcast opens its port seconds before it answers there. A mastership claim to such a node is dropped after 1.5
+     * s, but its sender waits 10 s for the answer and rejects all other claims meanwhile. This node already answers
+     * when Hazelcast asks for the seed nodes, so two nodes never wait for each other.
+     */
+    private void awaitStartingNodes(List<Endpoint> seeds) {
+        if (attempt.startupWait() > 0 && !waited.getAndSet(true)) {
+            Greeting.awaitAnswers(seeds, attempt.startupWait());
+        }
     }
 
     private Stream<Endpoint> addresses(Endpoint name) {

@@ -1,6 +1,7 @@
 package io.trivet.node.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
@@ -8,14 +9,18 @@ import io.trivet.node.settings.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Who counts as frozen, and is not waited for when a cluster is founded. */
 @Timeout(60)
 final class GreetingTest {
+    private static final JoinAttempt LONG_STARTUP_WAIT = new JoinAttempt(false, List.of(), 70_000);
+
     private static Endpoint at(int port) {
         return new Endpoint("127.0.0.1", port);
     }
@@ -39,17 +44,36 @@ final class GreetingTest {
         try (ServerSocket frozen = frozen()) {
             Endpoint member = at(frozen.getLocalPort());
             assertEquals(List.of(member.toString()), new NamedMembers(List.of(member), JoinAttempt.FIRST).getMembers());
-            assertEquals(List.of(), new NamedMembers(List.of(member), new JoinAttempt(true, List.of())).getMembers());
+            assertEquals(
+                    List.of(), new NamedMembers(List.of(member), new JoinAttempt(true, List.of(), 0)).getMembers());
         }
     }
 
+    @Test
+    void joiningWaitsOnceForASeedNodeThatIsStillStarting() throws Exception {
+        try (ServerSocket starting = frozen()) {
+            starting.setSoTimeout(30_000);
+            Endpoint seed = at(starting.getLocalPort());
+            NamedMembers seeds = new NamedMembers(List.of(seed), LONG_STARTUP_WAIT);
+            CompletableFuture<List<String>> found = CompletableFuture.supplyAsync(seeds::getMembers);
+            try (Socket greeting = starting.accept()) {
+                byte[] protocol = greeting.getInputStream().readNBytes(3);
+                assertFalse(found.isDone());
+                greeting.getOutputStream().write(protocol);
+                assertEquals(List.of(seed.toString()), found.get());
+            }
+            assertEquals(List.of(seed.toString()), seeds.getMembers());
+        }
+    }
+
+    /** The node is its own seed node here, so it would time out if it waited before it could answer. */
     @Test
     void aMemberOfHazelcastAnswers() throws IOException {
         Endpoint self = at(FreePort.choose());
         ClusterSettings settings =
                 new ClusterSettings("test", self.host(), self.port(), List.of(self), 0, Duration.ofSeconds(5));
         HazelcastInstance member = Hazelcast.newHazelcastInstance(
-                HazelcastConfig.of(settings, OwnAddress.of(self.host()), "session", JoinAttempt.FIRST, event -> {}));
+                HazelcastConfig.of(settings, OwnAddress.of(self.host()), "session", LONG_STARTUP_WAIT, event -> {}));
         try {
             assertEquals(List.of(self), Greeting.withoutTheSilent(List.of(self), 10_000));
         } finally {
