@@ -187,9 +187,9 @@ public final class Front {
                         .map(partition -> cluster.leader(partition).isPresent() ? 1 : 0)
                         .average()
                         .orElse(0),
-                millis -> search.find(
+                (reads, millis) -> search.find(
                         cluster.map().orElseThrow(),
-                        partitions().limit(WarmUp.MAX_READS).boxed().toList(),
+                        partitions().limit(reads).boxed().toList(),
                         millis));
         health.readyIf("cluster", () -> membership.trouble().or(warmUp::trouble));
         warmUp.start();

@@ -14,7 +14,9 @@ import java.util.function.LongFunction;
  * all this.
  */
 final class WarmUp {
-    static final int MAX_READS = 128;
+    /** The first round is small. A cold leader would be so slow with more that it would be replaced. */
+private static final int FIRST_READS = 8;
+private static final int MAX_READS = 128;
 
     private static final long LOOK_EVERY = 100;
 
@@ -27,19 +29,19 @@ final class WarmUp {
     private final Timing timing;
     private final BooleanSupplier inCluster;
     private final DoubleSupplier ledShare;
-    private final LongFunction<Future<?>> readAll;
+    private final Reader reader;
     private volatile boolean over;
-    private long deadline;
+    private long deadline; private int reads = FIRST_READS;
 
-    /**
-     * @param ledShare the share of the partitions that have a leader, from 0 to 1
-     * @param readAll reads from each partition within so many milliseconds
-     */
-    WarmUp(Timing timing, BooleanSupplier inCluster, DoubleSupplier ledShare, LongFunction<Future<?>> readAll) {
+    /** Reads one key from each of so many partitions. */
+interface Reader { Future<?> read(int partitions, long timeoutMillis); }
+
+/** @param ledShare the share of the partitions that have a leader, from 0 to 1 */
+    WarmUp(Timing timing, BooleanSupplier inCluster, DoubleSupplier ledShare, Reader reader) {
         this.timing = timing;
         this.inCluster = inCluster;
         this.ledShare = ledShare;
-        this.readAll = readAll;
+        this.reader = reader;
     }
 
     void start() {
@@ -62,8 +64,8 @@ final class WarmUp {
         if (ledShare.getAsDouble() < 1) {
             timing.after(LOOK_EVERY, this::next);
         } else {
-            readAll.apply(deadline - begun).onComplete(read -> {
-                over = timing.now() - begun <= FAST;
+            reader.read(reads, deadline - begun).onComplete(read -> {
+                over = reads == MAX_READS && timing.now() - begun <= FAST; reads = Math.min(MAX_READS, 2 * reads);
                 next();
             });
         }

@@ -45,7 +45,7 @@ final class Challenge {
                 met.tryComplete(false);
             }
         });
-        host.timing().after(limit + (PATIENCE - 1) * host.settings().times().askLimit(), () -> met.tryComplete(false));
+        host.timing().after(PATIENCE * limit, () -> met.tryComplete(false));
         return met.future();
     }
 

@@ -8,8 +8,10 @@ final class ReplicaLatency {
     private static final long WINDOW = 1_000;
     private static final int TIMES_THE_MEAN = 5;
 
-    /** A later answer comes from a replica that was frozen, and says nothing about load. */
     private static final long MAX_PATIENCE = 2_000;
+
+/** A later answer comes from a replica that was frozen, and says nothing about load. */
+private static final long MAX_LATENCY = 4_000;
 
     private Window current = new Window(Long.MIN_VALUE / 2);
     private Window previous = current;
@@ -25,7 +27,7 @@ final class ReplicaLatency {
     }
 
     void answered(long askedAt, long now) {
-        if (now - askedAt < MAX_PATIENCE) {
+        if (now - askedAt < MAX_LATENCY) {
             moveTo(now);
             current.millis += now - askedAt;
             current.answers++;

@@ -15,7 +15,10 @@ import java.util.function.Supplier;
  */
 final class TransferQueue {
     /** A transfer that takes longer gives up its place, so that an unavailable partition does not block the others. */
-    private static final long STUCK_MILLIS = 2_000;
+    private static final long STUCK_MILLIS = 3_000;
+
+/** If transfers take longer than this, the workers are busy, and get half as many. */
+private static final long SLOW_MILLIS = 250;
 
     private final Timing timing;
     private final long window;
@@ -79,7 +82,9 @@ final class TransferQueue {
         return work.andThen(done -> left.tryComplete());
     }
 
-    private void refuse(Transfer transfer) {
+    private long window() { return usualMillis > SLOW_MILLIS ? window / 2 : window; }
+
+private void refuse(Transfer transfer) {
         waiting.removeLastOccurrence(transfer);
         transfer.turn.fail(overloaded.get());
     }
@@ -91,11 +96,11 @@ final class TransferQueue {
         }
         starting = true;
         try {
-            while (underWay < window && !waiting.isEmpty()) {
+            while (underWay < window() && !waiting.isEmpty()) {
                 waiting.poll().turn.complete();
             }
             while (!waiting.isEmpty()
-                    && timing.now() + usualMillis * queued / window > waiting.peekLast().latestStart) {
+                    && timing.now() + usualMillis * queued / Math.max(window(), underWay) > waiting.peekLast().latestStart) {
                 refuse(waiting.peekLast());
             }
         } finally {
