@@ -20,7 +20,7 @@ public final class MemoryBudget {
      * the stage before. Otherwise new requests could take the memory that admitted requests need to finish.
      */
     public enum Priority {
-        BULK(40),
+        BULK(30),
         NEW_REQUEST(70),
         OPERATION(85),
         TRANSFER(95),

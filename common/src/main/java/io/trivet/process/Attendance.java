@@ -30,6 +30,7 @@ public final class Attendance {
     private final Detector detector;
     private final long replaceAfter;
     private final Map<UUID, Long> fitAt = new HashMap<>();
+    private final Map<UUID, Long> inMapSince = new HashMap<>();
     private final Map<UUID, Long> downSince = new HashMap<>();
 
     public Attendance(Roster roster, Timing timing, DetectionSettings settings) {
@@ -55,13 +56,22 @@ public final class Attendance {
         }
         fitAt.keySet().removeIf(identity -> map.worker(identity).isEmpty());
         downSince.keySet().removeIf(identity -> map.worker(identity).isEmpty());
+        inMapSince.keySet().removeIf(identity -> map.worker(identity).isEmpty());
         for (Worker worker : map.workers()) {
-            if (health(worker, now) == Health.DOWN) {
+            inMapSince.putIfAbsent(worker.identity(), now);
+            if (health(worker, now) == Health.DOWN && !isStarting(worker, now)) {
                 downSince.putIfAbsent(worker.identity(), now);
             } else {
                 downSince.remove(worker.identity());
             }
         }
+    }
+
+    /** A worker can serve only after the map names it. Without this time its partitions would move away at once. */
+    private boolean isStarting(Worker worker, long now) {
+        Optional<UUID> identity = Optional.of(worker.identity());
+        return detector.state(now - inMapSince.get(worker.identity()), now) != Health.DOWN
+                && roster.heardLately().stream().anyMatch(peer -> identity(peer).equals(identity));
     }
 
     private static boolean isFit(Peer peer) {

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
-import java.util.function.LongFunction;
 
 /**
  * Keeps a node from reporting that it is ready while a cluster that has just started is too slow to be useful. The node
@@ -15,8 +14,9 @@ import java.util.function.LongFunction;
  */
 final class WarmUp {
     /** The first round is small. A cold leader would be so slow with more that it would be replaced. */
-private static final int FIRST_READS = 8;
-private static final int MAX_READS = 128;
+    private static final int FIRST_READS = 8;
+
+    private static final int MAX_READS = 128;
 
     private static final long LOOK_EVERY = 100;
 
@@ -31,12 +31,15 @@ private static final int MAX_READS = 128;
     private final DoubleSupplier ledShare;
     private final Reader reader;
     private volatile boolean over;
-    private long deadline; private int reads = FIRST_READS;
+    private long deadline;
+    private int reads = FIRST_READS;
 
     /** Reads one key from each of so many partitions. */
-interface Reader { Future<?> read(int partitions, long timeoutMillis); }
+    interface Reader {
+        Future<?> read(int partitions, long timeoutMillis);
+    }
 
-/** @param ledShare the share of the partitions that have a leader, from 0 to 1 */
+    /** @param ledShare the share of the partitions that have a leader, from 0 to 1 */
     WarmUp(Timing timing, BooleanSupplier inCluster, DoubleSupplier ledShare, Reader reader) {
         this.timing = timing;
         this.inCluster = inCluster;
@@ -65,7 +68,8 @@ interface Reader { Future<?> read(int partitions, long timeoutMillis); }
             timing.after(LOOK_EVERY, this::next);
         } else {
             reader.read(reads, deadline - begun).onComplete(read -> {
-                over = reads == MAX_READS && timing.now() - begun <= FAST; reads = Math.min(MAX_READS, 2 * reads);
+                over = reads == MAX_READS && timing.now() - begun <= FAST;
+                reads = Math.min(MAX_READS, 2 * reads);
                 next();
             });
         }

@@ -58,7 +58,7 @@ public final class RestApi {
 
     public RestApi(Vertx vertx, Ports ports, Watching watching, RestSettings settings, MemoryBudget memory) {
         // Clients must not be able to take the memory that replication needs.
-        MemoryBudget clients = memory.part(memory.limit() * 3 / 4);
+        MemoryBudget clients = memory.part(memory.limit() * 4 / 5);
         this.vertx = vertx;
         this.commands = ports.commands();
         this.settings = settings;

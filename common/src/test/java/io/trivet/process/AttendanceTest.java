@@ -157,4 +157,15 @@ final class AttendanceTest {
         street.pass(1_000);
         assertEquals(Map.of(3, 7), situation().synced());
     }
+
+    @Test
+    void aWorkerThatTheMapHasJustNamedGetsTimeToStart() {
+        Attendance beforeBootstrap = new Attendance(here.roster(), here.time(), new DetectionSettings(2_000, 6_000, 0));
+        beforeBootstrap.start(new MapExchange());
+        ofOne = Status.AWAY;
+        street.pass(10_000);
+        assertEquals(workers(2), beforeBootstrap.situation(map).lost());
+        street.pass(7_000);
+        assertEquals(workers(1, 2), beforeBootstrap.situation(map).lost());
+    }
 }

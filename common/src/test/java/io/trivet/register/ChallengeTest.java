@@ -32,8 +32,14 @@ class ChallengeTest {
         public boolean isAway(int worker) {
             return away;
         }
+
+        @Override
+        public long patience() {
+            return patience;
+        }
     };
     private boolean away;
+    private long patience;
 
     private Future<Boolean> begun() {
         return new Challenge(Fakes.host(1, peers, timing, Settings.DEFAULT), 0, LEADER).met();
@@ -103,6 +109,16 @@ class ChallengeTest {
         Future<Boolean> met = begun();
         firstWord.complete(LEADS);
         proof.complete(new Answer.LeadsNot());
+        assertFalse(met.result());
+    }
+
+    @Test
+    void aLeaderGetsMoreTimeWhileAllReplicasAreSlow() {
+        patience = 8 * LIMIT;
+        Future<Boolean> met = begun();
+        timing.pass(7 * LIMIT);
+        assertFalse(met.isComplete());
+        timing.pass(LIMIT);
         assertFalse(met.result());
     }
 }

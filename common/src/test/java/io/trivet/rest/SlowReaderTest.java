@@ -27,7 +27,7 @@ class SlowReaderTest {
                     .mapToObj(i -> askWithoutReading(stage))
                     .toList();
             Stage.awaitThat(() -> stage.api().admission().refused() > 0);
-            assertTrue(stage.memory.used() <= 36 * MIB);
+            assertTrue(stage.memory.used() <= 37 * MIB);
             stage.put("/v1/kv/small", "1").is(201);
             slow.forEach(RawHttp::close);
             Stage.awaitThat(() -> stage.memory.used() == 0);

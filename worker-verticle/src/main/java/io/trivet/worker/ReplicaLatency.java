@@ -10,8 +10,8 @@ final class ReplicaLatency {
 
     private static final long MAX_PATIENCE = 2_000;
 
-/** A later answer comes from a replica that was frozen, and says nothing about load. */
-private static final long MAX_LATENCY = 4_000;
+    /** A later answer comes from a replica that was frozen, and says nothing about load. */
+    private static final long MAX_LATENCY = 4_000;
 
     private Window current = new Window(Long.MIN_VALUE / 2);
     private Window previous = current;

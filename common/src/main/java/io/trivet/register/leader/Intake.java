@@ -63,8 +63,11 @@ final class Intake {
     }
 
     private void take(Caller caller) {
-// An earlier caller can end the leadership at once, if the leader's own replica refuses its ballot.
-if (leader.isOver()) { answer(caller, NotTaken.notLeader(leader.hint())); return; }
+        // An earlier caller can end the leadership at once, if the leader's own replica refuses its ballot.
+        if (leader.isOver()) {
+            answer(caller, NotTaken.notLeader(leader.hint()));
+            return;
+        }
         if (!isInTime(caller)) {
             return;
         }

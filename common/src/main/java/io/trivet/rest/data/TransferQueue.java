@@ -17,8 +17,8 @@ final class TransferQueue {
     /** A transfer that takes longer gives up its place, so that an unavailable partition does not block the others. */
     private static final long STUCK_MILLIS = 3_000;
 
-/** If transfers take longer than this, the workers are busy, and get half as many. */
-private static final long SLOW_MILLIS = 250;
+    /** If transfers take longer than this, the workers are busy, and get half as many. */
+    private static final long SLOW_MILLIS = 250;
 
     private final Timing timing;
     private final long window;
@@ -82,9 +82,11 @@ private static final long SLOW_MILLIS = 250;
         return work.andThen(done -> left.tryComplete());
     }
 
-    private long window() { return usualMillis > SLOW_MILLIS ? window / 2 : window; }
+    private long window() {
+        return usualMillis > SLOW_MILLIS ? window / 2 : window;
+    }
 
-private void refuse(Transfer transfer) {
+    private void refuse(Transfer transfer) {
         waiting.removeLastOccurrence(transfer);
         transfer.turn.fail(overloaded.get());
     }
@@ -100,7 +102,8 @@ private void refuse(Transfer transfer) {
                 waiting.poll().turn.complete();
             }
             while (!waiting.isEmpty()
-                    && timing.now() + usualMillis * queued / Math.max(window(), underWay) > waiting.peekLast().latestStart) {
+                    && timing.now() + usualMillis * queued / Math.max(window(), underWay)
+                            > waiting.peekLast().latestStart) {
                 refuse(waiting.peekLast());
             }
         } finally {

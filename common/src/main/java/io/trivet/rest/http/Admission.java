@@ -15,6 +15,9 @@ public final class Admission {
     /** Large requests leave this part of the clients' memory to small ones. */
     private static final int PART_FOR_SMALL = 16;
 
+    /** Large uploads leave this part to answers. Otherwise a read would be refused after its value was fetched. */
+    private static final int PART_FOR_ANSWERS = 6;
+
     /** A request that needs more than this is bulk work, which gives way to single values. */
     private static final int BULK = 3 << 20;
 
@@ -103,10 +106,11 @@ public final class Admission {
         }
 
         private void checkRoom(long more, Priority ofLarge) {
+            int part = ofLarge == Priority.TRANSFER ? PART_FOR_SMALL : PART_FOR_ANSWERS;
             boolean fits = held + more <= Content.LARGE
                     ? memory.hasRoom(more, Priority.SMALL)
                     : memory.hasRoom(more, ofLarge)
-                            && clients.used() + more <= clients.limit() - clients.limit() / PART_FOR_SMALL;
+                            && clients.used() + more <= clients.limit() - clients.limit() / part;
             if (!fits) {
                 throw overloaded();
             }

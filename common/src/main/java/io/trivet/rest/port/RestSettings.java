@@ -46,7 +46,7 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             SOME,
             "64MiB",
             "How many bytes of content the requests under way and their answers may hold; what is over it is refused"
-                    + " with 503. They never get more than 3/16 of the heap.");
+                    + " with 503. They never get more than a fifth of the heap.");
     private static final Setting<Integer> MAX_CONNECTIONS = Setting.of(
             "MAX_CONNECTIONS",
             Kinds.count(1, 1_000_000),
@@ -79,7 +79,7 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             List.of(MAX_BATCH_SIZE),
             settings -> settings.get(MAX_BATCH_SIZE)
                     <= Priority.BULK.of(MemoryBudget.ofHeap().limit()),
-            "MAX_BATCH_SIZE is more than a tenth of the heap, so such a batch would always be refused."
+            "MAX_BATCH_SIZE is more than 7.5 % of the heap, so such a batch would always be refused."
                     + " Lower it, or give Java more memory with -Xmx.");
 
     public static final SettingGroup GROUP = new SettingGroup(

@@ -40,7 +40,7 @@ final class Crowd {
     private static final String TYPE = "application/x-number-";
 
     /** Two cores cannot store 125 MiB three times within the default timeout. */
-    private static final String TIMEOUT = "?timeout=" + System.getProperty("crowd.timeout", "30s");
+    private static final String TIMEOUT = "?timeout=30s";
 
     private static final long RETRY_AFTER = 1_000;
     private static final Buffer NOTHING = Buffer.buffer();
@@ -103,7 +103,7 @@ final class Crowd {
                 .map(answers);
     }
 
-    /** Every tenth watcher never reads. */
+    /** A tenth of the watchers never read. */
     Future<?> watch(List<Node> nodes) {
         return each(
                 WATCHERS,
@@ -262,7 +262,6 @@ final class Crowd {
                     return request.response()
                             .compose(response -> receive(response, () -> (System.nanoTime() - begun) / 1_000_000));
                 })
-                .onFailure(failure -> System.out.println("[ 0 " + path + failure))
                 .otherwise(
                         failure -> new Answer(CrowdAnswers.NO_ANSWER, Buffer.buffer(failure.toString()), NO_VALUE, 0));
     }

@@ -14,6 +14,7 @@ final class VitalSigns implements AutoCloseable {
     private final Http http = new Http(loop.vertx(), 32, LIMIT_MILLIS);
     private final CrowdAnswers live = new CrowdAnswers();
     private final AtomicLong heap = new AtomicLong();
+    private final AtomicLong retained = new AtomicLong();
     private final AtomicLong budget = new AtomicLong();
 
     VitalSigns(List<Node> nodes) {
@@ -29,6 +30,9 @@ final class VitalSigns implements AutoCloseable {
         // A failure only loses one sample.
         http.send(node, Http.Request.get("/metrics")).onSuccess(metrics -> {
             heap.accumulateAndGet(sum(metrics.content(), "jvm_memory_used_bytes{area=\"heap\""), Math::max);
+            retained.accumulateAndGet(
+                    sum(metrics.content(), "jvm_memory_used_after_last_gc_bytes{area=\"heap\",id=\"Tenured"),
+                    Math::max);
             budget.accumulateAndGet(sum(metrics.content(), "trivet_memory_used_bytes"), Math::max);
         });
     }
@@ -47,8 +51,8 @@ final class VitalSigns implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "/health/live: %s; highest heap use %d MiB with garbage, highest use of the budget %d MiB"
-                .formatted(live, heap.get() >> 20, budget.get() >> 20);
+        return "/health/live: %s; highest heap %d MiB, after a full collection %d MiB, budget %d MiB"
+                .formatted(live, heap.get() >> 20, retained.get() >> 20, budget.get() >> 20);
     }
 
     @Override
