@@ -9,6 +9,7 @@ import io.trivet.bus.RelayMessage.Probe;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.register.host.Timing;
 import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public final class Relays implements Courier {
     /** A busy node may be relayed for a moment. Only a longer time is worth a log line. */
     private static final long LOG_AFTER = 2_000;
 
+    /** After a repair, an old TCP connection may wait this many milliseconds before it tries again. */
+    private static final long MAX_TCP_BACKOFF = 125_000;
+
     private static final int RELAYS_TRIED = 2;
     private static final int MAX_ROUTES = 1_000;
 
@@ -49,6 +53,7 @@ public final class Relays implements Courier {
     private final Timing timing;
     private final Forwarder forwarder;
     private final Map<String, Route> routes = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastRelayed = new HashMap<>();
     private int nextRelay;
     private int nextListener;
 
@@ -122,6 +127,11 @@ public final class Relays implements Courier {
         return !via(address).equals(DIRECT);
     }
 
+    /** Whether other connections to that node may still suffer from a failure. */
+    public boolean wasRelayedLately(String address) {
+        return lastRelayed.containsKey(Topics.sessionOf(address));
+    }
+
     public long relayedNodes() {
         return routes.values().stream().filter(Route::isRelayed).count();
     }
@@ -139,6 +149,7 @@ public final class Relays implements Courier {
     public void start() {
         timing.after(CHECK_EVERY, this::start);
         routes.values().removeIf(route -> timing.now() - route.echoAt > GIVE_UP_AFTER);
+        lastRelayed.values().removeIf(at -> timing.now() - at > MAX_TCP_BACKOFF);
         Map<String, Long> silences = nodes.silences();
         forwarder.keepOnly(silences.keySet());
         silences.forEach((node, silence) -> {
@@ -242,6 +253,7 @@ public final class Relays implements Courier {
                         name(echo.via()));
             }
             route.via = echo.via();
+            lastRelayed.put(echo.from(), timing.now());
         }
     }
 

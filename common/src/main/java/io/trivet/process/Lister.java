@@ -5,6 +5,7 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response.Listed;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.register.host.Timing;
+import io.trivet.rest.http.Query;
 import io.trivet.rest.port.Cluster;
 import io.trivet.rest.port.Listing;
 import io.trivet.rest.port.Page;
@@ -95,7 +96,10 @@ final class Lister implements Listing {
                         merging.add(listed);
                         left.addAll(listed.notHere());
                     })
-                    .onFailure(cause -> left.addAll(partitions))
+                    .onFailure(cause -> {
+                        desk.suspect(address);
+                        left.addAll(partitions);
+                    })
                     .mapEmpty();
         }
 

@@ -153,6 +153,9 @@ public final class Membership implements LinkListener, RosterListener {
         }
         roster.heard(beat);
         roster.view().session(beat.node().session()).ifPresent(peer -> {
+            if (relays.wasRelayedLately(peer.address(Topics.RELAY))) {
+                link.vouchFor(peer.session());
+            }
             hearers.forEach(hearer -> hearer.accept(peer, beat));
             maps.heardOf(
                     beat.mapVersion(),

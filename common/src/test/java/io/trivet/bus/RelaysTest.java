@@ -169,6 +169,9 @@ class RelaysTest {
         cuts.clear();
         pass(1_000);
         assertEquals(0, w1.relays.relayedNodes() + w2.relays.relayedNodes());
+        assertTrue(w1.relays.wasRelayedLately(w2.prefix));
+        pass(130_000);
+        assertFalse(w1.relays.wasRelayedLately(w2.prefix));
     }
 
     @Test

@@ -110,6 +110,14 @@ public final class ClusterLink implements Courier {
         supervisor.session().ifPresent(session -> session.knock(address));
     }
 
+    /**
+     * Tells Hazelcast that a node is alive. Hazelcast's own heartbeats are not relayed, so it would evict a node that
+     * cannot reach its oldest member.
+     */
+    public void vouchFor(String otherSession) {
+        supervisor.session().ifPresent(session -> session.vouchFor(otherSession));
+    }
+
     /** The present session; none between two stays in the cluster. */
     public Optional<String> session() {
         return supervisor.session().map(Session::name);

@@ -2,6 +2,7 @@ package io.trivet.node.cluster;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -176,6 +177,20 @@ final class Session {
                     .collect(Collectors.toSet());
         } catch (HazelcastInstanceNotActiveException left) {
             return Set.of();
+        }
+    }
+
+    void vouchFor(String session) {
+        try {
+            ClusterServiceImpl cluster = (ClusterServiceImpl) hazelcast.getCluster();
+            cluster.getMemberImpls().stream()
+                    .filter(member -> HazelcastConfig.session(member)
+                            .filter(session::equals)
+                            .isPresent())
+                    .forEach(member ->
+                            cluster.getClusterHeartbeatManager().onHeartbeat(member, cluster.getClusterTime()));
+        } catch (HazelcastInstanceNotActiveException left) {
+            LOG.debug("Cannot vouch for {}: this session is over", session);
         }
     }
 
