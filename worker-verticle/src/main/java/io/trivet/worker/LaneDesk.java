@@ -6,11 +6,15 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Sender;
 import io.trivet.register.Life;
+import io.trivet.register.Replica;
 import io.trivet.register.message.Answer;
+import io.trivet.register.message.Outcome;
 import io.trivet.register.message.Outcome.NotTaken;
 import io.trivet.register.message.Perform;
 import io.trivet.register.message.Performed;
 import io.trivet.register.message.Request;
+import io.trivet.register.row.Action;
+import io.trivet.register.row.Bytes;
 import io.trivet.watch.leader.Lookout;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -22,6 +26,7 @@ final class LaneDesk implements Answering {
     private final Lane lane;
     private final Listings listings;
     private final Lookout lookout;
+    private final LargeKeys largeKeys = new LargeKeys();
     private final Map<UUID, Life> heard = new HashMap<>();
 
     LaneDesk(Lane lane, Listings listings, Lookout lookout) {
@@ -68,6 +73,11 @@ final class LaneDesk implements Answering {
 
     /** Nothing is answered for a database that is away: whoever asks must not take silence for a refusal. */
     private Future<Answer> answer(Request request) {
+        if (request instanceof Request.Accept accept) {
+            accept.entries()
+                    .forEach(entry -> largeKeys.note(
+                            entry.key(), entry.row().state().content().length()));
+        }
         return lane.replica()
                 .map(replica -> replica.answer(request))
                 .orElseGet(() -> Future.failedFuture(lane.trouble()));
@@ -76,8 +86,32 @@ final class LaneDesk implements Answering {
     private Future<Performed> perform(Perform send) {
         return lane.replica()
                 .filter(replica -> lane.state() == Status.WELL)
-                .map(replica -> replica.perform(send))
+                .map(replica -> perform(replica, send))
                 .orElseGet(() -> Future.succeededFuture(new Performed(NotTaken.notLeader(NotTaken.NO_HINT), 0)));
+    }
+
+    private Future<Performed> perform(Replica replica, Perform send) {
+        Bytes key = send.operation().key();
+        if (send.operation().action() instanceof Action.Put put) {
+            largeKeys.note(key, put.value().length());
+        }
+        if (!(send.operation().action() instanceof Action.Get get)) {
+            return replica.perform(send);
+        }
+        if (!get.accepts(largeKeys.size(key))
+                && replica.leading(send.partition()).isPresent()) {
+            return Future.succeededFuture(new Performed(new Outcome.TooLarge(largeKeys.size(key)), 0));
+        }
+        return replica.perform(send).onSuccess(performed -> noteSize(key, performed.outcome()));
+    }
+
+    private void noteSize(Bytes key, Outcome outcome) {
+        if (outcome instanceof Outcome.TooLarge large) {
+            largeKeys.note(key, large.size());
+        } else if (outcome instanceof Outcome.Found found) {
+            largeKeys.note(
+                    key, found.row().map(row -> row.state().content().length()).orElse(0));
+        }
     }
 
     private Future<Response> lead(int partition) {
