@@ -22,8 +22,9 @@ public final class MemoryBudget {
     public enum Priority {
         BULK(30),
         NEW_REQUEST(70),
-        OPERATION(85),
-        TRANSFER(95),
+        OPERATION(80),
+        TRANSFER(90),
+        ANSWER(98),
         SMALL(100);
 
         private final int percent;

@@ -50,7 +50,7 @@ final class WarmUp {
     void start() {
         if (!inCluster.getAsBoolean()) {
             timing.after(LOOK_EVERY, this::start);
-        } else if (ledShare.getAsDouble() > 0) {
+        } else if (ledShare.getAsDouble() > 0.5) {
             over = true;
         } else {
             deadline = timing.now() + TIME_LIMIT;

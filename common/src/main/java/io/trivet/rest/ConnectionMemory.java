@@ -103,31 +103,50 @@ final class ConnectionMemory extends ChannelDuplexHandler {
             decoderBytes += size(field.get(decoder));
         }
         update(context);
+        if (!context.channel().isOpen()) {
+            dropUnfinishedHeaders();
+        }
         context.fireChannelReadComplete();
+    }
+
+    /** Netty keeps a closed connection until it has read from all the others, which may be thousands. */
+    private void dropUnfinishedHeaders() throws IllegalAccessException {
+        for (Field field : DECODER_STATE) {
+            Object held = field.get(decoder);
+            if (held instanceof HttpRequest request) {
+                request.headers().clear();
+            } else if (held instanceof LastHttpContent last) {
+                last.trailingHeaders().clear();
+            }
+        }
     }
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         boolean interim =
                 message instanceof HttpResponse response && response.status().equals(HttpResponseStatus.CONTINUE);
-        if (message instanceof LastHttpContent
-                && !interim
-                && !unanswered.isEmpty()) { // The connection refers to an answered request until the next one arrives.
+        boolean endsAnswer = message instanceof LastHttpContent && !interim;
+        context.write(message, endsAnswer ? promise.unvoid().addListener(left -> answered(context)) : promise);
+    }
+
+    /** The connection refers to an answered request until the next one arrives. */
+    private void answered(ChannelHandlerContext context) {
+        if (!unanswered.isEmpty()) {
             requestBytes -= answeredBytes;
             answeredBytes = unanswered.remove();
             update(context);
         }
-        context.write(message, promise);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        update(context);
+        memory.release(reserved);
+        reserved = 0;
         context.fireChannelInactive();
     }
 
     private void update(ChannelHandlerContext context) {
-        long needed = context.channel().isOpen() ? Math.max(0, requestBytes + decoderBytes - FREE) : 0;
+        long needed = context.channel().isOpen() ? Math.max(0, requestBytes + decoderBytes - FREE) : reserved;
         long more = needed - reserved;
         if (more > 0 && (needed > MAX_BYTES || memory.used() + more > memory.limit())) {
             context.close();

@@ -14,8 +14,8 @@ class MemoryBudgetTest {
     void newRequestsLeaveRoomForLaterStages() {
         assertTrue(budget.tryReserve(70, Priority.NEW_REQUEST));
         assertFalse(budget.tryReserve(1, Priority.NEW_REQUEST));
-        assertTrue(budget.tryReserve(25, Priority.TRANSFER));
-        assertTrue(budget.tryReserve(5, Priority.SMALL));
+        assertTrue(budget.tryReserve(20, Priority.TRANSFER));
+        assertTrue(budget.tryReserve(10, Priority.SMALL));
         assertFalse(budget.tryReserve(1, Priority.SMALL));
         assertEquals(100, budget.used());
     }

@@ -1,12 +1,15 @@
 package io.trivet.rest;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,5 +61,16 @@ class ConnectionMemoryTest {
             client.send((HEAD + "\r\n").repeat(500));
             IntStream.range(0, 500).forEach(i -> client.read().is(200));
         }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void closesAConnectionThatKeepsAskingWithoutReading() {
+        String requests = "OPTIONS /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(100);
+        try (RawHttp client = stage.connect()) {
+            assertThrows(
+                    UncheckedIOException.class, () -> IntStream.range(0, 10_000).forEach(i -> client.send(requests)));
+        }
+        Stage.awaitThat(() -> stage.memory.used() == 0);
     }
 }

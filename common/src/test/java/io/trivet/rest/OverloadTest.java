@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class OverloadTest {
     private static final int MOST_REQUESTS = 5;
     private static final int MOST_BYTES = 100_000;
-    private static final int ANNOUNCED = 64 << 10;
+    private static final int ANNOUNCED = 8 << 10;
     private static final Stage STAGE = new Stage(RestSettings.DEFAULTS
             .with(new Load(MOST_REQUESTS, MOST_BYTES, 100))
             .with(new Times(5_000, 30_000, 200, 60_000)));
@@ -68,7 +68,7 @@ class OverloadTest {
             slow.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999\r\n\r\nx");
             Stage.awaitThat(() -> STAGE.api().admission().bytes() == ANNOUNCED);
             other.send("PUT /v1/kv/b HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
-                            + "Content-Length: 90000\r\n\r\n")
+                            + "Content-Length: 95000\r\n\r\n")
                     .read()
                     .problem(503, "overloaded")
                     .has("connection", "close");

@@ -1,5 +1,6 @@
 package io.trivet.rest.batch;
 
+import io.trivet.register.row.Bytes;
 import io.trivet.register.row.Reply;
 import io.trivet.rest.data.Etags;
 import io.trivet.rest.data.Fields;
@@ -19,7 +20,6 @@ import java.util.Arrays;
 final class BatchAnswers {
     private static final String STATUS = "status";
 
-    private static final String VALUE = "value";
     private static final byte[] START = "{\"results\":[".getBytes(StandardCharsets.US_ASCII);
 
     /** An operation and its result, without key and value. */
@@ -38,16 +38,13 @@ final class BatchAnswers {
         this.results = new byte[operations][];
     }
 
-    /**
-     * Encodes each result as it arrives, so that no turn of the event loop encodes a whole batch. Throws a
-     * {@link Refusal} if there is no memory for its value.
-     */
-    void set(int index, BatchItem item, JsonObject result) {
-        byte[] encoded = result.put("key", item.key().text()).toBuffer().getBytes();
-        if (result.containsKey(VALUE)) {
-            ticket.reserve(encoded.length);
-        }
-        results[index] = encoded;
+    /** Each result is encoded as it arrives, so that no turn of the event loop encodes a whole batch. */
+    static byte[] encode(Bytes key, JsonObject result) {
+        return result.put("key", key.text()).toBuffer().getBytes();
+    }
+
+    void set(int index, byte[] result) {
+        results[index] = result;
     }
 
     Response response() {
@@ -73,7 +70,8 @@ final class BatchAnswers {
                 : answer.put("etag", Etags.text(reply.etag())).put("version", reply.version());
     }
 
-    JsonObject seen(Seen seen) {
+    /** Throws a {@link Refusal} if the value does not fit the answer or the memory. */
+    byte[] seen(Bytes key, Seen seen) {
         int size = seen.content().bytes().length();
         if (bytes + size > mostBytes) {
             throw new Refusal(
@@ -81,17 +79,20 @@ final class BatchAnswers {
                     "The values of one batch's answer have at most " + mostBytes
                             + " bytes together: read this key again.");
         }
-        bytes += size;
+
         JsonObject answer = new JsonObject()
                 .put(STATUS, 200)
                 .put("replica", seen.replica())
                 .put("etag", Etags.text(seen.state().etag()))
                 .put("version", seen.state().version())
                 .put("type", seen.content().type())
-                .put(VALUE, ValueJson.tagged(seen.content().bytes()));
+                .put("value", ValueJson.tagged(seen.content().bytes()));
         seen.id().ifPresent(id -> answer.put("operation", id.toString()));
         seen.expiry().ifPresent(instant -> answer.put("expires_at", instant));
-        return answer;
+        byte[] encoded = encode(key, answer);
+        ticket.reserve(encoded.length);
+        bytes += size;
+        return encoded;
     }
 
     static JsonObject refused(Refusal refusal) {

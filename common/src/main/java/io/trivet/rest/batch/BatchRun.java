@@ -10,7 +10,6 @@ import io.trivet.rest.http.Refusal;
 import io.trivet.rest.http.Response;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,17 +81,14 @@ final class BatchRun {
         bytesUnderWay += bytes;
         Future.succeededFuture()
                 .compose(now -> unknown.contains(item.key()) ? held() : run(item, millis))
-                .andThen(result -> {
-                    if (result.succeeded()) {
-                        answers.set(index, item, result.result());
-                    }
-                })
                 .onComplete(result -> {
                     underWay--;
                     bytesUnderWay -= bytes;
                     pace.finished(millis - pace.millisLeft());
                     if (result.failed()) {
                         failed(index, result.cause());
+                    } else {
+                        answers.set(index, result.result());
                     }
                     if (operationsOfKey.hasNext()) {
                         keys.addFirst(operationsOfKey);
@@ -101,21 +97,22 @@ final class BatchRun {
                 });
     }
 
-    private Future<JsonObject> run(BatchItem item, long millis) {
+    private Future<byte[]> run(BatchItem item, long millis) {
         if (pace.isTooLate()) {
             return Future.failedFuture(new Refusal(
                     ProblemType.UNAVAILABLE,
                     "The batch ran out of time before this operation started. Nothing was changed. Send it again."));
         }
         if (item.isRead()) {
-            return data.readLinearizable(item.key(), millis).map(answers::seen);
+            return data.readLinearizable(item.key(), millis).map(seen -> answers.seen(item.key(), seen));
         }
         Terms terms = new Terms(item.condition(), millis, item.id());
-        return data.write(item.key(), item.action(), terms).map(answers::written);
+        return data.write(item.key(), item.action(), terms)
+                .map(written -> BatchAnswers.encode(item.key(), answers.written(written)));
     }
 
     /** What is unknown may still take effect, and would then overtake what comes after it. */
-    private static Future<JsonObject> held() {
+    private static Future<byte[]> held() {
         return Future.failedFuture(new Refusal(
                 ProblemType.UNAVAILABLE,
                 "Nobody knows whether the operation before this one, on the same key, took effect; so this one was not"
@@ -125,7 +122,7 @@ final class BatchRun {
     private void failed(int index, Throwable cause) {
         BatchItem item = items.get(index);
         if (cause instanceof Refusal refusal) {
-            answers.set(index, item, BatchAnswers.refused(refusal));
+            answers.set(index, BatchAnswers.encode(item.key(), BatchAnswers.refused(refusal)));
             if (refusal.type().isUnknown()) {
                 unknown.add(item.key());
             }

@@ -33,6 +33,7 @@ public final class LargeValues implements Operations, Listing, Stores {
     /** A key without its value, as objects and as JSON. */
     private static final int BYTES_PER_LISTED_KEY = 512;
 
+    private static final long RETRY_MILLIS = 200;
     private static final int PAGE_WITH_VALUES = 1 << 20;
     private static final Action GET_SMALL = new Action.Get(Content.LARGE);
 
@@ -88,8 +89,10 @@ public final class LargeValues implements Operations, Listing, Stores {
         if (!(result instanceof Result.TooLarge large)) {
             return Future.succeededFuture(result);
         }
+
         Submission again = read.doing(new Action.Get(large.size() + large.size() / 4));
-        return reads.run(
+        return fetch(
+                        reads,
                         large.size(),
                         deadline - timing.now(),
                         left -> ports.operations().submit(again.within(left)))
@@ -112,14 +115,27 @@ public final class LargeValues implements Operations, Listing, Stores {
         return page(limit, values, timeoutMillis, left -> ports.stores().page(worker, after, limit, values, left));
     }
 
-    /** A page takes memory while it waits for the slowest worker. */
     private Future<Page> page(int limit, boolean values, long timeoutMillis, LongFunction<Future<Page>> fetch) {
         int bytes = values ? PAGE_WITH_VALUES : limit * BYTES_PER_LISTED_KEY;
-        return pages.run(bytes, timeoutMillis, left -> {
-            Admission.Ticket ticket = admission.ticket();
-            ticket.reserveAnswer(bytes);
-            return Future.succeededFuture(left).compose(fetch::apply).andThen(done -> ticket.release());
-        });
+        return fetch(pages, bytes, timeoutMillis, fetch);
+    }
+
+    private <T> Future<T> fetch(TransferQueue queue, int bytes, long timeoutMillis, LongFunction<Future<T>> fetch) {
+        if (!admission.ticket().hasRoomForAnswer(bytes)) {
+            return Future.failedFuture(admission.overloaded());
+        }
+        return queue.run(bytes, timeoutMillis, left -> withRoom(bytes, timing.now() + left, fetch));
+    }
+
+    /** Reserves memory for an answer before it is fetched. Earlier answers free memory as their clients read them. */
+    private <T> Future<T> withRoom(int bytes, long deadline, LongFunction<Future<T>> fetch) {
+        Admission.Ticket ticket = admission.ticket();
+        long left = Math.max(1, deadline - timing.now());
+        if (!ticket.hasRoomForAnswer(bytes) && left > RETRY_MILLIS) {
+            return timing.rest(RETRY_MILLIS).compose(rested -> withRoom(bytes, deadline, fetch));
+        }
+        ticket.reserveAnswer(bytes);
+        return Future.succeededFuture(left).compose(fetch::apply).andThen(done -> ticket.release());
     }
 
     /** The size is not known. The worker refuses the read if it has too many bytes to send. */

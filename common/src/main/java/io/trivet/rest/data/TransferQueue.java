@@ -14,11 +14,15 @@ import java.util.function.Supplier;
  * They would fill the workers' memory and delay small operations until healthy leaders look frozen.
  */
 final class TransferQueue {
-    /** A transfer that takes longer gives up its place, so that an unavailable partition does not block the others. */
-    private static final long STUCK_MILLIS = 3_000;
+    /** A transfer that takes unusually long gives up its place. An unavailable partition must not block the others. */
+    private static final long MIN_STUCK_MILLIS = 1_000;
+
+    private static final int STUCK_TIMES_USUAL = 4;
 
     /** If transfers take longer than this, the workers are busy, and get half as many. */
     private static final long SLOW_MILLIS = 250;
+
+    private static final long REFUSE_WITHIN_MILLIS = 750;
 
     private final Timing timing;
     private final long window;
@@ -32,7 +36,7 @@ final class TransferQueue {
 
     private long usualMillis;
 
-    private record Transfer(long bytes, long latestStart, Promise<Void> turn) {}
+    private record Transfer(long since, long latestStart, Promise<Void> turn) {}
 
     /** @param window no transfer starts while this many bytes are under way */
     TransferQueue(Timing timing, long window, Supplier<Refusal> overloaded) {
@@ -53,7 +57,7 @@ final class TransferQueue {
         if (mayWait <= 0) {
             return Future.failedFuture(overloaded.get());
         }
-        Transfer transfer = new Transfer(bytes, now + mayWait, Promise.promise());
+        Transfer transfer = new Transfer(now, now + mayWait, Promise.promise());
         Cancellable expiry = timing.after(mayWait, () -> refuse(transfer));
         transfer.turn.future().onComplete(left -> {
             expiry.cancel();
@@ -62,28 +66,42 @@ final class TransferQueue {
         queued += bytes;
         Future<T> result = transfer.turn
                 .future()
-                .compose(turn -> occupy(bytes, work.apply(Math.max(1, now + timeoutMillis - timing.now()))));
+                .compose(turn -> occupy(
+                        bytes, now + timeoutMillis, work.apply(Math.max(1, now + timeoutMillis - timing.now()))));
         waiting.add(transfer);
         startNext();
         return result;
     }
 
-    private <T> Future<T> occupy(long bytes, Future<T> work) {
+    private <T> Future<T> occupy(long bytes, long deadline, Future<T> work) {
         underWay += bytes;
         long begun = timing.now();
         Promise<Void> left = Promise.promise();
-        Cancellable stuck = timing.after(STUCK_MILLIS, left::tryComplete);
+        Cancellable stuck =
+                timing.after(Math.max(MIN_STUCK_MILLIS, STUCK_TIMES_USUAL * usualMillis), left::tryComplete);
         left.future().onSuccess(free -> {
             stuck.cancel();
-            usualMillis += (timing.now() - begun - usualMillis) / 4;
+
             underWay -= bytes;
             startNext();
         });
-        return work.andThen(done -> left.tryComplete());
+        return work.andThen(done -> {
+            long took = timing.now() - begun;
+            // A transfer that ran into its deadline says nothing about the speed of the others.
+            usualMillis +=
+                    took < (deadline - begun) * 9 / 10 ? (Math.min(took, 2 * MIN_STUCK_MILLIS) - usualMillis) / 4 : 0;
+            left.tryComplete();
+        });
     }
 
     private long window() {
         return usualMillis > SLOW_MILLIS ? window / 2 : window;
+    }
+
+    /** The waiting time is only an estimate. A transfer that has waited a while keeps its chance. */
+    private boolean shouldRefuse(Transfer last) {
+        long expectedStart = timing.now() + usualMillis * queued / Math.max(window(), underWay);
+        return expectedStart > last.latestStart && timing.now() - last.since < REFUSE_WITHIN_MILLIS;
     }
 
     private void refuse(Transfer transfer) {
@@ -101,9 +119,7 @@ final class TransferQueue {
             while (underWay < window() && !waiting.isEmpty()) {
                 waiting.poll().turn.complete();
             }
-            while (!waiting.isEmpty()
-                    && timing.now() + usualMillis * queued / Math.max(window(), underWay)
-                            > waiting.peekLast().latestStart) {
+            while (!waiting.isEmpty() && shouldRefuse(waiting.peekLast())) {
                 refuse(waiting.peekLast());
             }
         } finally {

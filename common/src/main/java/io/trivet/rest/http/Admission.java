@@ -100,20 +100,32 @@ public final class Admission {
             inside = true;
         }
 
+        void leave() {
+            requests.addAndGet(inside ? -1 : 0);
+            inside = false;
+        }
+
         /** Throws if {@link #reserve} would throw now. */
         void checkRoom(long more) {
             checkRoom(more, held + more > BULK ? Priority.BULK : Priority.NEW_REQUEST);
         }
 
         private void checkRoom(long more, Priority ofLarge) {
-            int part = ofLarge == Priority.TRANSFER ? PART_FOR_SMALL : PART_FOR_ANSWERS;
-            boolean fits = held + more <= Content.LARGE
+            if (!fits(more, ofLarge)) {
+                throw overloaded();
+            }
+        }
+
+        public boolean hasRoomForAnswer(long more) {
+            return fits(more, Priority.ANSWER);
+        }
+
+        private boolean fits(long more, Priority ofLarge) {
+            int part = ofLarge == Priority.ANSWER ? PART_FOR_SMALL : PART_FOR_ANSWERS;
+            return held + more <= Content.LARGE
                     ? memory.hasRoom(more, Priority.SMALL)
                     : memory.hasRoom(more, ofLarge)
                             && clients.used() + more <= clients.limit() - clients.limit() / part;
-            if (!fits) {
-                throw overloaded();
-            }
         }
 
         /** Makes room for content that is about to arrive, or throws. */
@@ -124,7 +136,7 @@ public final class Admission {
 
         /** Makes room for an answer, or throws. */
         public void reserveAnswer(long more) {
-            checkRoom(more, Priority.TRANSFER);
+            checkRoom(more, Priority.ANSWER);
             resize(held + more);
         }
 
@@ -138,7 +150,7 @@ public final class Admission {
 
         public void release() {
             resize(0);
-            requests.addAndGet(inside && !released ? -1 : 0);
+            leave();
             released = true;
         }
     }

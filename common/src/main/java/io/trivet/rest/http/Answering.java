@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Sends answers, each with the fields that all have. */
@@ -79,14 +80,18 @@ final class Answering {
             }
             return request.response().end();
         }
-        return content.length > LargeAnswer.PIECE
-                ? LargeAnswer.send(request, content, vertx, times.content())
+        Future<Void> sent = content.length > LargeAnswer.PIECE
+                ? LargeAnswer.send(request.response(), content)
                 : request.response().end(Buffer.buffer(content));
+        return sent.isComplete()
+                ? sent
+                : sent.timeout(times.content(), TimeUnit.MILLISECONDS).onFailure(unread -> abort(request));
     }
 
     static boolean hasUnsentAnswers(HttpServerRequest request) {
         Channel channel = ((ConnectionBase) request.connection()).channel();
-        return channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark() - 1_024;
+        return channel.isOpen()
+                && channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark() - 1_024;
     }
 
     /** Closes the connection and drops its unsent bytes. A normal close would wait until the client has read them. */
@@ -96,7 +101,7 @@ final class Answering {
 
     private static Future<Void> stream(HttpServerRequest request, Stream stream) {
         HttpServerResponse response = request.response();
-        if (request.method().equals(HttpMethod.HEAD)) {
+        if (request.method().equals(HttpMethod.HEAD) || response.closed()) {
             stream.over();
             return response.end();
         }

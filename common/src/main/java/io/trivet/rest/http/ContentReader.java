@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class ContentReader {
     private static final int FIRST_BYTES = 8 << 10;
     /** Of what is only announced. Were it all counted, a few who then send nothing could keep everybody out. */
-    private static final int ANNOUNCED_BYTES = 64 << 10;
+    private static final int ANNOUNCED_BYTES = 8 << 10;
 
     private final HttpServerRequest request;
     private final int limit;

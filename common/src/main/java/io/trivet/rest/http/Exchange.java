@@ -133,16 +133,27 @@ final class Exchange {
     }
 
     private void answer(Response response) {
-        if (server.admission.isFull() && Answering.hasUnsentAnswers(request)) {
+        // A client that does not read its answer keeps the bytes, but not the place.
+        ticket.leave();
+        ticket.resize(response.content().length);
+        if (response.stream().isPresent() || !Answering.hasUnsentAnswers(request)) {
+            send(response);
+        } else if (server.admission.isFull()) {
             // Even refusals take memory if the client asks again and again without reading them.
             Answering.abort(request);
+            ticket.release();
+        } else {
+            // The next pipelined request starts when this one is answered. Other connections get their turn first.
+            server.vertx.setTimer(1, later -> send(response));
         }
+    }
+
+    private void send(Response response) {
         if (request.response().headWritten()) {
             // What followed its header made no sense, and was refused by another exchange.
             ticket.release();
             return;
         }
-        ticket.resize(response.content().length);
         int status = response.status();
         server.answering.send(request, response).onComplete(sent -> {
             ticket.release();

@@ -2,10 +2,8 @@ package io.trivet.rest.http;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 
 /**
@@ -25,16 +23,12 @@ final class LargeAnswer {
         this.content = content;
     }
 
-    /** A client that has not read the answer within the time limit loses its connection. */
-    static Future<Void> send(HttpServerRequest request, byte[] content, Vertx vertx, long limitMillis) {
-        LargeAnswer answer = new LargeAnswer(request.response(), content);
+    static Future<Void> send(HttpServerResponse response, byte[] content) {
+        LargeAnswer answer = new LargeAnswer(response, content);
         answer.response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length));
-        long timer = vertx.setTimer(limitMillis, late -> {
-            Answering.abort(request);
-            answer.sent.tryFail("the client did not read its answer in time");
-        });
+
         answer.writePieces();
-        return answer.sent.future().andThen(done -> vertx.cancelTimer(timer));
+        return answer.sent.future();
     }
 
     private void writePieces() {

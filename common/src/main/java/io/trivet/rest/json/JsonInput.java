@@ -25,6 +25,7 @@ public final class JsonInput {
     private static final int MAX_SHORT_STRING = 16 << 10;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(
                     StreamReadConstraints.builder().maxStringLength(MAX_STRING).build())
             .build();
@@ -59,7 +60,8 @@ public final class JsonInput {
         if (!Utf8.isValid(content) || contains0(content)) {
             throw refusal("The content is no JSON in UTF-8.");
         }
-        try (JsonParser parser = FACTORY.createParser(content)) {
+        // A factory remembers the member names that it has read. A shared one would let clients fill the heap.
+        try (JsonParser parser = FACTORY.copy().createParser(content)) {
             JsonInput input = new JsonInput(content, parser);
             parser.nextToken();
             T value = reading.from(input);

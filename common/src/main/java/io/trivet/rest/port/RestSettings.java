@@ -64,7 +64,7 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             "CONTENT_TIMEOUT",
             AWHILE,
             "30s",
-            "How long the content of a request may take to arrive, and a client to read a large answer.");
+            "How long the content of a request may take to arrive, and a client to read its answer.");
     private static final Setting<Duration> IDLE_TIMEOUT = Setting.of(
             "IDLE_TIMEOUT", LONGER_THAN_ANY_CALL, "60s", "A connection on which nothing moves for so long is closed.");
 

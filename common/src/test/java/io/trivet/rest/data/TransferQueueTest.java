@@ -67,4 +67,16 @@ class TransferQueueTest {
         assertInstanceOf(Refusal.class, transfer(100, 500).cause());
         assertFalse(transfer(100, 30_000).isComplete());
     }
+
+    @Test
+    void transfersThatTimeOutDoNotSlowTheQueue() {
+        for (int i = 0; i < 10; i++) {
+            transfer(60, 5_000);
+            timing.pass(5_000);
+            started.get(i).complete();
+        }
+        transfer(60, 5_000);
+        transfer(60, 5_000);
+        assertEquals(12, started.size());
+    }
 }

@@ -13,6 +13,8 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,6 +129,25 @@ final class Crowd {
                                         }
                                     });
                         }));
+    }
+
+    /** Each header has 15 KB, never ends, and would take 300 KB as objects. */
+    Future<?> sendUnfinishedHeaders(Node node) {
+        NetClient client = vertx.createNetClient();
+        Buffer header = Buffer.buffer("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(3_000));
+        List<Future<NetSocket>> sockets = IntStream.range(0, 1_000)
+                .mapToObj(i -> client.connect(node.port(), "127.0.0.1"))
+                .toList();
+        return Future.all(sockets)
+                .compose(connected -> each(
+                        sockets.size(),
+                        i -> sockets.get(i)
+                                .result()
+                                .exceptionHandler(closedByTheNode -> {})
+                                .write(header)
+                                .otherwiseEmpty()))
+                .compose(written -> untilServed(() -> read(node, "shared0"), 10))
+                .eventually(client::close);
     }
 
     int toldWatchers() {

@@ -47,6 +47,7 @@ class CrowdTest {
             importAtOnce();
             await(() -> crowd.writeSharedKeys(nodes.get(0)).mapEmpty());
             whileAlive(nodes, this::readOneValue);
+            await(() -> crowd.sendUnfinishedHeaders(nodes.get(0)).mapEmpty());
             await(() -> crowd.watch(nodes).mapEmpty());
             whileAlive(nodes, this::rushWithWatchers);
             await(() -> crowd.stopWatching().mapEmpty());
