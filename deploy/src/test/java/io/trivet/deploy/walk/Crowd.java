@@ -9,21 +9,18 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -32,12 +29,11 @@ import java.util.stream.IntStream;
 /** The clients of {@link CrowdTest}. All of them run on one event loop. */
 final class Crowd {
     static final int CLIENTS = 250;
-    static final int WATCHERS = 2_000;
 
     private static final int BATCHES = 30;
     private static final int SHARED_KEYS = 25;
     private static final int WATCHED_SIZE = 4 << 10;
-    private static final int LIMIT_MILLIS = 60_000;
+    static final int LIMIT_MILLIS = 60_000;
     private static final int NO_VALUE = -1;
     private static final String TYPE = "application/x-number-";
 
@@ -52,8 +48,6 @@ final class Crowd {
     private final CrowdValues values = new CrowdValues();
     private final Map<String, Integer> confirmed = new TreeMap<>();
     private final Map<Integer, String> unknown = new HashMap<>();
-    private final Set<Integer> toldWatchers = ConcurrentHashMap.newKeySet();
-    private final List<HttpConnection> watches = new ArrayList<>();
 
     /** Both have about 8 MB: one with many values, one with large values. */
     private final List<Buffer> batches =
@@ -73,7 +67,7 @@ final class Crowd {
 
     Crowd(Vertx vertx) {
         this.vertx = vertx;
-        this.connections = new Connections(vertx, LIMIT_MILLIS, WATCHERS);
+        this.connections = new Connections(vertx, LIMIT_MILLIS, CLIENTS);
     }
 
     /** Returns the results of the batch's operations. */
@@ -105,32 +99,6 @@ final class Crowd {
                 .map(answers);
     }
 
-    /** A tenth of the watchers never read. */
-    Future<?> watch(List<Node> nodes) {
-        return each(
-                WATCHERS,
-                i -> connections
-                        .send(
-                                options(
-                                        nodes.get(i % nodes.size()),
-                                        HttpMethod.GET,
-                                        "/v1/watch?prefix=crowd/&values=true"),
-                                NOTHING)
-                        .map(stream -> {
-                            assertEquals(200, stream.statusCode(), "a watch");
-                            watches.add(stream.request().connection());
-                            stream.exceptionHandler(closedByTheTest -> {});
-                            return i < WATCHERS / 10
-                                    ? stream.pause()
-                                    : stream.handler(events -> {
-                                        if (!toldWatchers.contains(i)
-                                                && events.toString().contains("event: put")) {
-                                            toldWatchers.add(i);
-                                        }
-                                    });
-                        }));
-    }
-
     /** Each header has 15 KB, never ends, and would take 300 KB as objects. */
     Future<?> sendUnfinishedHeaders(Node node) {
         NetClient client = vertx.createNetClient();
@@ -148,14 +116,6 @@ final class Crowd {
                                 .otherwiseEmpty()))
                 .compose(written -> untilServed(() -> read(node, "shared0"), 10))
                 .eventually(client::close);
-    }
-
-    int toldWatchers() {
-        return toldWatchers.size();
-    }
-
-    Future<?> stopWatching() {
-        return Future.join(watches.stream().map(HttpConnection::close).toList());
     }
 
     /** All clients start at the same moment and go on without a pause. After a refusal they obey Retry-After. */
@@ -255,7 +215,7 @@ final class Crowd {
                         .compose(due -> repeat(end, request, round + 1));
     }
 
-    private static Future<?> each(int count, IntFunction<Future<?>> client) {
+    static Future<?> each(int count, IntFunction<Future<?>> client) {
         return Future.all(IntStream.range(0, count).mapToObj(client).toList());
     }
 
@@ -298,7 +258,7 @@ final class Crowd {
                         new Answer(response.statusCode(), NOTHING, intact ? number : NO_VALUE, millis.getAsLong()));
     }
 
-    private static RequestOptions options(Node node, HttpMethod method, String path) {
+    static RequestOptions options(Node node, HttpMethod method, String path) {
         return new RequestOptions()
                 .setMethod(method)
                 .setHost("127.0.0.1")

@@ -26,12 +26,14 @@ class CrowdTest {
 
     private Walk walk;
     private Crowd crowd;
+    private CrowdWatchers watchers;
     private List<Node> nodes;
 
     @BeforeEach
     void open() throws IOException {
         walk = new Walk(1, 4, Path.of("target", "crowd-logs"));
         crowd = new Crowd(walk.loop().vertx());
+        watchers = new CrowdWatchers(walk.loop().vertx());
         nodes = walk.cluster().nodes();
     }
 
@@ -48,9 +50,9 @@ class CrowdTest {
             await(() -> crowd.writeSharedKeys(nodes.get(0)).mapEmpty());
             whileAlive(nodes, this::readOneValue);
             await(() -> crowd.sendUnfinishedHeaders(nodes.get(0)).mapEmpty());
-            await(() -> crowd.watch(nodes).mapEmpty());
+            await(() -> watchers.watch(nodes).mapEmpty());
             whileAlive(nodes, this::rushWithWatchers);
-            await(() -> crowd.stopWatching().mapEmpty());
+            await(() -> watchers.stopWatching().mapEmpty());
             rushWithPausedWorker();
             walk.say("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
             nodes.forEach(this::mustReleaseItsBudget);
@@ -71,9 +73,9 @@ class CrowdTest {
     }
 
     private void rushWithWatchers() {
-        Crowd.Rush rush = rush("With " + Crowd.WATCHERS + " watchers", nodes, 20);
+        Crowd.Rush rush = rush("With " + CrowdWatchers.COUNT + " watchers", nodes, 20);
         assertTrue(rush.served().size() >= MIN_SERVED, "clients served");
-        assertEquals(Crowd.WATCHERS * 9 / 10, crowd.toldWatchers(), "reading watchers that got events");
+        assertEquals(CrowdWatchers.COUNT * 9 / 10, watchers.toldWatchers(), "reading watchers that got events");
     }
 
     private void rushWithPausedWorker() {

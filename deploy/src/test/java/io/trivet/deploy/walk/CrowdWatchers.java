@@ -1,0 +1,62 @@
+package io.trivet.deploy.walk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.deploy.strip.Connections;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The watchers of {@link CrowdTest}. */
+final class CrowdWatchers {
+    static final int COUNT = 2_000;
+
+    private final Connections connections;
+    private final Set<Integer> toldWatchers = ConcurrentHashMap.newKeySet();
+    private final List<HttpConnection> watches = new ArrayList<>();
+
+    CrowdWatchers(Vertx vertx) {
+        connections = new Connections(vertx, Crowd.LIMIT_MILLIS, COUNT);
+    }
+
+    /** A tenth of the watchers never read. */
+    Future<?> watch(List<Node> nodes) {
+        return Crowd.each(
+                COUNT,
+                i -> connections
+                        .send(
+                                Crowd.options(
+                                                nodes.get(i % nodes.size()),
+                                                HttpMethod.GET,
+                                                "/v1/watch?prefix=crowd/&values=true")
+                                        .setIdleTimeout(0),
+                                Buffer.buffer())
+                        .map(stream -> {
+                            assertEquals(200, stream.statusCode(), "a watch");
+                            watches.add(stream.request().connection());
+                            stream.exceptionHandler(closedByTheTest -> {});
+                            return i < COUNT / 10
+                                    ? stream.pause()
+                                    : stream.handler(events -> {
+                                        if (!toldWatchers.contains(i)
+                                                && events.toString().contains("event: put")) {
+                                            toldWatchers.add(i);
+                                        }
+                                    });
+                        }));
+    }
+
+    int toldWatchers() {
+        return toldWatchers.size();
+    }
+
+    Future<?> stopWatching() {
+        return Future.join(watches.stream().map(HttpConnection::close).toList());
+    }
+}
