@@ -42,8 +42,8 @@ x-postgres: &postgres
     start_period: 300s
 
 x-settings: &settings
-  TRIVET_MEMBERS: c1:5701,w1:5701,w2:5701,w3:5701,w4:5701
-  TRIVET_HOSTS: localhost,c1,w1,w2,w3,w4,w5
+  TRIVET_SEED_NODES: c1:5701,w1:5701,w2:5701,w3:5701,w4:5701
+  TRIVET_ALLOWED_HOSTS: localhost,c1,w1,w2,w3,w4,w5
   TRIVET_TOKEN: ${TRIVET_TOKEN:-}
 
 services:
@@ -55,8 +55,8 @@ services:
       <<: *settings
       TRIVET_NAME: c1
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}0
-      TRIVET_ELECTORS: w1,w2,w3
-      TRIVET_FIRST_WORKERS: 4
+      TRIVET_MAP_VOTERS: w1,w2,w3
+      TRIVET_BOOTSTRAP_WORKERS: 4
       TRIVET_CONSOLE_COMMAND: docker compose
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}0:8000"]
 

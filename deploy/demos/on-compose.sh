@@ -93,7 +93,7 @@ remove() {
 give_up() {
   local begun=$SECONDS worker=$1 node=$2 left said=
   ask POST "$node/drain" -f >/dev/null || fail "$worker cannot be drained."
-  until ask GET "$node" | grep -q '"replicas":0,"elector":false'; do
+  until ask GET "$node" | grep -q '"replicas":0,"map_voter":false'; do
     [ $((SECONDS - begun)) -lt 300 ] || fail "$worker is not empty yet, and goes on being drained: try again."
     left=$(held_by "$worker")
     [ "$left" = "$said" ] || echo "  left on $worker: $left copies of partitions"

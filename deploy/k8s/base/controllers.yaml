@@ -40,13 +40,13 @@ spec:
             # An overlay's names, from the ConfigMap: what comes by envFrom alone cannot be referred to.
             - name: MORE_HOSTS
               valueFrom: {configMapKeyRef: {name: settings, key: MORE_HOSTS}}
-            - name: TRIVET_HOSTS
+            - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local
             - name: TRIVET_TOKEN
               valueFrom: {secretKeyRef: {name: trivet, key: token, optional: true}}
             # The workers that keep the map. The first three stay for as long as there are workers.
-            - {name: TRIVET_ELECTORS, value: "worker-0,worker-1,worker-2"}
-            - {name: TRIVET_FIRST_WORKERS, value: "4"}
+            - {name: TRIVET_MAP_VOTERS, value: "worker-0,worker-1,worker-2"}
+            - {name: TRIVET_BOOTSTRAP_WORKERS, value: "4"}
           ports:
             - {name: http, containerPort: 8000}
             - {name: cluster, containerPort: 5701}

@@ -18,7 +18,7 @@ configMapGenerator:
   # The settings that all processes share; docs/operations.md lists them. A change of them restarts the pods one by one.
   - name: settings
     literals:
-      - TRIVET_MEMBERS=members:5701
+      - TRIVET_SEED_NODES=members:5701
       - TRIVET_BUS_PORT=5702
       - TRIVET_HTTP_HOST=0.0.0.0
       - TRIVET_LOG_FORMAT=json

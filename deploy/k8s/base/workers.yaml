@@ -62,7 +62,7 @@ spec:
             # An overlay's names, from the ConfigMap: what comes by envFrom alone cannot be referred to.
             - name: MORE_HOSTS
               valueFrom: {configMapKeyRef: {name: settings, key: MORE_HOSTS}}
-            - name: TRIVET_HOSTS
+            - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local,$(TRIVET_NAME).workers,$(TRIVET_NAME).workers.$(NAMESPACE),$(TRIVET_NAME).workers.$(NAMESPACE).svc,$(TRIVET_NAME).workers.$(NAMESPACE).svc.cluster.local
             - name: TRIVET_TOKEN
               valueFrom: {secretKeyRef: {name: trivet, key: token, optional: true}}

@@ -12,19 +12,23 @@ public final class ClusterMetrics {
     public static void bind(Metrics metrics, ClusterLink link, Roster roster) {
         LinkCounters counters = link.counters();
         metrics.counted(
-                "link.sessions",
-                "Stays in the cluster: each after the first is a return.",
-                counters,
-                LinkCounters::sessions);
-        metrics.counted("link.sent", "Messages handed to the event bus.", counters, LinkCounters::sent);
-        metrics.counted("link.received", "Messages handed to a desk.", counters, LinkCounters::received);
+                "cluster.joins", "Times that this node has joined the cluster", counters, LinkCounters::sessions);
+        metrics.counted("cluster.messages.sent", "Messages sent to other nodes", counters, LinkCounters::sent);
         metrics.counted(
-                "link.dropped", "Messages that were late, foreign, or too many.", counters, LinkCounters::dropped);
+                "cluster.messages.received", "Messages received from other nodes", counters, LinkCounters::received);
+        metrics.counted(
+                "cluster.messages.dropped",
+                "Received messages that were dropped as late, malformed or too many",
+                counters,
+                LinkCounters::dropped);
         metrics.gauge(
-                "link.members", "Processes that Hazelcast counts, 0 without a session.", link, ClusterLink::members);
+                "cluster.hazelcast.members",
+                "Nodes that Hazelcast counts; 0 while this node is joining",
+                link,
+                ClusterLink::members);
         metrics.gauge(
-                "link.peers",
-                "Processes that were heard lately, this one included.",
+                "cluster.reachable.nodes",
+                "Nodes with a recent heartbeat, including this node",
                 roster,
                 peers -> peers.heardLately().size());
     }

@@ -24,23 +24,23 @@ public record HttpSettings(
             "HTTP_HOST",
             Kinds.TEXT,
             "127.0.0.1",
-            "The address that HTTP listens on. By default nobody but this machine gets in; `0.0.0.0` lets everybody.");
+            "The address that HTTP listens on. The default allows only this machine; `0.0.0.0`" + " allows all.");
     private static final Setting<Integer> HTTP_PORT =
             Setting.of("HTTP_PORT", Kinds.PORT_OR_ANY, "8000", "The port that HTTP listens on.");
     private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
-            "PUBLIC_URL", Kinds.URL, "How others reach this process by HTTP, if not by its host and port.");
+            "PUBLIC_URL", Kinds.URL, "The URL at which clients reach this node, if it differs from its host and port.");
     private static final Setting<Optional<String>> TOKEN = Setting.optional(
-                    "TOKEN", Kinds.TEXT, "If set, every request has to bear it: `Authorization: Bearer` and the token.")
+                    "TOKEN", Kinds.TEXT, "If set, requests need the header `Authorization: Bearer` with this token.")
             .asSecret();
-    private static final Setting<List<String>> HOSTS = Setting.of(
-            "HOSTS",
+    private static final Setting<List<String>> ALLOWED_HOSTS = Setting.of(
+            "ALLOWED_HOSTS",
             Kinds.listOf(Kinds.TEXT),
             "localhost",
-            "Names by which requests may address this process, besides bare addresses. Others are refused, so that "
-                    + "no web page can make a browser speak to it under a name of its own; `*` lets all in.");
+            "The names allowed in the `Host` header, besides IP addresses; `*` allows all. This"
+                    + " protects against DNS rebinding.");
 
     public static final SettingGroup GROUP =
-            new SettingGroup("HTTP", List.of(HTTP_HOST, HTTP_PORT, PUBLIC_URL, TOKEN, HOSTS), List.of());
+            new SettingGroup("HTTP", List.of(HTTP_HOST, HTTP_PORT, PUBLIC_URL, TOKEN, ALLOWED_HOSTS), List.of());
 
     /** @param clusterHost by which others reach a process that listens everywhere */
     static HttpSettings read(Configuration configuration, String clusterHost) {
@@ -51,7 +51,7 @@ public record HttpSettings(
                 EVERYWHERE.contains(host) ? clusterHost : host,
                 configuration.get(PUBLIC_URL),
                 configuration.get(TOKEN),
-                configuration.get(HOSTS));
+                configuration.get(ALLOWED_HOSTS));
     }
 
     /** Under which others reach a process that listens on this port. */

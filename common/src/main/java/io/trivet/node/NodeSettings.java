@@ -14,18 +14,20 @@ import java.util.List;
  * @param zone where it stands: copies are spread over zones first
  */
 public record NodeSettings(String name, String zone, LogFormat logFormat, HttpSettings http, ClusterSettings cluster) {
-    private static final Setting<String> NAME =
-            Setting.required("NAME", Kinds.NAME, "What this process is called, such as `w1`: no other bears its name.");
+    private static final Setting<String> NAME = Setting.required(
+            "NAME", Kinds.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
     private static final Setting<String> ZONE = Setting.of(
             "ZONE",
             Kinds.NAME,
             "default",
-            "What fails together, such as a rack: the copies of a key are spread over as many zones as there are.");
+            "The failure domain of this node, such as a rack. The replicas of a key are spread" + " over the zones.");
     private static final Setting<LogFormat> LOG_FORMAT = Setting.of(
-            "LOG_FORMAT", Kinds.oneOf(LogFormat.class), "text", "How the log is written: for people or for machines.");
+            "LOG_FORMAT",
+            Kinds.oneOf(LogFormat.class),
+            "text",
+            "The format of the log: lines of text, or one JSON object per line.");
 
-    private static final SettingGroup SELF =
-            new SettingGroup("Every process", List.of(NAME, ZONE, LOG_FORMAT), List.of());
+    private static final SettingGroup SELF = new SettingGroup("Every node", List.of(NAME, ZONE, LOG_FORMAT), List.of());
 
     /** The settings of every process. */
     public static final List<SettingGroup> GROUPS = List.of(SELF, HttpSettings.GROUP, ClusterSettings.GROUP);

@@ -15,15 +15,15 @@ import java.util.List;
  */
 public record DetectionSettings(long suspectAfter, long downAfter, long replaceAfter) {
     private static final Setting<Duration> SUSPECT_AFTER = Setting.of(
-            "SUSPECT_AFTER", Kinds.DURATION, "2s", "A node that has been silent for so long is shown as `SUSPECT`.");
+            "SUSPECT_AFTER", Kinds.DURATION, "2s", "A node that is silent for this long is shown as `SUSPECT`.");
     private static final Setting<Duration> DOWN_AFTER =
-            Setting.of("DOWN_AFTER", Kinds.DURATION, "6s", "A node that has been silent for so long counts as `DOWN`.");
+            Setting.of("DOWN_AFTER", Kinds.DURATION, "6s", "A node that is silent for this long counts as `DOWN`.");
     private static final Setting<Duration> REPLACE_AFTER = Setting.of(
             "REPLACE_AFTER",
             Kinds.DURATION,
             "5m",
-            "How long a worker may be `DOWN` before other workers are given copies of what it holds. The same on all "
-                    + "nodes.");
+            "When a worker is `DOWN` for this long, its replicas are rebuilt on other workers."
+                    + " Use the same value on all nodes.");
     private static final Rule IN_ORDER = new Rule(
             List.of(SUSPECT_AFTER, DOWN_AFTER),
             settings -> settings.get(SUSPECT_AFTER).toMillis() >= 1_000

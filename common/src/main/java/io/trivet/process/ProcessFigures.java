@@ -16,7 +16,7 @@ public final class ProcessFigures {
 
     static void register(Metrics metrics, Gateway gateway, Membership membership, Desk desk) {
         metrics.gauge(
-                "operations.under.way", "Operations of clients that wait for their answer", gateway, Gateway::inFlight);
+                "operations.active", "Operations of clients that wait for their answer", gateway, Gateway::inFlight);
         metrics.gauge("map.version", "The newest cluster map seen", membership.maps(), maps -> maps.version());
         metrics.gauge(
                 "memory.budget.bytes",

@@ -41,7 +41,7 @@ public final class Startup {
     private static void refuseForeignCluster(Vertx vertx) {
         if (vertx.isClustered()) {
             throw new BadSettings(List.of("It was started with -cluster. Trivet joins its cluster by itself, so that "
-                    + "it can come back after a pause: leave -cluster out, and set MEMBERS, CLUSTER_HOST and "
+                    + "it can come back after a pause: leave -cluster out, and set SEED_NODES, CLUSTER_HOST and "
                     + "CLUSTER_PORT."));
         }
     }

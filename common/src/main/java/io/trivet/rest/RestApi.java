@@ -103,7 +103,8 @@ public final class RestApi {
     private void measure(Instruments instruments) {
         instruments.gauge("http.requests.limit", "Requests for keys that may be under way now", admission::limit);
         instruments.gauge("http.requests.active", "Requests for keys that are under way", admission::requests);
-        instruments.gauge("http.content.active.bytes", "Content of these, and of their answers", admission::bytes);
+        instruments.gauge(
+                "http.content.active.bytes", "Bytes of requests and answers that are under way", admission::bytes);
         instruments.gauge("http.connections", "Clients that are connected", connections::open);
         instruments.count("http.refused", "Requests refused because there was too much to do", admission::refused);
     }

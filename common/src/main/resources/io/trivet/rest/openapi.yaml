@@ -637,7 +637,7 @@ paths:
                 partitions: 128
                 partitions_led: 128
                 partitions_moving: 0
-                progress: { moving: 8, waiting: 20, scarce: 0, unavailable: 0, done_per_second: 3.5, seconds_left: 8 }
+                progress: { moving: 8, waiting: 20, under_replicated: 0, unavailable: 0, done_per_second: 3.5, seconds_left: 8 }
                 workers: { up: 4, suspect: 0, down: 0 }
                 answered_by: c1
                 kept_by: c1
@@ -686,7 +686,7 @@ paths:
                     behind: 0
                     plan: active
                     replicas: 96
-                    elector: true
+                    map_voter: true
   /v1/workers/{id}:
     parameters:
       - $ref: '#/components/parameters/Id'
@@ -719,7 +719,7 @@ paths:
                 behind: 0
                 plan: active
                 replicas: 96
-                elector: true
+                map_voter: true
         '404': { $ref: '#/components/responses/NoSuchWorker' }
         '503': { $ref: '#/components/responses/NotDone' }
     delete:
@@ -745,7 +745,7 @@ paths:
       tags: [orders]
       operationId: drainWorker
       summary: Move everything away from this worker, which goes on serving meanwhile
-      description: It is done when `replicas` of `/v1/workers/{id}` is 0, and `elector` false.
+      description: It is done when `replicas` of `/v1/workers/{id}` is 0, and `map_voter` false.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
@@ -854,8 +854,8 @@ paths:
           in: query
           description: |
             Only those that are on their way to other workers (`moving`), have fewer copies on live workers than they
-            should (`scarce`), or have no quorum of live workers (`unavailable`)
-          schema: { enum: [moving, scarce, unavailable] }
+            should (`under_replicated`), or have no quorum of live workers (`unavailable`)
+          schema: { enum: [moving, under_replicated, unavailable] }
         - $ref: '#/components/parameters/After'
         - name: limit
           in: query
@@ -1313,7 +1313,7 @@ components:
           schema: { $ref: '#/components/schemas/Accepted' }
           example:
             map_version: 12
-            progress: { moving: 0, waiting: 96, scarce: 0, unavailable: 0, done_per_second: 0 }
+            progress: { moving: 0, waiting: 96, under_replicated: 0, unavailable: 0, done_per_second: 0 }
     OrderRefused:
       description: It must not be done, and the detail says why. Nothing was changed
       content:
@@ -1591,11 +1591,11 @@ components:
     Progress:
       description: How far the cluster is from what is planned for it, in partitions
       type: object
-      required: [moving, waiting, scarce, unavailable, done_per_second]
+      required: [moving, waiting, under_replicated, unavailable, done_per_second]
       properties:
         moving: { type: integer, description: On their way to other workers }
         waiting: { type: integer, description: To be moved when it is their turn }
-        scarce: { type: integer, description: With fewer copies on live workers than there should be }
+        under_replicated: { type: integer, description: With fewer copies on live workers than there should be }
         unavailable: { type: integer, description: Without a quorum of live workers }
         done_per_second: { type: number, description: How many were moved, over the last minute }
         seconds_left: { type: integer, description: Until all are moved; not there while nothing can be said }
@@ -1693,7 +1693,7 @@ components:
         behind: { type: integer, description: How many keys other members are known to miss }
         plan: { enum: [active, draining, removed] }
         replicas: { type: integer, description: How many partitions it is a member of }
-        elector: { type: boolean, description: Whether it is one of those that keep the map }
+        map_voter: { type: boolean, description: Whether it is one of those that keep the map }
         partitions: { type: array, items: { type: integer } }
         partitions_led: { type: array, items: { type: integer } }
     Cluster:

@@ -60,7 +60,7 @@ class ViewTest {
         JsonObject progress = json("/v1/cluster").getJsonObject("progress");
         assertEquals(2, progress.getInteger("moving"));
         assertEquals(5, progress.getInteger("waiting"));
-        assertEquals(3, progress.getInteger("scarce"));
+        assertEquals(3, progress.getInteger("under_replicated"));
         assertEquals(1, progress.getInteger("unavailable"));
         assertFalse(progress.containsKey("seconds_left"), "nothing has been done yet");
     }
@@ -85,7 +85,7 @@ class ViewTest {
     @Test
     void partitionsAreFoundByWhatIsTheMatterWithThem() {
         assertEquals(List.of(), partitions("state=moving"));
-        assertEquals(List.of(1, 2, 3, 5, 6, 7), partitions("state=scarce"));
+        assertEquals(List.of(1, 2, 3, 5, 6, 7), partitions("state=under_replicated"));
         assertEquals(List.of(), partitions("state=unavailable"));
         STAGE.cluster.down = Set.of(2, 3);
         assertEquals(List.of(1, 2, 5, 6), partitions("state=unavailable"));
@@ -107,8 +107,8 @@ class ViewTest {
         assertEquals(new JsonArray(List.of(0, 1, 3, 4, 5, 7)), worker.getJsonArray("partitions"));
         assertEquals(new JsonArray(List.of(1, 5)), worker.getJsonArray("partitions_led"));
         assertEquals("DOWN", json("/v1/workers/w4").getString("status"));
-        assertEquals(true, worker.getBoolean("elector"));
-        assertEquals(false, json("/v1/workers/w4").getBoolean("elector"));
+        assertEquals(true, worker.getBoolean("map_voter"));
+        assertEquals(false, json("/v1/workers/w4").getBoolean("map_voter"));
         STAGE.get("/v1/workers/c1").problem(404, "no-such-worker");
         STAGE.get("/v1/workers/%zz").problem(404, "no-such-worker");
         STAGE.get("/v1/workers/").problem(404, "no-such-path");

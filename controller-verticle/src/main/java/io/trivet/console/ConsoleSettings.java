@@ -21,17 +21,18 @@ public record ConsoleSettings(Optional<URI> switchboard, Optional<String> key, O
     private static final Setting<Optional<URI>> SWITCHBOARD = Setting.optional(
             "CONSOLE_SWITCHBOARD",
             Kinds.URL,
-            "Where the console's page has parts of the cluster paused, killed and started. `deploy/local` sets it.");
+            "The URL of the service that pauses, kills and starts nodes for the console's"
+                    + " buttons. `deploy/local` sets it.");
     private static final Setting<Optional<String>> SWITCHBOARD_KEY = Setting.optional(
                     "CONSOLE_SWITCHBOARD_KEY",
                     Kinds.TEXT,
-                    "What the switchboard wants to be shown. Whoever may use this controller is given it.")
+                    "The secret for `CONSOLE_SWITCHBOARD`. Every user of this controller's console" + " receives it.")
             .asSecret();
     private static final Setting<Optional<String>> COMMAND = Setting.optional(
             "CONSOLE_COMMAND",
             Kinds.TEXT,
-            "What has to be typed before `pause w2`, `kill w2` and so on, for the page to show where it has no"
-                    + " switchboard: `docker compose`.");
+            "Without `CONSOLE_SWITCHBOARD`, the console shows commands instead of buttons. This"
+                    + " is their prefix, such as `docker compose`.");
     private static final Rule KEY_FITS = new Rule(
             List.of(SWITCHBOARD, SWITCHBOARD_KEY),
             settings -> settings.get(SWITCHBOARD).isPresent()

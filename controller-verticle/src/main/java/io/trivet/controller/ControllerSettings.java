@@ -14,43 +14,44 @@ import java.util.Optional;
 
 /** What a controller has to know besides what every process has. Most of it counts only when a cluster is founded. */
 record ControllerSettings(ProcessSettings process, Founding founding, PlanSettings plan, ConsoleSettings console) {
-    private static final Setting<List<String>> ELECTORS = Setting.required(
-            "ELECTORS",
+    private static final Setting<List<String>> MAP_VOTERS = Setting.required(
+            "MAP_VOTERS",
             Kinds.listOf(Kinds.NAME),
-            "Names of the workers that keep the cluster's map: three or five; one for development only. All of them "
-                    + "have to answer before a cluster is founded.");
-    private static final Setting<Integer> FIRST_WORKERS = Setting.of(
-            "FIRST_WORKERS",
+            "The names of the workers that store the cluster map: three or five, or one for"
+                    + " development. The cluster is bootstrapped only when all of them are up.");
+    private static final Setting<Integer> BOOTSTRAP_WORKERS = Setting.of(
+            "BOOTSTRAP_WORKERS",
             Kinds.count(0, 10_000),
             "0",
-            "How many workers are waited for before a cluster is founded, so that partitions are spread over all.");
-    private static final Setting<Duration> FOUND_AFTER = Setting.of(
-            "FOUND_AFTER",
+            "The number of workers to wait for at the first start, so that partitions are spread"
+                    + " over all of them.");
+    private static final Setting<Duration> BOOTSTRAP_TIMEOUT = Setting.of(
+            "BOOTSTRAP_TIMEOUT",
             Kinds.DURATION,
             "30s",
-            "When all electors are there: how long to wait for `FIRST_WORKERS` before it is founded without.");
+            "The longest wait for `BOOTSTRAP_WORKERS` once all map voters are up.");
     private static final Setting<Integer> PARTITIONS = Setting.of(
             "PARTITIONS",
             // A cluster map must fit into one frame of the event bus.
             Kinds.count(1, 65_536),
             "128",
-            "Into how many partitions keys are divided. Fixed when the cluster is founded.");
+            "The number of partitions. It cannot be changed after the first start.");
     private static final Setting<Integer> REPLICAS = Setting.of(
             "REPLICAS",
             Kinds.count(1, 7),
             "3",
-            "On how many workers each key is stored: one, three, five or seven. May be changed while the cluster serves"
-                    + ", the same on all controllers.");
-    private static final Setting<Integer> MOVES_AT_ONCE = Setting.of(
-            "MOVES_AT_ONCE",
+            "The number of workers that store each key: 1, 3, 5 or 7. You can change it in a"
+                    + " running cluster. Use the same value on all controllers.");
+    private static final Setting<Integer> MAX_PARTITION_MOVES = Setting.of(
+            "MAX_PARTITION_MOVES",
             Kinds.count(1, 10_000),
             "32",
-            "How many partitions may be on their way to other workers at a time.");
+            "The maximum number of partitions that move between workers at the same time.");
     private static final Setting<Optional<Integer>> WRITE_QUORUM = Setting.optional(
             "WRITE_QUORUM",
             Kinds.count(1, 7),
-            "How many of them have to store a write before it is acknowledged. It is always the majority; to be set "
-                    + "only by those who want to be told if it were not.");
+            "Only a check: the controller does not start unless this is the majority of"
+                    + " `REPLICAS`. Writes always need that majority.");
 
     private static final Rule QUORUM_IS_MAJORITY = new Rule(
             List.of(REPLICAS, WRITE_QUORUM),
@@ -65,15 +66,22 @@ record ControllerSettings(ProcessSettings process, Founding founding, PlanSettin
             "REPLICAS is even: the last one would make each write wait for one worker more and survive no more "
                     + "failures. Use an odd number.");
     private static final Rule ELECTORS_ARE_ODD = new Rule(
-            List.of(ELECTORS),
-            settings -> List.of(1, 3, 5).contains(settings.get(ELECTORS).size())
-                    && settings.get(ELECTORS).stream().distinct().count()
-                            == settings.get(ELECTORS).size(),
-            "ELECTORS has to name one, three or five different workers.");
+            List.of(MAP_VOTERS),
+            settings -> List.of(1, 3, 5).contains(settings.get(MAP_VOTERS).size())
+                    && settings.get(MAP_VOTERS).stream().distinct().count()
+                            == settings.get(MAP_VOTERS).size(),
+            "MAP_VOTERS has to name one, three or five different workers.");
 
     static final SettingGroup GROUP = new SettingGroup(
             "Controller",
-            List.of(ELECTORS, FIRST_WORKERS, FOUND_AFTER, PARTITIONS, REPLICAS, MOVES_AT_ONCE, WRITE_QUORUM),
+            List.of(
+                    MAP_VOTERS,
+                    BOOTSTRAP_WORKERS,
+                    BOOTSTRAP_TIMEOUT,
+                    PARTITIONS,
+                    REPLICAS,
+                    MAX_PARTITION_MOVES,
+                    WRITE_QUORUM),
             List.of(QUORUM_IS_MAJORITY, REPLICAS_ARE_ODD, ELECTORS_ARE_ODD));
 
     static final List<SettingGroup> GROUPS = ProcessSettings.groupsWith(GROUP, ConsoleSettings.GROUP);
@@ -84,10 +92,10 @@ record ControllerSettings(ProcessSettings process, Founding founding, PlanSettin
                 new Founding(
                         configuration.get(PARTITIONS),
                         configuration.get(REPLICAS),
-                        configuration.get(ELECTORS),
-                        configuration.get(FIRST_WORKERS),
-                        configuration.get(FOUND_AFTER).toMillis()),
-                new PlanSettings(configuration.get(REPLICAS), configuration.get(MOVES_AT_ONCE)),
+                        configuration.get(MAP_VOTERS),
+                        configuration.get(BOOTSTRAP_WORKERS),
+                        configuration.get(BOOTSTRAP_TIMEOUT).toMillis()),
+                new PlanSettings(configuration.get(REPLICAS), configuration.get(MAX_PARTITION_MOVES)),
                 ConsoleSettings.read(configuration));
     }
 }

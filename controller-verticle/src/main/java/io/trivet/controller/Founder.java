@@ -66,7 +66,8 @@ final class Founder {
         long since = completeSince.orElseGet(clock::getAsLong);
         completeSince = Optional.of(since);
         if (workers.size() < founding.workers() && clock.getAsLong() - since < founding.patience()) {
-            waitsFor("Waiting for " + (founding.workers() - workers.size()) + " more workers, as FIRST_WORKERS says.");
+            waitsFor("Waiting for " + (founding.workers() - workers.size())
+                    + " more workers, as BOOTSTRAP_WORKERS says.");
             return Optional.empty();
         }
         Map<UUID, Newcomer> all = workers.stream()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class ControllerSettingsTest {
     private static JsonObject json() {
-        return new JsonObject().put("NAME", "c1").put("ELECTORS", "w1,w2,w3");
+        return new JsonObject().put("NAME", "c1").put("MAP_VOTERS", "w1,w2,w3");
     }
 
     private static ControllerSettings read(JsonObject json) {
@@ -37,8 +37,8 @@ final class ControllerSettingsTest {
     @Test
     void withoutElectorsNothingStarts() {
         JsonObject json = json();
-        json.remove("ELECTORS");
-        assertTrue(refused(json).startsWith("ELECTORS has to be set"));
+        json.remove("MAP_VOTERS");
+        assertTrue(refused(json).startsWith("MAP_VOTERS has to be set"));
     }
 
     @Test
@@ -62,10 +62,10 @@ final class ControllerSettingsTest {
     @Test
     void electorsAreOneThreeOrFiveAndDifferent() {
         for (String electors : List.of("w1,w2", "w1,w2,w3,w4", "w1,w2,w2", "w1,w2,w3,w4,w5,w6,w7")) {
-            assertTrue(refused(json().put("ELECTORS", electors)).startsWith("ELECTORS has to name"), electors);
+            assertTrue(refused(json().put("MAP_VOTERS", electors)).startsWith("MAP_VOTERS has to name"), electors);
         }
         assertEquals(
-                List.of("w1"), read(json().put("ELECTORS", "w1")).founding().electors());
+                List.of("w1"), read(json().put("MAP_VOTERS", "w1")).founding().electors());
     }
 
     @Test

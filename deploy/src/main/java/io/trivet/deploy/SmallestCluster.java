@@ -46,7 +46,7 @@ public record SmallestCluster(List<Integer> ports) {
     }
 
     public JsonObject controller() {
-        return node("c1", 0).put("ELECTORS", new JsonArray().add("w1")).put("REPLICAS", 1);
+        return node("c1", 0).put("MAP_VOTERS", new JsonArray().add("w1")).put("REPLICAS", 1);
     }
 
     public JsonObject worker(Access access) {
@@ -58,6 +58,8 @@ public record SmallestCluster(List<Integer> ports) {
                 .put("NAME", name)
                 .put("HTTP_PORT", httpPort(number))
                 .put("CLUSTER_PORT", clusterPort(number))
-                .put("MEMBERS", new JsonArray().add(HOST + ":" + clusterPort(0)).add(HOST + ":" + clusterPort(1)));
+                .put(
+                        "SEED_NODES",
+                        new JsonArray().add(HOST + ":" + clusterPort(0)).add(HOST + ":" + clusterPort(1)));
     }
 }

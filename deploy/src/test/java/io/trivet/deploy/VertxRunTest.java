@@ -76,7 +76,7 @@ class VertxRunTest {
 
     private void startBoth(String... options) throws IOException {
         // A list with one member may be written without brackets.
-        run("io.trivet.controller.ControllerVerticle", cluster.controller().put("ELECTORS", "w1"), options);
+        run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"), options);
         run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()), options);
     }
 

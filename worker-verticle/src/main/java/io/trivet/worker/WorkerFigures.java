@@ -14,10 +14,14 @@ final class WorkerFigures {
 
     static void ofWorker(Metrics metrics, Memory memory, Membership membership) {
         metrics.gauge("leaderships", "Partitions that this worker leads", memory, Memory::leading);
-        metrics.gauge("leaderships.verified", "Those whose every key is known to be whole", memory, Memory::verified);
         metrics.gauge(
-                "partitions.below.copies",
-                "Partitions led here of which fewer members than there should be were heard lately",
+                "leaderships.verified",
+                "Led partitions whose data has been compared with a quorum",
+                memory,
+                Memory::verified);
+        metrics.gauge(
+                "partitions.under.replicated",
+                "Partitions led by this worker that have too few live replicas",
                 memory,
                 own -> membership
                         .maps()
@@ -39,11 +43,21 @@ final class WorkerFigures {
 
     static void ofLane(Metrics metrics, int lane, LaneFigures figures, Memory memory) {
         String[] label = {"lane", Integer.toString(lane)};
-        count(metrics, "takeovers", "Partitions that this lane became leader of", figures.takeovers(), label);
+        count(
+                metrics,
+                "leaderships.started",
+                "Times that this worker became the leader of a partition",
+                figures.takeovers(),
+                label);
         count(metrics, "leaderships.ended", "Leaderships of this lane that are over", figures.ended(), label);
-        count(metrics, "rows.chosen", "Rows that a quorum has stored", figures.chosen(), label);
+        count(metrics, "rows.committed", "Rows that a quorum has stored", figures.chosen(), label);
         count(metrics, "rows.purged", "Tombstones that were forgotten", figures.purged(), label);
-        count(metrics, "rows.twins", "Two rows with one stamp: never, or something is broken", figures.twins(), label);
+        count(
+                metrics,
+                "rows.conflicting",
+                "Different rows with the same version; above 0 means damaged data or a bug",
+                figures.twins(),
+                label);
         counted(metrics, "store.statements", "Statements that have committed", memory, lane, StoreFigures::statements);
         counted(metrics, "store.rows", "Rows in statements that have committed", memory, lane, StoreFigures::rows);
         gauge(
@@ -53,8 +67,14 @@ final class WorkerFigures {
                 memory,
                 lane,
                 StoreFigures::commitMicros);
-        gauge(metrics, "store.waiting", "Writes that are in no statement yet", memory, lane, StoreFigures::waiting);
-        gauge(metrics, "store.waiting.bytes", "Their keys and values", memory, lane, StoreFigures::waitingBytes);
+        gauge(metrics, "store.waiting", "Writes that wait for PostgreSQL", memory, lane, StoreFigures::waiting);
+        gauge(
+                metrics,
+                "store.waiting.bytes",
+                "Bytes of the writes that wait for PostgreSQL",
+                memory,
+                lane,
+                StoreFigures::waitingBytes);
     }
 
     private static void count(Metrics metrics, String name, String help, LongAdder adder, String... labels) {

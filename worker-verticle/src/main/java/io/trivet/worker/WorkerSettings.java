@@ -40,77 +40,78 @@ record WorkerSettings(
     private static final int PACKED_PART_OF_HEAP = 4;
 
     private static final Setting<String> POSTGRES_HOST =
-            Setting.of("POSTGRES_HOST", Kinds.TEXT, "127.0.0.1", "Where this worker's own PostgreSQL is.");
+            Setting.of("POSTGRES_HOST", Kinds.TEXT, "127.0.0.1", "The host of this worker's PostgreSQL server.");
     private static final Setting<Integer> POSTGRES_PORT =
             Setting.of("POSTGRES_PORT", Kinds.PORT, "5432", "The port of PostgreSQL.");
     private static final Setting<String> POSTGRES_DATABASE = Setting.of(
             "POSTGRES_DATABASE",
             Kinds.TEXT,
             "trivet",
-            "The database. It belongs to this worker alone: no two may share one, and none may be restored or copied.");
+            "The database of this worker. Never share it with another worker, copy it, or restore"
+                    + " it from a backup.");
     private static final Setting<String> POSTGRES_USER =
-            Setting.of("POSTGRES_USER", Kinds.TEXT, "trivet", "Who connects. Has to own the database.");
+            Setting.of("POSTGRES_USER", Kinds.TEXT, "trivet", "The PostgreSQL user, which must own the database.");
     private static final Setting<String> POSTGRES_PASSWORD = Setting.of(
-                    "POSTGRES_PASSWORD", Kinds.TEXT, "trivet", "With this password.")
+                    "POSTGRES_PASSWORD", Kinds.TEXT, "trivet", "The password of the PostgreSQL user.")
             .asSecret();
-    private static final Setting<Boolean> POSTGRES_MAY_LOSE = Setting.of(
-            "POSTGRES_MAY_LOSE",
+    private static final Setting<Boolean> POSTGRES_ALLOW_DATA_LOSS = Setting.of(
+            "POSTGRES_ALLOW_DATA_LOSS",
             Kinds.FLAG,
             "false",
-            "Use a PostgreSQL with `fsync`, `full_page_writes` or `synchronous_commit` off all the same. A crash of "
-                    + "that machine may then lose what was acknowledged. For tests.");
-    private static final Setting<Integer> LANES = Setting.of(
-            "LANES",
+            "Accepts a server with `fsync`, `full_page_writes` or `synchronous_commit` off. A"
+                    + " crash can then lose confirmed writes. Use it only for tests.");
+    private static final Setting<Integer> STORAGE_THREADS = Setting.of(
+            "STORAGE_THREADS",
             Kinds.count(1, 64),
             "1",
-            "Event loops that serve partitions, each with three connections to PostgreSQL. One for every two cores "
-                    + "that this worker has to itself.");
+            "The number of event loops that serve partitions, each with three PostgreSQL"
+                    + " connections. Use one for every two cores of this worker.");
     private static final Setting<Duration> STALL_LIMIT = Setting.of(
             "STALL_LIMIT",
             Kinds.DURATION.where(time -> time.toMillis() >= 50 && time.toMillis() <= 10_000, "from 50ms to 10s"),
             "300ms",
-            "How long a commit may take before this worker lets others lead. Longer on slow disks.");
-    private static final Setting<Integer> KNOWN_KEYS = Setting.of(
-            "KNOWN_KEYS",
+            "If PostgreSQL commits nothing for this long, other workers become leaders. Raise it" + " on slow disks.");
+    private static final Setting<Integer> PARTITION_CACHE_KEYS = Setting.of(
+            "PARTITION_CACHE_KEYS",
             Kinds.count(100, 10_000_000),
             "500",
-            "How many keys of each partition that it leads a worker keeps at hand.");
-    private static final Setting<Long> KNOWN_SIZE = Setting.of(
-            "KNOWN_SIZE",
+            "The number of recently used keys that a leader caches for each partition.");
+    private static final Setting<Long> PARTITION_CACHE_SIZE = Setting.of(
+            "PARTITION_CACHE_SIZE",
             Kinds.SIZE.where(size -> size >= 1 << 10, "of 1KiB or more"),
             "1MiB",
-            "How much memory their values may take, for each partition. All partitions together get 1/16 of the heap.");
-    private static final Setting<Long> PACKED_SIZE = Setting.of(
-            "PACKED_SIZE",
+            "The memory for cached values, for each partition. All partitions together get 1/16" + " of the heap.");
+    private static final Setting<Long> WORKER_CACHE_SIZE = Setting.of(
+            "WORKER_CACHE_SIZE",
             Kinds.SIZE,
             "64MiB",
-            "How much memory a worker may take to keep more keys, packed, before it reads them from PostgreSQL again."
-                    + " It takes at most a quarter of the heap.");
+            "The memory for a second, compact cache of keys that the partition caches have"
+                    + " evicted. It is never more than a quarter of the heap.");
     private static final Setting<Duration> PURGE_AFTER = Setting.of(
             "PURGE_AFTER",
             Kinds.DURATION.where(time -> time.toMillis() >= 1_000, "of a second or more"),
             "10m",
-            "How long what was deleted is remembered before its row is removed for good.");
-    private static final Setting<Integer> WATCH_KEYS = Setting.of(
-            "WATCH_KEYS",
+            "The time for which the tombstone of a deleted key is kept.");
+    private static final Setting<Integer> WATCH_HISTORY_KEYS = Setting.of(
+            "WATCH_HISTORY_KEYS",
             Kinds.count(1, 1_000_000),
             "1000",
-            "How many changed keys of each partition that it leads a worker keeps in mind for those who watch.");
-    private static final Setting<Long> WATCH_SIZE = Setting.of(
-            "WATCH_SIZE",
+            "The number of changed keys that a leader remembers for each partition, so that" + " watches can resume.");
+    private static final Setting<Long> WATCH_HISTORY_SIZE = Setting.of(
+            "WATCH_HISTORY_SIZE",
             Kinds.SIZE.where(size -> size >= 1 << 10 && size <= 64 << 20, "from 1KiB to 64MiB"),
             "256KiB",
-            "How much memory that may take, for each partition.");
+            "The memory for the changes that a leader remembers, for each partition.");
     private static final Setting<Long> WATCH_VALUE_SIZE = Setting.of(
             "WATCH_VALUE_SIZE",
             Kinds.SIZE.where(size -> size >= 0 && size <= 256 << 10, "of at most 256KiB"),
             "4KiB",
-            "The largest value that is told to those who watch; of larger ones they are told the size only.");
+            "The largest value that a watch event contains. For a larger value, the event has" + " only the size.");
     private static final Setting<Optional<UUID>> NEW_IDENTITY = Setting.optional(
             "NEW_IDENTITY",
             IDENTITY,
-            "The identity that this worker's database has now and is to give up: everything in it is deleted, and it "
-                    + "joins as a new worker. What to do with a restored database.");
+            "Deletes all data of this worker and joins as a new worker, for example after a"
+                    + " restore. To confirm, set it to the database's current identity.");
 
     static final SettingGroup GROUP = new SettingGroup(
             "Worker",
@@ -120,15 +121,15 @@ record WorkerSettings(
                     POSTGRES_DATABASE,
                     POSTGRES_USER,
                     POSTGRES_PASSWORD,
-                    POSTGRES_MAY_LOSE,
-                    LANES,
+                    POSTGRES_ALLOW_DATA_LOSS,
+                    STORAGE_THREADS,
                     STALL_LIMIT,
-                    KNOWN_KEYS,
-                    KNOWN_SIZE,
-                    PACKED_SIZE,
+                    PARTITION_CACHE_KEYS,
+                    PARTITION_CACHE_SIZE,
+                    WORKER_CACHE_SIZE,
                     PURGE_AFTER,
-                    WATCH_KEYS,
-                    WATCH_SIZE,
+                    WATCH_HISTORY_KEYS,
+                    WATCH_HISTORY_SIZE,
                     WATCH_VALUE_SIZE,
                     NEW_IDENTITY),
             List.of());
@@ -140,13 +141,13 @@ record WorkerSettings(
         return new WorkerSettings(
                 ProcessSettings.read(configuration),
                 postgres(configuration),
-                configuration.get(POSTGRES_MAY_LOSE) ? store.trustingUnsafeServer() : store,
-                configuration.get(LANES),
+                configuration.get(POSTGRES_ALLOW_DATA_LOSS) ? store.trustingUnsafeServer() : store,
+                configuration.get(STORAGE_THREADS),
                 new LaneHome.Tuning(
                         configuration.get(STALL_LIMIT).toMillis(), RECONNECT, ANSWER, protocol(configuration)),
                 new WatchBounds(
-                        configuration.get(WATCH_KEYS),
-                        Math.toIntExact(configuration.get(WATCH_SIZE)),
+                        configuration.get(WATCH_HISTORY_KEYS),
+                        Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
                 configuration.get(NEW_IDENTITY));
     }
@@ -180,10 +181,11 @@ record WorkerSettings(
                                 configuration.get(PURGE_AFTER).toMillis())),
                 new Settings.Sizes(
                         sizes.recentIds(),
-                        configuration.get(KNOWN_KEYS),
-                        configuration.get(KNOWN_SIZE),
-                        heap / KNOWN_PART_OF_HEAP / configuration.get(LANES),
-                        Math.min(configuration.get(PACKED_SIZE), heap / PACKED_PART_OF_HEAP) / configuration.get(LANES),
+                        configuration.get(PARTITION_CACHE_KEYS),
+                        configuration.get(PARTITION_CACHE_SIZE),
+                        heap / KNOWN_PART_OF_HEAP / configuration.get(STORAGE_THREADS),
+                        Math.min(configuration.get(WORKER_CACHE_SIZE), heap / PACKED_PART_OF_HEAP)
+                                / configuration.get(STORAGE_THREADS),
                         sizes.waiting(),
                         sizes.behindKeys(),
                         sizes.page()));

@@ -70,7 +70,7 @@ final class WorkerSettingsTest {
 
     @Test
     void anUnsafeServerIsTrustedOnlyWhenThatIsSaid() {
-        assertTrue(read(json().put("POSTGRES_MAY_LOSE", true)).store().trustsUnsafeServer());
+        assertTrue(read(json().put("POSTGRES_ALLOW_DATA_LOSS", true)).store().trustsUnsafeServer());
     }
 
     @Test
@@ -86,6 +86,6 @@ final class WorkerSettingsTest {
     void timesAndCountsThatMakeNoSenseAreRefused() {
         assertTrue(refused(json().put("STALL_LIMIT", "10ms")).contains("from 50ms to 10s"));
         assertTrue(refused(json().put("PURGE_AFTER", "0s")).contains("of a second or more"));
-        assertTrue(refused(json().put("LANES", 0)).contains("a number from 1 to 64"));
+        assertTrue(refused(json().put("STORAGE_THREADS", 0)).contains("a number from 1 to 64"));
     }
 }

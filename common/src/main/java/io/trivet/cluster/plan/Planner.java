@@ -41,16 +41,16 @@ public final class Planner {
         Replacing replacing = new Replacing(outlook, Placing.of(outlook));
         int moving = 0;
         int waiting = 0;
-        int scarce = 0;
+        int underReplicated = 0;
         int unavailable = 0;
         for (int partition = 0; partition < map.partitions().size(); partition++) {
             Assignment assignment = map.assignment(partition);
             PartitionConfig config = assignment.config();
             moving += config.isJoint() ? 1 : 0;
             waiting += !config.isJoint() && replacing.isNeeded(partition, config.voters()) ? 1 : 0;
-            scarce += outlook.present(config.voters()) < settings.replicas() ? 1 : 0;
+            underReplicated += outlook.present(config.voters()) < settings.replicas() ? 1 : 0;
             unavailable += outlook.isAvailable(config) ? 0 : 1;
         }
-        return new Progress(moving, waiting, scarce, unavailable);
+        return new Progress(moving, waiting, underReplicated, unavailable);
     }
 }

@@ -7,10 +7,10 @@ import io.trivet.cluster.ClusterMap;
  *
  * @param moving on their way to other workers now
  * @param waiting that have to move and wait for their turn, or for somebody who could take them
- * @param scarce with fewer copies on live workers than there should be
+ * @param underReplicated with fewer copies on live workers than there should be
  * @param unavailable without a quorum of live workers: nothing of them is served
  */
-public record Progress(int moving, int waiting, int scarce, int unavailable) {
+public record Progress(int moving, int waiting, int underReplicated, int unavailable) {
     public static final Progress DONE = new Progress(0, 0, 0, 0);
 
     /** As the planner would go on. */

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 final class Recovery {
 
-    private static final int ELECTORS = 3;
+    private static final int MAP_VOTERS = 3;
 
     private final ClusterMap map;
     private final WorkerSet lost;
@@ -80,7 +80,7 @@ final class Recovery {
         }
         // Others may be found only where everybody is: where some are cut off, they might be given the same order.
         if (!gone.containsAll(electors.members()) || isEverybodyUp()) {
-            next(electors, 0, ELECTORS).ifPresent(next -> {
+            next(electors, 0, MAP_VOTERS).ifPresent(next -> {
                 change.electors(next);
                 recovered = true;
             });

@@ -25,36 +25,32 @@ public record ClusterSettings(
             time -> time.toSeconds() >= 5 && time.toSeconds() <= 60 && time.toMillisPart() == 0,
             "of whole seconds, from 5s to 60s");
 
-    private static final Setting<String> CLUSTER_NAME = Setting.of(
-            "CLUSTER_NAME",
-            Kinds.NAME,
-            "trivet",
-            "Processes of another cluster name are strangers. The same everywhere.");
+    private static final Setting<String> CLUSTER_NAME =
+            Setting.of("CLUSTER_NAME", Kinds.NAME, "trivet", "Only nodes with the same cluster name join each other.");
     private static final Setting<String> CLUSTER_HOST = Setting.of(
             "CLUSTER_HOST",
             Kinds.TEXT,
             "127.0.0.1",
-            "The one address of this machine that the cluster uses: listened on here, and told to the others.");
+            "The address at which this node listens for other nodes. It is also announced to" + " them.");
     private static final Setting<Integer> CLUSTER_PORT =
-            Setting.of("CLUSTER_PORT", Kinds.PORT, "5701", "The port by which the cluster's members find each other.");
-    private static final Setting<List<Endpoint>> MEMBERS = Setting.of(
-            "MEMBERS",
+            Setting.of("CLUSTER_PORT", Kinds.PORT, "5701", "The port on which nodes find each other (Hazelcast).");
+    private static final Setting<List<Endpoint>> SEED_NODES = Setting.of(
+            "SEED_NODES",
             Kinds.listOf(Kinds.ENDPOINT),
             "127.0.0.1:5701",
-            "Some of the cluster's members, each with its `CLUSTER_PORT`; best all the controllers and a few workers. "
-                    + "Whoever reaches one of them finds the rest. A name stands for all its addresses, and is looked "
-                    + "up again and again.");
+            "The nodes to contact first, each with its `CLUSTER_PORT`. List all controllers and a"
+                    + " few workers. A host name stands for all its addresses.");
     private static final Setting<Integer> BUS_PORT = Setting.of(
             "BUS_PORT",
             Kinds.PORT_OR_ANY,
             "0",
-            "The port of the event bus. Any will do, unless a firewall wants to know.");
+            "The port for messages between nodes (the event bus). Set it if a firewall needs a" + " fixed port.");
     private static final Setting<Duration> EVICT_AFTER = Setting.of(
             "EVICT_AFTER",
             EVICTION,
             "5s",
-            "How long a member may be silent before the others forget its addresses. Longer only on machines that "
-                    + "stall. The same everywhere.");
+            "A node that is silent for this long must join the cluster again. Raise it only on"
+                    + " machines that stall. Use the same value on all nodes.");
 
     private static final Rule HOST_IS_ONE = new Rule(
             List.of(CLUSTER_HOST),
@@ -67,7 +63,7 @@ public record ClusterSettings(
 
     public static final SettingGroup GROUP = new SettingGroup(
             "Cluster",
-            List.of(CLUSTER_NAME, CLUSTER_HOST, CLUSTER_PORT, MEMBERS, BUS_PORT, EVICT_AFTER),
+            List.of(CLUSTER_NAME, CLUSTER_HOST, CLUSTER_PORT, SEED_NODES, BUS_PORT, EVICT_AFTER),
             List.of(HOST_IS_ONE, PORTS_DIFFER));
 
     public ClusterSettings {
@@ -79,7 +75,7 @@ public record ClusterSettings(
                 configuration.get(CLUSTER_NAME),
                 configuration.get(CLUSTER_HOST),
                 configuration.get(CLUSTER_PORT),
-                configuration.get(MEMBERS),
+                configuration.get(SEED_NODES),
                 configuration.get(BUS_PORT),
                 configuration.get(EVICT_AFTER));
     }

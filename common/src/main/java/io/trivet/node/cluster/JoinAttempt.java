@@ -7,7 +7,7 @@ import java.util.List;
  * How a session begins, beside the settings.
  *
  * @param again whether the attempt before has failed
- * @param met whom the session before has met. {@code MEMBERS} may reach none of them: then it was they who found us
+ * @param met whom the session before has met. {@code SEED_NODES} may reach none of them: then it was they who found us
  * @param startupWait milliseconds to wait for seed nodes that have opened their port but do not answer yet
  */
 record JoinAttempt(boolean again, List<Endpoint> met, int startupWait) {

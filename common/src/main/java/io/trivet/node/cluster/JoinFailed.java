@@ -20,7 +20,7 @@ public final class JoinFailed extends Exception {
 
     /** Hazelcast says more before it, or nothing. */
     static JoinFailed unanswered(Throwable cause) {
-        return new JoinFailed("it was refused, or somebody in MEMBERS is away or frozen", cause, false);
+        return new JoinFailed("it was refused, or somebody in SEED_NODES is away or frozen", cause, false);
     }
 
     /** @param listener what would have listened, for the sentence */

@@ -44,7 +44,7 @@ final class Joining {
     private final LinkParts parts;
     private final BorrowedTransport transport;
 
-    /** Whom the last session has met. MEMBERS may reach none of them: then it was they who found this process. */
+    /** Whom the last session has met. SEED_NODES may reach none of them: then it was they who found this process. */
     private List<Endpoint> met = List.of();
 
     /** Only the first attempt waits. A frozen node looks like a starting node, and must not delay every rejoin. */
@@ -84,8 +84,8 @@ final class Joining {
             OwnAddress address = OwnAddress.of(parts.settings().host());
             if (address.isOnlyHere() && parts.settings().members().stream().anyMatch(Joining::isElsewhere)) {
                 LOG.warn(
-                        "CLUSTER_HOST is {}, which only this machine can reach, and MEMBERS names others: set it to the"
-                                + " address by which they reach this one",
+                        "CLUSTER_HOST is {}, which only this machine can reach, and SEED_NODES names others:"
+                                + " set it to the address by which they reach this one",
                         address.text());
             }
             return address;

@@ -76,7 +76,9 @@ final class NamedMembers extends TcpIpConfig {
         } catch (UnknownHostException away) {
             // Nobody is there yet, or the name server is away: either may end. Said once, not at every look.
             if (unknown.add(name.host())) {
-                LOG.warn("'{}' of MEMBERS has no address at the moment, and is looked up again and again", name.host());
+                LOG.warn(
+                        "'{}' of SEED_NODES has no address at the moment, and is looked up again and again",
+                        name.host());
             }
             return Stream.empty();
         }

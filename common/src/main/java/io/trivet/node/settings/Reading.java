@@ -12,8 +12,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Reads settings and gathers everything that is wrong with them: who has to mend them wants to do it in one go. */
+/** Reads settings and collects all their problems, so that an operator can fix them in one go. */
 final class Reading {
+    private static final Map<String, String> RENAMED = Map.ofEntries(
+            Map.entry("ELECTORS", "MAP_VOTERS"),
+            Map.entry("FIRST_WORKERS", "BOOTSTRAP_WORKERS"),
+            Map.entry("FOUND_AFTER", "BOOTSTRAP_TIMEOUT"),
+            Map.entry("HOSTS", "ALLOWED_HOSTS"),
+            Map.entry("KNOWN_KEYS", "PARTITION_CACHE_KEYS"),
+            Map.entry("KNOWN_SIZE", "PARTITION_CACHE_SIZE"),
+            Map.entry("LANES", "STORAGE_THREADS"),
+            Map.entry("MEMBERS", "SEED_NODES"),
+            Map.entry("MOVES_AT_ONCE", "MAX_PARTITION_MOVES"),
+            Map.entry("PACKED_SIZE", "WORKER_CACHE_SIZE"),
+            Map.entry("POSTGRES_MAY_LOSE", "POSTGRES_ALLOW_DATA_LOSS"),
+            Map.entry("WATCHERS", "MAX_WATCHERS"),
+            Map.entry("WATCH_KEYS", "WATCH_HISTORY_KEYS"),
+            Map.entry("WATCH_SIZE", "WATCH_HISTORY_SIZE"));
+
     private final List<SettingGroup> groups;
     private final Map<String, Setting<?>> known = new TreeMap<>();
     private final Map<String, String> given = new HashMap<>();
@@ -76,6 +92,10 @@ final class Reading {
     }
 
     private void unknown(String written, String name) {
+        if (RENAMED.containsKey(name)) {
+            problems.add(written + " was renamed. Use " + written.replace(name, RENAMED.get(name)) + " instead.");
+            return;
+        }
         String hint = Spelling.nearest(name, known.keySet())
                 .map(near -> " Did you mean " + near + "?")
                 .orElse("");

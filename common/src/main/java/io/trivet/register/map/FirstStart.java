@@ -42,7 +42,7 @@ public final class FirstStart {
                 electors.stream().filter(name -> !heard.containsKey(name)).findFirst();
         if (silent.isPresent()) {
             return new Verdict.Wait("Waiting for elector " + silent.get() + ": a cluster is founded only when each of "
-                    + String.join(", ", electors) + " answers. Start it, or take it out of ELECTORS.");
+                    + String.join(", ", electors) + " answers. Start it, or take it out of MAP_VOTERS.");
         }
         List<Heard> all = electors.stream().map(heard::get).toList();
         Set<UUID> identities = new HashSet<>();

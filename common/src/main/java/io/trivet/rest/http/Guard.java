@@ -66,7 +66,7 @@ public final class Guard {
             throw new Refusal(
                     ProblemType.FOREIGN_HOST,
                     "This node is not known as '" + named.authority.host()
-                            + "'. If that is its name, add it to the setting HOSTS.");
+                            + "'. If that is its name, add it to the setting ALLOWED_HOSTS.");
         }
         return named.authority;
     }

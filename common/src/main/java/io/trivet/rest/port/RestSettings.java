@@ -38,20 +38,20 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
             "MAX_REQUESTS",
             Kinds.count(1, 1_000_000),
             "4096",
-            "How many requests that read or write keys may be under way at most; one more is refused with 503. A node"
-                    + " begins with 256, takes on more while nearly all is done fast, and fewer, down to 32, while"
-                    + " most of it takes more than 1/25 of `REQUEST_TIMEOUT`.");
+            "The maximum number of concurrent requests for keys; further ones get 503. The actual"
+                    + " limit starts at 256. It rises while requests are fast, and falls as low as 32 while"
+                    + " most take over 1/25 of `REQUEST_TIMEOUT`.");
     private static final Setting<Long> MAX_REQUEST_BYTES = Setting.of(
             "MAX_REQUEST_BYTES",
             SOME,
             "64MiB",
-            "How many bytes of content the requests under way and their answers may hold; what is over it is refused"
-                    + " with 503. They never get more than a fifth of the heap.");
+            "The memory for the content of requests and answers; further requests get 503. It is"
+                    + " never more than a fifth of the heap.");
     private static final Setting<Integer> MAX_CONNECTIONS = Setting.of(
             "MAX_CONNECTIONS",
             Kinds.count(1, 1_000_000),
             "4096",
-            "How many clients may be connected; one more is turned away.");
+            "The maximum number of HTTP connections; further ones are closed.");
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",
             Kinds.count(1, 1_000_000),
@@ -59,14 +59,14 @@ public record RestSettings(Sizes sizes, Load load, Times times, Access access) {
                     + " `MAX_CONNECTIONS`. Loopback addresses are exempt. Raise it if all clients come through one"
                     + " proxy.");
     private static final Setting<Duration> REQUEST_TIMEOUT =
-            Setting.of("REQUEST_TIMEOUT", TIMEOUT, "5s", "How long a request that names no `timeout` may take.");
+            Setting.of("REQUEST_TIMEOUT", TIMEOUT, "5s", "The time limit of a request without a `timeout` parameter.");
     private static final Setting<Duration> CONTENT_TIMEOUT = Setting.of(
             "CONTENT_TIMEOUT",
             AWHILE,
             "30s",
             "How long the content of a request may take to arrive, and a client to read its answer.");
     private static final Setting<Duration> IDLE_TIMEOUT = Setting.of(
-            "IDLE_TIMEOUT", LONGER_THAN_ANY_CALL, "60s", "A connection on which nothing moves for so long is closed.");
+            "IDLE_TIMEOUT", LONGER_THAN_ANY_CALL, "60s", "A connection that is idle for this long is closed.");
 
     private static final Rule SIZES_FIT = new Rule(
             List.of(MAX_VALUE_SIZE, MAX_BATCH_SIZE, MAX_REQUEST_BYTES),

@@ -17,28 +17,28 @@ import java.util.List;
 public record WatchSettings(int watchers, int backlog, long heartbeat) {
     public static final WatchSettings DEFAULTS = new WatchSettings(2_000, 1 << 20, 10_000);
 
-    private static final Setting<Integer> WATCHERS = Setting.of(
-            "WATCHERS",
+    private static final Setting<Integer> MAX_WATCHERS = Setting.of(
+            "MAX_WATCHERS",
             Kinds.count(1, 1_000_000),
             "2000",
-            "How many streams of changes and long polls there may be at a time; one more is refused with 503.");
+            "The maximum number of watch streams and long polls on this node; further ones get" + " 503.");
     private static final Setting<Long> WATCH_BACKLOG = Setting.of(
             "WATCH_BACKLOG",
             Kinds.SIZE.where(size -> size >= 1 << 10 && size <= 1 << 30, "from 1KiB to 1GiB"),
             "1MiB",
-            "How much may wait for a client that reads its stream slowly, before it is cut off.");
+            "A watch stream is ended when its unread events exceed this size.");
     private static final Setting<Duration> WATCH_HEARTBEAT = Setting.of(
             "WATCH_HEARTBEAT",
             Kinds.DURATION.where(time -> time.toMillis() >= 1_000 && time.toMillis() <= 25_000, "from 1s to 25s"),
             "10s",
-            "How often a stream gives a sign of life.");
+            "The time between two keep-alive comments in a watch stream.");
 
     public static final SettingGroup GROUP =
-            new SettingGroup("Watching", List.of(WATCHERS, WATCH_BACKLOG, WATCH_HEARTBEAT), List.of());
+            new SettingGroup("Watching", List.of(MAX_WATCHERS, WATCH_BACKLOG, WATCH_HEARTBEAT), List.of());
 
     public static WatchSettings read(Configuration configuration) {
         return new WatchSettings(
-                configuration.get(WATCHERS),
+                configuration.get(MAX_WATCHERS),
                 Math.toIntExact(configuration.get(WATCH_BACKLOG)),
                 configuration.get(WATCH_HEARTBEAT).toMillis());
     }

@@ -95,6 +95,6 @@ final class ClusterViews {
         mapped.ifPresent(worker -> json.put("plan", worker.state().name().toLowerCase(Locale.ROOT)));
         cluster.map()
                 .ifPresent(map -> json.put("replicas", replicas(map, number))
-                        .put("elector", map.electors().isMember(number)));
+                        .put("map_voter", map.electors().isMember(number)));
     }
 }

@@ -63,8 +63,8 @@ public final class PartitionsView implements View {
 
     private static Survey.State state(String text) {
         return Survey.State.of(text)
-                .orElseThrow(() ->
-                        new Refusal(ProblemType.MALFORMED_PARAMETER, "'state' is moving, scarce or unavailable."));
+                .orElseThrow(() -> new Refusal(
+                        ProblemType.MALFORMED_PARAMETER, "'state' is moving, under_replicated or unavailable."));
     }
 
     private JsonObject partition(int partition, Assignment assignment) {

@@ -21,7 +21,7 @@ public final class ProgressJson {
         JsonObject json = new JsonObject()
                 .put("moving", progress.moving())
                 .put("waiting", progress.waiting())
-                .put("scarce", progress.scarce())
+                .put("under_replicated", progress.underReplicated())
                 .put("unavailable", progress.unavailable())
                 .put("done_per_second", Math.round(pace.donePerSecond() * DIGITS) / DIGITS);
         pace.secondsLeft(progress.left()).ifPresent(seconds -> json.put("seconds_left", seconds));

@@ -19,7 +19,7 @@ record Survey(ClusterMap map, WorkerSet live) {
     /** What may be said of a partition. */
     enum State {
         MOVING,
-        SCARCE,
+        UNDER_REPLICATED,
         UNAVAILABLE;
 
         static Optional<State> of(String text) {
@@ -47,7 +47,7 @@ record Survey(ClusterMap map, WorkerSet live) {
         PartitionConfig config = map.config(partition);
         return switch (state) {
             case MOVING -> config.isJoint();
-            case SCARCE -> config.voters().minus(missing(partition)).size() < map.replicas();
+            case UNDER_REPLICATED -> config.voters().minus(missing(partition)).size() < map.replicas();
             case UNAVAILABLE -> !Quorum.of(config).won(live);
         };
     }

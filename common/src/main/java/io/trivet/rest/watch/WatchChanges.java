@@ -59,7 +59,7 @@ public final class WatchChanges implements Endpoint {
     static Refusal tooMany() {
         return new Refusal(
                 ProblemType.OVERLOADED,
-                "As many watch here as may (WATCHERS), or this node has not found the cluster yet. Try again after"
+                "As many watch here as may (MAX_WATCHERS), or this node has not found the cluster yet. Try again after"
                         + " a while, or at another node.");
     }
 }

@@ -18,8 +18,8 @@ final class ConfigurationTest {
     private static final Setting<Integer> REPLICAS = Setting.of("REPLICAS", Kinds.count(1, 7), "3", "Copies.");
     private static final Setting<Integer> QUORUM = Setting.of("WRITE_QUORUM", Kinds.count(1, 7), "2", "Votes.");
     private static final Setting<Duration> PATIENCE = Setting.of("PATIENCE", Kinds.DURATION, "6s", "How long.");
-    private static final Setting<List<Endpoint>> MEMBERS =
-            Setting.of("MEMBERS", Kinds.listOf(Kinds.ENDPOINT), "a:1", "Who.");
+    private static final Setting<List<Endpoint>> SEED_NODES =
+            Setting.of("SEED_NODES", Kinds.listOf(Kinds.ENDPOINT), "a:1", "Who.");
     private static final Setting<Optional<String>> TOKEN =
             Setting.optional("TOKEN", Kinds.TEXT, "A secret.").asSecret();
 
@@ -29,7 +29,7 @@ final class ConfigurationTest {
             "WRITE_QUORUM is no majority of REPLICAS: two writes could miss each other.");
 
     private static final List<SettingGroup> GROUPS = List.of(
-            new SettingGroup("All", List.of(NAME, REPLICAS, QUORUM, PATIENCE, MEMBERS, TOKEN), List.of(MAJORITY)));
+            new SettingGroup("All", List.of(NAME, REPLICAS, QUORUM, PATIENCE, SEED_NODES, TOKEN), List.of(MAJORITY)));
 
     private static Configuration read(JsonObject json, Map<String, String> environment) {
         return Configuration.read(json, environment, GROUPS);
@@ -45,7 +45,7 @@ final class ConfigurationTest {
         assertEquals("w1", configuration.get(NAME));
         assertEquals(3, configuration.get(REPLICAS));
         assertEquals(Duration.ofSeconds(6), configuration.get(PATIENCE));
-        assertEquals(List.of(new Endpoint("a", 1)), configuration.get(MEMBERS));
+        assertEquals(List.of(new Endpoint("a", 1)), configuration.get(SEED_NODES));
         assertEquals(Optional.empty(), configuration.get(TOKEN));
     }
 
@@ -60,9 +60,9 @@ final class ConfigurationTest {
     @Test
     void aListIsAnArrayInJsonAndHasCommasInTheEnvironment() {
         List<Endpoint> both = List.of(new Endpoint("a", 1), new Endpoint("b", 2));
-        JsonObject json = new JsonObject().put("NAME", "w1").put("MEMBERS", new JsonArray(List.of("a:1", "b:2")));
-        assertEquals(both, read(json, Map.of()).get(MEMBERS));
-        assertEquals(both, read(json, Map.of("TRIVET_MEMBERS", "a:1, b:2")).get(MEMBERS));
+        JsonObject json = new JsonObject().put("NAME", "w1").put("SEED_NODES", new JsonArray(List.of("a:1", "b:2")));
+        assertEquals(both, read(json, Map.of()).get(SEED_NODES));
+        assertEquals(both, read(json, Map.of("TRIVET_SEED_NODES", "a:1, b:2")).get(SEED_NODES));
     }
 
     @Test
@@ -74,14 +74,14 @@ final class ConfigurationTest {
     @Test
     void everythingThatIsWrongIsToldAtOnce() {
         JsonObject json = new JsonObject().put("PATIENCE", 6).put("COLOUR", "red");
-        List<String> problems = problems(json, Map.of("TRIVET_REPLICAS", "nine", "TRIVET_MEMBERS", "a:1,b"));
+        List<String> problems = problems(json, Map.of("TRIVET_REPLICAS", "nine", "TRIVET_SEED_NODES", "a:1,b"));
         assertEquals(
                 List.of(
                         "There is no setting COLOUR.",
-                        "MEMBERS=a:1,b is not a host:port, or several, separated by commas.",
                         "NAME has to be set: What it is called.",
                         "PATIENCE=6 is not a duration such as 300ms, 6s or 1m.",
-                        "REPLICAS=nine is not a number from 1 to 7."),
+                        "REPLICAS=nine is not a number from 1 to 7.",
+                        "SEED_NODES=a:1,b is not a host:port, or several, separated by commas."),
                 problems);
     }
 
@@ -124,5 +124,15 @@ final class ConfigurationTest {
         assertTrue(table.contains("| `NAME` | **has to be set** | "), table);
         assertTrue(table.contains("| `REPLICAS` | `3` | a number from 1 to 7 | Copies. |"), table);
         assertTrue(table.contains("| `TOKEN` | none | a text | A secret. |"), table);
+    }
+
+    @Test
+    void anOldNameIsAnsweredWithTheNewOne() {
+        JsonObject json = new JsonObject().put("NAME", "w1").put("ELECTORS", "w1");
+        assertEquals(
+                List.of(
+                        "ELECTORS was renamed. Use MAP_VOTERS instead.",
+                        "TRIVET_MEMBERS was renamed. Use TRIVET_SEED_NODES instead."),
+                problems(json, Map.of("TRIVET_MEMBERS", "a:1")));
     }
 }

@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class FirstStartTest {
-    private static final List<String> ELECTORS = List.of("b", "a", "c");
+    private static final List<String> MAP_VOTERS = List.of("b", "a", "c");
     private static final UUID CLUSTER = new UUID(7, 7);
     private static final Heard A = free("a", 1);
     private static final Heard B = free("b", 2);
@@ -33,7 +33,7 @@ class FirstStartTest {
         for (Heard worker : heard) {
             byName.put(worker.name(), worker);
         }
-        return FirstStart.judge(ELECTORS, byName);
+        return FirstStart.judge(MAP_VOTERS, byName);
     }
 
     private static void assertWaits(String why, Heard... heard) {

@@ -33,7 +33,7 @@ final class ClusterJson {
                 .put("self", cluster.self().node().name())
                 .put("moving", progress.moving())
                 .put("waiting", progress.waiting())
-                .put("scarce", progress.scarce())
+                .put("under_replicated", progress.underReplicated())
                 .put("unavailable", progress.unavailable());
         cluster.keeper().ifPresent(keeper -> json.put("keeper", keeper));
         cluster.map()

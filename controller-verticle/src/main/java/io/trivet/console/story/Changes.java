@@ -85,22 +85,22 @@ final class Changes {
         } else if (earlier.unavailable() > 0 && later.unavailable() == 0) {
             say(Event.Kind.WELL, "", "Every partition is served again.");
         }
-        if (earlier.scarce() == 0 && later.scarce() > 0) {
+        if (earlier.underReplicated() == 0 && later.underReplicated() > 0) {
             say(
                     Event.Kind.HARM,
                     "",
-                    later.scarce() == 1
+                    later.underReplicated() == 1
                             ? "One partition misses a copy, and is given another."
-                            : later.scarce() + " partitions miss a copy, and are given another.");
-        } else if (earlier.scarce() > 0 && later.scarce() == 0) {
+                            : later.underReplicated() + " partitions miss a copy, and are given another.");
+        } else if (earlier.underReplicated() > 0 && later.underReplicated() == 0) {
             say(Event.Kind.WELL, "", "Every partition has all its copies again.");
         }
-        if (earlier.left() == 0 && later.left() > 0 && later.scarce() == 0) {
+        if (earlier.left() == 0 && later.left() > 0 && later.underReplicated() == 0) {
             say(
                     Event.Kind.NEWS,
                     "",
                     partitions(later.left()) + (later.left() == 1 ? " is" : " are") + " being moved to other workers.");
-        } else if (earlier.left() > 0 && later.left() == 0 && earlier.scarce() == 0) {
+        } else if (earlier.left() > 0 && later.left() == 0 && earlier.underReplicated() == 0) {
             say(Event.Kind.WELL, "", "Every partition is where it belongs.");
         }
     }

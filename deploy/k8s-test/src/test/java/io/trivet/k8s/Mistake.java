@@ -100,11 +100,11 @@ record Mistake(String problem, String overlay, String instead, String of) {
                 mistake("listens on port 5709 for 'bus'", "TRIVET_BUS_PORT: \"5702\"", "TRIVET_BUS_PORT: \"5709\""),
                 mistake("does not listen where others reach it", "fieldPath: status.podIP", "fieldPath: status.hostIP"),
                 mistake(
-                        "MEMBERS is not the headless Service",
-                        "TRIVET_MEMBERS: members:5701",
-                        "TRIVET_MEMBERS: trivet:5701"),
+                        "SEED_NODES is not the headless Service",
+                        "TRIVET_SEED_NODES: members:5701",
+                        "TRIVET_SEED_NODES: trivet:5701"),
                 mistake(
-                        "MEMBERS is not the headless Service",
+                        "SEED_NODES is not the headless Service",
                         "publishNotReadyAddresses: true",
                         "publishNotReadyAddresses: false"),
                 mistake("by the name of its Service", "trivet.$(NAMESPACE).svc", "kv.$(NAMESPACE).svc"),

@@ -73,7 +73,7 @@ final class SettingsCheck implements Check {
 
     private static void hosts(Workload workload, Map<String, String> environment, Problems problems) {
         List<String> hosts =
-                List.of(environment.getOrDefault("TRIVET_HOSTS", "").split(","));
+                List.of(environment.getOrDefault("TRIVET_ALLOWED_HOSTS", "").split(","));
         List<String> wanted = Stream.of("", ".trivet", ".trivet.svc", ".trivet.svc.cluster.local")
                 .flatMap(domain -> workload.name().equals("worker")
                         ? Stream.of("trivet" + domain, "worker-0.workers" + domain)
@@ -83,7 +83,7 @@ final class SettingsCheck implements Check {
                 hosts.containsAll(wanted), "%s refuses who asks for it by the name of its Service", workload.name());
         problems.unless(
                 workload.trivet().getEnv().stream()
-                        .anyMatch(variable -> variable.getName().equals("TRIVET_HOSTS")
+                        .anyMatch(variable -> variable.getName().equals("TRIVET_ALLOWED_HOSTS")
                                 && variable.getValue().contains("$(MORE_HOSTS)")),
                 "%s refuses who asks for it by a name of MORE_HOSTS",
                 workload.name());
@@ -103,7 +103,7 @@ final class SettingsCheck implements Check {
     /** One name for the addresses of all pods, be they ready or not: they are ready only when they have met. */
     private static void members(Manifests all, Map<String, String> environment, Problems problems) {
         String[] members =
-                environment.getOrDefault("TRIVET_MEMBERS", "nobody:0").split(":");
+                environment.getOrDefault("TRIVET_SEED_NODES", "nobody:0").split(":");
         Optional<Service> service = all.find(Service.class, members[0])
                 .filter(found -> "None".equals(found.getSpec().getClusterIP())
                         && Boolean.TRUE.equals(found.getSpec().getPublishNotReadyAddresses())
@@ -113,7 +113,7 @@ final class SettingsCheck implements Check {
                         && service.get().getSpec().getPorts().stream()
                                 .anyMatch(
                                         port -> members[1].equals(port.getPort().toString())),
-                "MEMBERS is not the headless Service of all pods");
+                "SEED_NODES is not the headless Service of all pods");
     }
 
     private static void electors(Manifests all, Problems problems) {
@@ -126,12 +126,12 @@ final class SettingsCheck implements Check {
                 .orElseGet(() -> all.find(HorizontalPodAutoscaler.class, "worker")
                         .map(scaler -> scaler.getSpec().getMinReplicas())
                         .orElse(1));
-        for (String elector : told.getOrDefault("TRIVET_ELECTORS", "").split(",")) {
+        for (String elector : told.getOrDefault("TRIVET_MAP_VOTERS", "").split(",")) {
             int ordinal = elector.matches("worker-\\d+") ? Integer.parseInt(elector.substring(7)) : workers;
             problems.unless(ordinal < workers, "there is no worker %s to be an elector", elector);
         }
         problems.unless(
-                ("" + workers).equals(told.get("TRIVET_FIRST_WORKERS")),
+                ("" + workers).equals(told.get("TRIVET_BOOTSTRAP_WORKERS")),
                 "the first map is not made of the %s workers that there are",
                 workers);
     }

@@ -133,7 +133,7 @@ final class Growth {
         new Waiting(work, calls)
                 .until(
                         "First the others:",
-                        now -> now.moving() + now.unavailable() + (isUp ? now.scarce() : 0),
+                        now -> now.moving() + now.unavailable() + (isUp ? now.underReplicated() : 0),
                         "Not all partitions have their copies yet, so " + name + " was left as it is.");
         return overview.worker(name).map(Overview.Worker::number).orElse(-1);
     }
@@ -154,7 +154,7 @@ final class Growth {
         new Waiting(work, calls)
                 .until(
                         "Copied:",
-                        now -> now.scarce() + now.left() + (hasShare(now.worker(name), before) ? 0 : 1),
+                        now -> now.underReplicated() + now.left() + (hasShare(now.worker(name), before) ? 0 : 1),
                         name + " is there, but not all partitions have their copies yet; '" + work.again()
                                 + " status' shows how far it is.");
         work.terminal().say("%s is another worker of that name now, and has its share.", name);

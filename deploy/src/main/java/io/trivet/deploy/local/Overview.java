@@ -48,8 +48,8 @@ record Overview(JsonObject json) {
         return moving() + progress().getInteger("waiting", 0);
     }
 
-    int scarce() {
-        return progress().getInteger("scarce", 0);
+    int underReplicated() {
+        return progress().getInteger("under_replicated", 0);
     }
 
     int unavailable() {
@@ -100,7 +100,7 @@ record Overview(JsonObject json) {
 
         /** How many partitions it has, that of the map among them. */
         int holds() {
-            return json.getInteger("replicas", 0) + (json.getBoolean("elector", false) ? 1 : 0);
+            return json.getInteger("replicas", 0) + (json.getBoolean("map_voter", false) ? 1 : 0);
         }
     }
 

@@ -83,7 +83,7 @@ record Plan(Crew workers, int replicas, int controllers, int port) {
         JsonArray endpoints = new JsonArray();
         members().forEach(each -> endpoints.add(Member.HOST + ":" + each.clusterPort()));
         // Whoever kills a worker here wants to see what becomes of it, and not to wait whether it comes back.
-        JsonObject settings = member.settings().put("MEMBERS", endpoints).put("REPLACE_AFTER", "0s");
+        JsonObject settings = member.settings().put("SEED_NODES", endpoints).put("REPLACE_AFTER", "0s");
         if (!member.isWorker()) {
             JsonArray electors = new JsonArray();
             members().stream()
@@ -91,7 +91,7 @@ record Plan(Crew workers, int replicas, int controllers, int port) {
                     .limit(copies(workers))
                     .map(Member::name)
                     .forEach(electors::add);
-            settings.put("ELECTORS", electors).put("REPLICAS", replicas).put("FIRST_WORKERS", workers.size());
+            settings.put("MAP_VOTERS", electors).put("REPLICAS", replicas).put("BOOTSTRAP_WORKERS", workers.size());
         }
         return settings;
     }

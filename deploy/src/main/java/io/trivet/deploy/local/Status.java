@@ -32,10 +32,10 @@ final class Status {
                     "%nIn place: %s partitions; %d on their way%s",
                     Bar.of(overview.partitions() - left, overview.partitions()), overview.moving(), overview.pace());
         }
-        if (overview.scarce() > 0) {
+        if (overview.underReplicated() > 0) {
             terminal.say(
                     "%n%s fewer copies on live workers than there should be.",
-                    partitions(overview.scarce(), "has", "have"));
+                    partitions(overview.underReplicated(), "has", "have"));
         }
         if (overview.unavailable() > 0) {
             terminal.say("%n%s not served.", partitions(overview.unavailable(), "is", "are"));

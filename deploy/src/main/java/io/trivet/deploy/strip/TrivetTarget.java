@@ -18,7 +18,7 @@ final class TrivetTarget implements Target {
     /** Among so many keys each worker leads some, as good as always. */
     private static final int CANDIDATES_FOR_EACH = 4;
 
-    private static final List<String> WHEN_WHOLE = List.of("moving", "waiting", "scarce", "unavailable");
+    private static final List<String> WHEN_WHOLE = List.of("moving", "waiting", "under_replicated", "unavailable");
     private static final List<String> MODES = List.of("pause w", "kill w", "pause c", "pause pg");
 
     private final Store store;

@@ -69,11 +69,11 @@ class CommandsTest {
         assertEquals(shell.port + 10_002, worker.getInteger("CLUSTER_PORT"));
         assertEquals(shell.port + 20_002, worker.getInteger("POSTGRES_PORT"));
         assertEquals(32, worker.getString("POSTGRES_PASSWORD").length());
-        assertEquals(members, worker.getJsonArray("MEMBERS"));
-        assertEquals(members, controller.getJsonArray("MEMBERS"));
-        assertEquals(new JsonArray().add("w1"), controller.getJsonArray("ELECTORS"));
+        assertEquals(members, worker.getJsonArray("SEED_NODES"));
+        assertEquals(members, controller.getJsonArray("SEED_NODES"));
+        assertEquals(new JsonArray().add("w1"), controller.getJsonArray("MAP_VOTERS"));
         assertEquals(1, controller.getInteger("REPLICAS"));
-        assertEquals(2, controller.getInteger("FIRST_WORKERS"));
+        assertEquals(2, controller.getInteger("BOOTSTRAP_WORKERS"));
         assertEquals("0s", controller.getString("REPLACE_AFTER"));
     }
 

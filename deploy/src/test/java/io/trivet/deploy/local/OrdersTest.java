@@ -55,7 +55,7 @@ class OrdersTest {
                 overviews(
                         overview(worker("w2", 1, "UP", 6)).put("map_version", 0),
                         overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0)),
-                        overview(worker("w2", 1, "UP", 0).put("elector", true)),
+                        overview(worker("w2", 1, "UP", 0).put("map_voter", true)),
                         overview(worker("w2", 1, "UP", 0))));
         String said = shell.assertSays(0, "Drained: [" + "-".repeat(30) + "] 0 of 6", shell.run("drain", "w2"));
         assertTrue(said.contains("] 6 of 6"), said);

@@ -56,7 +56,7 @@ class PlanTest {
         assertEquals(3, two.replicated().replicas());
         JsonObject settings = two.settings(two.members().get(0));
         assertEquals(3, settings.getInteger("REPLICAS"));
-        assertEquals(new JsonArray().add("w1"), settings.getJsonArray("ELECTORS"), "an odd number of them");
+        assertEquals(new JsonArray().add("w1"), settings.getJsonArray("MAP_VOTERS"), "an odd number of them");
     }
 
     @Test
@@ -111,7 +111,7 @@ class PlanTest {
             crew = crew.without(gone);
         }
         JsonObject settings = with(crew).settings(PLAN.members().get(0));
-        assertEquals(new JsonArray().add("w4").add("w5").add("w6"), settings.getJsonArray("ELECTORS"));
+        assertEquals(new JsonArray().add("w4").add("w5").add("w6"), settings.getJsonArray("MAP_VOTERS"));
         assertEquals(3, settings.getInteger("REPLICAS"));
     }
 

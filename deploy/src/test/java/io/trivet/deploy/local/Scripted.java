@@ -43,11 +43,11 @@ public final class Scripted extends StandIn {
                 .put("replicas", replicas);
     }
 
-    static JsonObject progress(int moving, int waiting, int scarce, int unavailable) {
+    static JsonObject progress(int moving, int waiting, int underReplicated, int unavailable) {
         return new JsonObject()
                 .put("moving", moving)
                 .put("waiting", waiting)
-                .put("scarce", scarce)
+                .put("under_replicated", underReplicated)
                 .put("unavailable", unavailable)
                 .put("done_per_second", 2.5)
                 .put("seconds_left", 3);

@@ -33,7 +33,7 @@ record Glance(Node from, JsonObject json) {
 
     /** What keeps it from being as planned. */
     Optional<String> unsettled() {
-        int left = moving() + waiting() + progress("scarce") + progress("unavailable");
+        int left = moving() + waiting() + progress("under_replicated") + progress("unavailable");
         return left == 0
                 ? Optional.empty()
                 : Optional.of("%s says: %s"

@@ -27,7 +27,7 @@ export function headline(store, title, line) {
       const sentences = ill.map((node) => condition(store, node).sentence ?? `${node.name} is ${condition(store, node).word}`);
       return `${first(sentences.join(", "))}. Every key is served.`;
     }
-    if (cluster.scarce > 0) {
+    if (cluster.under_replicated > 0) {
       return "Copies are being made. Every key is served.";
     }
     return cluster.moving + cluster.waiting > 0 ? "Partitions are moving. Every key is served." : "All is well.";

@@ -43,7 +43,7 @@ public final class Healing {
     private final DataSet data;
     private final List<Integer> ports;
     private final Stock stock;
-    private final NavigableMap<Long, Integer> scarce = new TreeMap<>();
+    private final NavigableMap<Long, Integer> underReplicated = new TreeMap<>();
 
     public Healing(Setting setting, Trivet trivet, DataSet data) {
         this.setting = setting;
@@ -86,7 +86,7 @@ public final class Healing {
                     Stretch.of(all, CLIENTS, before, killed),
                     Stretch.of(all, CLIENTS, killed, down),
                     Stretch.of(all, CLIENTS, down, whole),
-                    Moment.course(all, CLIENTS, killed, whole, scarce));
+                    Moment.course(all, CLIENTS, killed, whole, underReplicated));
         }
     }
 
@@ -125,7 +125,7 @@ public final class Healing {
     }
 
     private void note(Glance glance) {
-        scarce.put(System.nanoTime(), glance.scarce());
+        underReplicated.put(System.nanoTime(), glance.underReplicated());
         setting.said().accept("Lost " + name() + ": " + glance);
     }
 

@@ -9,24 +9,24 @@ import java.util.stream.IntStream;
 /**
  * One of the seconds after the loss: a figure for all of them hides what they were like.
  *
- * @param scarce partitions that were known to have too few copies at its end
+ * @param underReplicated partitions that were known to have too few copies at its end
  */
-public record Moment(Stretch stretch, int scarce) {
+public record Moment(Stretch stretch, int underReplicated) {
     private static final long SECOND = 1_000_000_000;
 
     /**
      * One after the other, until everything was there again.
      *
-     * @param scarce partitions, by when it was seen
+     * @param underReplicated partitions, by when it was seen
      */
     static List<Moment> course(
-            List<Operation> all, int clients, long lost, long whole, NavigableMap<Long, Integer> scarce) {
+            List<Operation> all, int clients, long lost, long whole, NavigableMap<Long, Integer> underReplicated) {
         int seconds = (int) ((whole - lost + SECOND - 1) / SECOND);
         return IntStream.range(0, seconds)
                 .mapToLong(second -> lost + second * SECOND)
                 .mapToObj(from -> new Moment(
                         Stretch.of(all, clients, from, from + SECOND),
-                        Optional.ofNullable(scarce.floorEntry(from + SECOND))
+                        Optional.ofNullable(underReplicated.floorEntry(from + SECOND))
                                 .map(Map.Entry::getValue)
                                 .orElse(0)))
                 .toList();

@@ -32,7 +32,9 @@ public record Data(Results results) {
     private static JsonObject json(Healed healed) {
         Loss loss = healed.loss();
         JsonArray course = new JsonArray();
-        healed.course().forEach(moment -> course.add(json(moment.stretch()).put("scarce", moment.scarce())));
+        healed.course()
+                .forEach(
+                        moment -> course.add(json(moment.stretch()).put("under_replicated", moment.underReplicated())));
         return new JsonObject()
                 .put("lost", loss.worker())
                 .put("workers", loss.workers())

@@ -57,7 +57,7 @@ record HealedRows(Healed healed) {
                 millis(stretch, 100),
                 "%,d".formatted(stretch.sample().errors()),
                 "%,d".formatted(stretch.lost()),
-                "%,d".formatted(moment.scarce()));
+                "%,d".formatted(moment.underReplicated()));
     }
 
     private static List<String> row(String name, Stretch stretch) {

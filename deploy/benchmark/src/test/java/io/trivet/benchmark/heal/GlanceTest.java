@@ -16,27 +16,27 @@ class GlanceTest {
 
     @Test
     void oneWorkerIsLookedAtAndNoOther() {
-        String scarce = "{\"moving\": 3, \"waiting\": 4, \"scarce\": 7}";
-        assertFalse(glance("SUSPECT", scarce).isDeclaredDown());
-        assertTrue(glance("DOWN", scarce).isDeclaredDown());
-        assertEquals(7, glance("DOWN", scarce).left());
+        String underReplicated = "{\"moving\": 3, \"waiting\": 4, \"under_replicated\": 7}";
+        assertFalse(glance("SUSPECT", underReplicated).isDeclaredDown());
+        assertTrue(glance("DOWN", underReplicated).isDeclaredDown());
+        assertEquals(7, glance("DOWN", underReplicated).left());
     }
 
     @Test
     void whoIsDownBeforeAnybodyMissesItIsNotYet() {
-        assertFalse(
-                glance("DOWN", "{\"moving\": 0, \"waiting\": 0, \"scarce\": 0}").isDeclaredDown());
+        assertFalse(glance("DOWN", "{\"moving\": 0, \"waiting\": 0, \"under_replicated\": 0}")
+                .isDeclaredDown());
     }
 
     @Test
     void allIsThereWhenNothingIsMissingNorMoving() {
-        assertTrue(
-                glance("DOWN", "{\"moving\": 0, \"waiting\": 0, \"scarce\": 0}").isWhole());
-        assertFalse(
-                glance("DOWN", "{\"moving\": 0, \"waiting\": 0, \"scarce\": 1}").isWhole());
-        assertFalse(
-                glance("DOWN", "{\"moving\": 1, \"waiting\": 0, \"scarce\": 0}").isWhole());
-        assertFalse(
-                glance("DOWN", "{\"moving\": 0, \"waiting\": 1, \"scarce\": 0}").isWhole());
+        assertTrue(glance("DOWN", "{\"moving\": 0, \"waiting\": 0, \"under_replicated\": 0}")
+                .isWhole());
+        assertFalse(glance("DOWN", "{\"moving\": 0, \"waiting\": 0, \"under_replicated\": 1}")
+                .isWhole());
+        assertFalse(glance("DOWN", "{\"moving\": 1, \"waiting\": 0, \"under_replicated\": 0}")
+                .isWhole());
+        assertFalse(glance("DOWN", "{\"moving\": 0, \"waiting\": 1, \"under_replicated\": 0}")
+                .isWhole());
     }
 }

@@ -16,7 +16,7 @@ class MomentTest {
     }
 
     @Test
-    void eachSecondHasWhatWasDueInItAndWhatWasKnownToBeScarceAtItsEnd() {
+    void eachSecondHasWhatWasDueInItAndWhatWasKnownToBeUnderReplicatedAtItsEnd() {
         List<Moment> course = Moment.course(
                 List.of(done(0, 900), done(1_000, 1_020), done(2_100, 2_101)),
                 1,
@@ -28,6 +28,7 @@ class MomentTest {
                 course.stream()
                         .map(each -> each.stretch().sample().latencies().percentile(100))
                         .toList());
-        assertEquals(List.of(0, 90, 0), course.stream().map(Moment::scarce).toList());
+        assertEquals(
+                List.of(0, 90, 0), course.stream().map(Moment::underReplicated).toList());
     }
 }
