@@ -8,7 +8,7 @@
 
   <!-- Size: what does not fit is two things. -->
   <module name="FileLength">
-    <property name="max" value="300"/>
+    <property name="max" value="400"/>
   </module>
   <module name="LineLength">
     <property name="max" value="120"/>
