@@ -74,6 +74,7 @@ final class Client {
             return;
         }
         cluster.trace().add(() -> "client " + attempt.number + " is answered " + result);
+        cluster.digest().addClientResult(attempt.number, result);
         if (result instanceof Result.Unknown && attempt.choice.action() instanceof Action.Get) {
             cluster.invariants().violated("a read ends as unknown: " + attempt.choice);
         }

@@ -40,6 +40,7 @@ final class Cluster {
     private final Latency latency;
     private final Trace trace;
     private final Invariants invariants = new Invariants();
+    private final RunDigest digest = new RunDigest(time);
     private final Counters counters = new Counters();
     private final History history = new History();
     private final List<WorkerNode> workers = new ArrayList<>();
@@ -98,12 +99,14 @@ final class Cluster {
     Future<Answer> ask(WorkerProcess asker, int to, Request request) {
         Promise<Answer> promise = Promise.promise();
         int from = asker.node().number();
+        digest.addReplicaRequest(from, to, request);
         net.send(
                 from,
                 to,
                 () -> worker(to)
                         .deliver(process -> process.answer(request).onSuccess(answer -> {
                             Life life = process.life();
+                            digest.addReplicaResponse(to, from, answer);
                             net.send(
                                     to,
                                     from,
@@ -272,6 +275,10 @@ final class Cluster {
 
     Net net() {
         return net;
+    }
+
+    RunDigest digest() {
+        return digest;
     }
 
     Trace trace() {

@@ -126,6 +126,7 @@ final class Follower {
 
     private void seen(String newId, boolean mustList) {
         cluster.trace().add(() -> this + " is told " + positions(newId).each() + (mustList ? ", lists" : ""));
+        cluster.digest().addWatchCursor(number, newId, mustList);
         if (mustList) {
             list();
         }
@@ -139,6 +140,7 @@ final class Follower {
     private void changed(Change change) {
         int partition = node().map().orElseThrow().partitionOf(change.key().array());
         cluster.trace().add(() -> this + " is told " + change);
+        cluster.digest().addWatchChange(number, change);
         if (!cluster.invariants().isChosen(partition, change.key(), change.stamp())) {
             cluster.invariants().violated("watch: " + this + " is told what was not chosen: " + change);
         }

@@ -64,6 +64,7 @@ final class GatewayNode implements Workers {
         NodeTime sender = time;
         long left = send.deadline() - time.now();
         cluster.trace().add(() -> this + " sends to w" + worker + " " + send);
+        cluster.digest().addOperationRequest(address, worker, send);
         cluster.net()
                 .once(
                         address,
@@ -77,6 +78,8 @@ final class GatewayNode implements Workers {
                                     process.time().now() + left,
                                     send.mapVersion());
                             process.perform(arrived)
+                                    .onSuccess(response ->
+                                            cluster.digest().addOperationResponse(worker, address, response))
                                     .onSuccess(performed -> cluster.trace()
                                             .add(() -> this + " hears of "
                                                     + send.operation().key() + " from w" + worker + " " + performed))

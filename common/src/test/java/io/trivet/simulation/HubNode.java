@@ -77,12 +77,14 @@ final class HubNode implements Leaders {
         int worker = Integer.parseInt(address.substring(0, address.indexOf('.')));
         int lane = Integer.parseInt(address.substring(address.indexOf('.') + 1));
         int self = gateway.address();
+        cluster.digest().addWatchRequest(self, worker, poll);
         cluster.net()
                 .once(
                         self,
                         worker,
                         () -> cluster.worker(worker)
                                 .deliver(process -> process.watch(lane, asker, poll)
+                                        .onSuccess(changes -> cluster.digest().addWatchResponse(worker, self, changes))
                                         .onSuccess(changes -> cluster.net()
                                                 .once(
                                                         worker,

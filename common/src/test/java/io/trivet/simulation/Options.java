@@ -15,6 +15,7 @@ final class Options {
     static final String FROM = "--from";
     static final String ALL = "--all";
     static final String WATCH = "--watch";
+    static final String DIGEST = "--digest";
     static final String MUTANTS = "--mutants";
     static final String MUTANT = "--mutant";
     static final String TIMES = "--times";
@@ -24,7 +25,7 @@ final class Options {
     /** Operations of a history: the same seed with another number of them is another history. */
     static final int USUAL_OPERATIONS = 200;
 
-    private static final Set<String> FLAGS = Set.of(ALL, MUTANTS, WATCH);
+    private static final Set<String> FLAGS = Set.of(ALL, MUTANTS, WATCH, DIGEST);
     private static final Set<String> VALUED = Set.of(SEED, SEEDS, MINUTES, FROM, MUTANT, TIMES, THREADS, OPERATIONS);
 
     /** Nothing sensible was asked for. */

@@ -30,6 +30,10 @@ public final class Simulate {
     }
 
     private boolean run() throws InterruptedException {
+        if (options.has(Options.DIGEST)) {
+            out.println(BehaviourDigest.compute(options));
+            return true;
+        }
         if (options.has(Options.SEED)) {
             long seed = options.number(Options.SEED, 0);
             return new Replay(out, seed, mutant(), options).print(options.has(Options.ALL));

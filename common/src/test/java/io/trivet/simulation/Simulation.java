@@ -17,7 +17,13 @@ final class Simulation {
     private static final int LONGEST = 120_000;
 
     /** @param violation what went wrong, if anything did */
-    record Outcome(long seed, Profile profile, Optional<String> violation, Counters counters, List<String> trace) {}
+    record Outcome(
+            long seed,
+            Profile profile,
+            Optional<String> violation,
+            Counters counters,
+            List<String> trace,
+            long digest) {}
 
     private final long seed;
     private final Dice dice;
@@ -45,6 +51,13 @@ final class Simulation {
         return run(new Simulation(seed, Mutant.NONE, operations, traced, Optional.of(rules)));
     }
 
+    static Outcome runWithDigest(long seed, int operations, boolean watched) {
+        Optional<WatchRules> rules = watched ? Optional.of(new WatchRules()) : Optional.empty();
+        Simulation simulation = new Simulation(seed, Mutant.NONE, operations, false, rules);
+        simulation.cluster.digest().enable();
+        return run(simulation);
+    }
+
     private static Outcome run(Simulation simulation) {
         Optional<String> violation = simulation.runOrThrown();
         simulation.cluster.counters().runs = 1;
@@ -54,7 +67,8 @@ final class Simulation {
                 simulation.profile,
                 violation,
                 simulation.cluster.counters(),
-                simulation.cluster.trace().lines());
+                simulation.cluster.trace().lines(),
+                simulation.cluster.digest().finish(violation.isPresent()));
     }
 
     /** What is thrown is a violation too, and its trace is wanted. */

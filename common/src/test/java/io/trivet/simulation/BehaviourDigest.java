@@ -1,0 +1,26 @@
+package io.trivet.simulation;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Combines the digests of a range of seeds into one number. A refactoring must leave that number unchanged. */
+final class BehaviourDigest {
+    private static final int DEFAULT_SEEDS = 100;
+
+    private BehaviourDigest() {}
+
+    static String compute(Options options) throws InterruptedException {
+        long first = options.number(Options.FROM, 1);
+        long end = first + options.atLeastOne(Options.SEEDS, DEFAULT_SEEDS);
+        int operations = options.operations();
+        // A sum does not depend on the order in which the threads finish.
+        AtomicLong sum = new AtomicLong();
+        new Sweep(
+                        options.threads(),
+                        first,
+                        seed -> seed < end,
+                        seed -> Simulation.runWithDigest(seed, operations, options.has(Options.WATCH)),
+                        outcome -> sum.addAndGet(outcome.digest()))
+                .run(() -> {});
+        return "%016x".formatted(sum.get());
+    }
+}

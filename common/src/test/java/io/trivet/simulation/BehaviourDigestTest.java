@@ -1,0 +1,18 @@
+package io.trivet.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+/** Pins the protocol's behaviour. Update a digest only if you mean to change messages, timers or random choices. */
+final class BehaviourDigestTest {
+    @Test
+    void behaviourIsUnchanged() throws InterruptedException {
+        assertEquals("34645c2096035e7c", BehaviourDigest.compute(Options.parse("--seeds", "100")));
+    }
+
+    @Test
+    void behaviourWithWatchersIsUnchanged() throws InterruptedException {
+        assertEquals("096f85d88b956b22", BehaviourDigest.compute(Options.parse("--seeds", "30", "--watch")));
+    }
+}
