@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.trivet.fixture.cluster.Plain;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ final class ArchitectureTest {
 
     @Test
     void leavesPlainCodeAlone() {
-        JavaClasses plain = new ClassFileImporter().importClasses(io.trivet.fixture.cluster.Plain.class);
+        JavaClasses plain = new ClassFileImporter().importClasses(Plain.class);
         long broken = rulesOfTheFixture().stream()
                 .filter(rule -> rule.evaluate(plain).hasViolation())
                 .count();

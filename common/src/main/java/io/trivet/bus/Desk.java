@@ -1,9 +1,9 @@
 package io.trivet.bus;
 
 import io.trivet.bus.DeskCounters.Count;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.host.Timing;
-import io.trivet.register.message.Request;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class Desk {
 
     private final Desks desks;
     private final String name;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Executor loop;
     private final Supplier<Standing> self;
     private final Answering answering;
@@ -35,7 +35,7 @@ public final class Desk {
     private long correlation;
     private boolean closed;
 
-    Desk(Desks desks, String name, Timing timing, Executor loop, Supplier<Standing> self, Answering answering) {
+    Desk(Desks desks, String name, Scheduler timing, Executor loop, Supplier<Standing> self, Answering answering) {
         this.desks = desks;
         this.name = name;
         this.timing = timing;
@@ -62,9 +62,9 @@ public final class Desk {
      */
     public Future<Response> ask(String address, Question question, long limitMillis) {
         counters.add(Count.ASKED);
-        long now = timing.now();
+        long now = timing.nowMillis();
         long left =
-                question instanceof Question.Operate operate ? operate.perform().deadline() - now : limitMillis;
+                question instanceof Question.Operate operate ? operate.perform().deadlineMillis() - now : limitMillis;
         Optional<Line> line = outbox.line(address);
         Optional<String> obstacle = obstacle(line, question, left);
         if (obstacle.isEmpty()) {
@@ -97,7 +97,7 @@ public final class Desk {
         if (waiting.size() >= settings().pending()) {
             return Optional.of("too many questions are unanswered");
         }
-        long most = (line.get().isAwake(timing.now()) ? ROOM_OF_THE_AWAKE : 1)
+        long most = (line.get().isAwake(timing.nowMillis()) ? ROOM_OF_THE_AWAKE : 1)
                 * settings().unanswered();
         long room = carriesRows(question) ? most : 2 * most;
         boolean full =
@@ -106,7 +106,7 @@ public final class Desk {
     }
 
     private static boolean carriesRows(Question question) {
-        return question instanceof Question.OfMember member && member.request() instanceof Request.Accept;
+        return question instanceof Question.OfMember member && member.request() instanceof ReplicaRequest.Accept;
     }
 
     /** See {@link Courier#suspect}. */
@@ -153,7 +153,7 @@ public final class Desk {
         if (opened.isPresent() && !closed) {
             Parcel parcel = opened.get();
             outbox.heard(parcel.from().address());
-            long late = lateness.of(parcel.from().address(), parcel.sentAt(), timing.now());
+            long late = lateness.of(parcel.from().address(), parcel.sentAt(), timing.nowMillis());
             if (parcel.hasAnswers()) {
                 guarded(() -> answering.heard(parcel.from()));
             }
@@ -173,7 +173,7 @@ public final class Desk {
     /** A parcel of a desk of this process, whose clock is the same. */
     void take(Parcel parcel) {
         if (!closed) {
-            hand(parcel, timing.now() - parcel.sentAt());
+            hand(parcel, timing.nowMillis() - parcel.sentAt());
         }
     }
 
@@ -250,7 +250,7 @@ public final class Desk {
         return desks.courier();
     }
 
-    Timing timing() {
+    Scheduler timing() {
         return timing;
     }
 

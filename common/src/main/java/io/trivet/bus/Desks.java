@@ -1,7 +1,7 @@
 package io.trivet.bus;
 
+import io.trivet.core.Scheduler;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.host.Timing;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +32,7 @@ public final class Desks {
      * @param loop runs tasks on that event loop
      * @param self what to say of this process in each parcel, asked for on that event loop
      */
-    public Desk open(String name, Timing timing, Executor loop, Supplier<Standing> self, Answering answering) {
+    public Desk open(String name, Scheduler timing, Executor loop, Supplier<Standing> self, Answering answering) {
         Desk desk = new Desk(this, name, timing, loop, self, answering);
         if (desks.putIfAbsent(name, desk) != null) {
             throw new IllegalStateException("there is a desk " + name + " already");

@@ -1,7 +1,7 @@
 package io.trivet.bus;
 
-import io.trivet.register.Life;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,7 +20,7 @@ import java.util.UUID;
 public record Heartbeat(
         Node node,
         Optional<UUID> cluster,
-        Optional<Life> life,
+        Optional<DatabaseLineage> life,
         long mapVersion,
         Duties duties,
         StoreReport store,

@@ -4,10 +4,10 @@ import io.trivet.bus.DeskCounters.Count;
 import io.trivet.bus.Parcel.Answered;
 import io.trivet.bus.Parcel.Asked;
 import io.trivet.bus.wire.PerformCodec;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Outcome.Reason;
-import io.trivet.register.message.Performed;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 
@@ -58,7 +58,7 @@ final class Inbox {
     private Question due(Question question, long left) {
         return question instanceof Question.Operate operate
                 ? new Question.Operate(
-                        PerformCodec.due(operate.perform(), desk.timing().now() + left))
+                        PerformCodec.due(operate.perform(), desk.timing().nowMillis() + left))
                 : question;
     }
 
@@ -89,7 +89,7 @@ final class Inbox {
     /** A gateway is told that nothing was done. A leader asks again by itself, and is told only to free its rows. */
     private void turnAway(Sender from, Asked asked) {
         if (asked.question() instanceof Question.Operate) {
-            Performed notTaken = new Performed(NotTaken.because(Reason.OVERLOADED), 0);
+            OperationResponse notTaken = new OperationResponse(Rejected.because(Reason.OVERLOADED), 0);
             desk.answer(from, new Answered(asked.correlation(), new Response.Operated(notTaken)));
         } else if (asked.question().expires() || asked.question().retainedBytes() > 0) {
             fail(from, asked, "overloaded");

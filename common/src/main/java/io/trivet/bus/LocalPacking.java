@@ -27,7 +27,7 @@ final class LocalPacking implements Packing {
 
     @Override
     public boolean send() {
-        Parcel parcel = new Parcel(from.localSelf(), from.timing().now(), items);
+        Parcel parcel = new Parcel(from.localSelf(), from.timing().nowMillis(), items);
         if (from == to) {
             to.take(parcel);
         } else {

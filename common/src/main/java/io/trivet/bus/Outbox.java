@@ -79,7 +79,7 @@ final class Outbox {
     /** Somebody there is awake. */
     void heard(String address) {
         known(address).ifPresent(line -> {
-            line.heard(desk.timing().now());
+            line.heard(desk.timing().nowMillis());
             if (line.isGathering()) {
                 flushSoon();
             }
@@ -100,7 +100,7 @@ final class Outbox {
     private void flushSoon() {
         if (!flushing) {
             flushing = true;
-            desk.timing().endOfTurn(this::flush);
+            desk.timing().runAtEndOfTurn(this::flush);
         }
     }
 
@@ -112,7 +112,7 @@ final class Outbox {
             if (isKept(line)) {
                 gathering.add(line);
             } else {
-                desk.guarded(() -> notSent.accept(line, line.flush(desk.timing().now())));
+                desk.guarded(() -> notSent.accept(line, line.flush(desk.timing().nowMillis())));
             }
         }
         if (!gathering.isEmpty()) {
@@ -123,7 +123,7 @@ final class Outbox {
     private void flushLater() {
         if (!lingering) {
             lingering = true;
-            desk.timing().after(desk.settings().times().linger(), () -> {
+            desk.timing().schedule(desk.settings().times().linger(), () -> {
                 lingering = false;
                 flush();
             });
@@ -131,6 +131,6 @@ final class Outbox {
     }
 
     private boolean isKept(Line line) {
-        return line.isKept(desk.timing().now() - desk.settings().times().linger());
+        return line.isKept(desk.timing().nowMillis() - desk.settings().times().linger());
     }
 }

@@ -1,10 +1,10 @@
 package io.trivet.bus;
 
 import io.trivet.bus.DeskCounters.Count;
+import io.trivet.core.Scheduler;
+import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.register.host.Timing;
-import io.trivet.register.host.Timing.Cancellable;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +15,7 @@ final class PieceAssembler {
     private static final int MAX_PARCELS = 1_024;
 
     private final MemoryBudget memory;
-    private final Timing timing;
+    private final Scheduler timing;
     private final DeskCounters counters;
     private final Map<Id, Assembly> unfinished = new HashMap<>();
 
@@ -24,7 +24,7 @@ final class PieceAssembler {
     /** @param bytes empty if there was no memory; the entry then keeps later pieces from starting the parcel again */
     private record Assembly(Optional<byte[]> bytes, BitSet arrived, Cancellable expiry) {}
 
-    PieceAssembler(MemoryBudget memory, Timing timing, DeskCounters counters) {
+    PieceAssembler(MemoryBudget memory, Scheduler timing, DeskCounters counters) {
         this.memory = memory;
         this.timing = timing;
         this.counters = counters;
@@ -56,7 +56,7 @@ final class PieceAssembler {
         return new Assembly(
                 fits ? Optional.of(new byte[id.total]) : Optional.empty(),
                 new BitSet(),
-                timing.after(SendQueue.TIME_LIMIT, () -> remove(id)));
+                timing.schedule(SendQueue.TIME_LIMIT, () -> remove(id)));
     }
 
     private void remove(Id id) {

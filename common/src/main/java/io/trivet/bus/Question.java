@@ -1,13 +1,12 @@
 package io.trivet.bus;
 
 import io.trivet.cluster.plan.Order;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Operation;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
 import io.trivet.watch.Poll;
 import java.util.List;
 import java.util.UUID;
@@ -41,7 +40,7 @@ public sealed interface Question {
     }
 
     /** A leader asks a member. It has no deadline: members answer whenever they can. */
-    record OfMember(Request request) implements Question {
+    record OfMember(ReplicaRequest request) implements Question {
         @Override
         public boolean isAnsweredBy(Response response) {
             return response instanceof Response.OfMember member && fits(member.answer());
@@ -55,8 +54,8 @@ public sealed interface Question {
         @Override
         public long heapBytes() {
             long bytes = OVERHEAD;
-            if (request instanceof Request.Accept accept) {
-                for (Entry entry : accept.entries()) {
+            if (request instanceof ReplicaRequest.Accept accept) {
+                for (Row.Entry entry : accept.entries()) {
                     bytes += OVERHEAD
                             + entry.key().length()
                             + entry.row().state().content().length();
@@ -71,19 +70,20 @@ public sealed interface Question {
         }
 
         /** One answer for each row, or key, that was asked about. */
-        private boolean fits(Answer answer) {
-            if (answer instanceof Answer.Accepted accepted && request instanceof Request.Accept accept) {
+        private boolean fits(ReplicaResponse answer) {
+            if (answer instanceof ReplicaResponse.Accepted accepted
+                    && request instanceof ReplicaRequest.Accept accept) {
                 return accepted.stored().size() == accept.entries().size();
             }
-            if (answer instanceof Answer.Rows rows && request instanceof Request.Read read) {
+            if (answer instanceof ReplicaResponse.Rows rows && request instanceof ReplicaRequest.Read read) {
                 return rows.rows().size() == read.keys().size();
             }
-            return answer instanceof Answer.Confirmed == request instanceof Request.Confirm;
+            return answer instanceof ReplicaResponse.Confirmed == request instanceof ReplicaRequest.Confirm;
         }
     }
 
     /** A gateway sends an operation to a worker. The deadline within is on the clock of whoever holds this object. */
-    record Operate(Perform perform) implements Question {
+    record Operate(OperationRequest perform) implements Question {
         @Override
         public boolean isAnsweredBy(Response response) {
             return response instanceof Response.Operated;
@@ -94,7 +94,7 @@ public sealed interface Question {
             Operation operation = perform.operation();
             return OVERHEAD
                     + operation.key().length()
-                    + (operation.action() instanceof Action.Put put
+                    + (operation.action() instanceof Operation.Action.Put put
                             ? put.value().length()
                             : 0);
         }

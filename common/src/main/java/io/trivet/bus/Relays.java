@@ -6,8 +6,8 @@ import io.trivet.bus.RelayMessage.Echo;
 import io.trivet.bus.RelayMessage.Forward;
 import io.trivet.bus.RelayMessage.Heard;
 import io.trivet.bus.RelayMessage.Probe;
+import io.trivet.core.Scheduler;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.host.Timing;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -50,7 +50,7 @@ public final class Relays implements Courier {
 
     private final Courier direct;
     private final Nodes nodes;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Forwarder forwarder;
     private final Map<String, Route> routes = new ConcurrentHashMap<>();
     private final Map<String, Long> lastRelayed = new HashMap<>();
@@ -72,7 +72,7 @@ public final class Relays implements Courier {
 
     /** The way to a node whose direct connection is in doubt. */
     private final class Route {
-        private final long since = timing.now();
+        private final long since = timing.nowMillis();
         private volatile String via = DIRECT;
         private long probedAt = since - MIN_BETWEEN_PROBES;
         private long echoAt = since;
@@ -84,7 +84,7 @@ public final class Relays implements Courier {
         }
     }
 
-    public Relays(Courier direct, Nodes nodes, Timing timing, MemoryBudget memory) {
+    public Relays(Courier direct, Nodes nodes, Scheduler timing, MemoryBudget memory) {
         this.direct = direct;
         this.nodes = nodes;
         this.timing = timing;
@@ -147,9 +147,9 @@ public final class Relays implements Courier {
 
     /** Also finds broken connections that no client request has met, and notices their repair. */
     public void start() {
-        timing.after(CHECK_EVERY, this::start);
-        routes.values().removeIf(route -> timing.now() - route.echoAt > GIVE_UP_AFTER);
-        lastRelayed.values().removeIf(at -> timing.now() - at > MAX_TCP_BACKOFF);
+        timing.schedule(CHECK_EVERY, this::start);
+        routes.values().removeIf(route -> timing.nowMillis() - route.echoAt > GIVE_UP_AFTER);
+        lastRelayed.values().removeIf(at -> timing.nowMillis() - at > MAX_TCP_BACKOFF);
         Map<String, Long> silences = nodes.silences();
         forwarder.keepOnly(silences.keySet());
         silences.forEach((node, silence) -> {
@@ -178,10 +178,10 @@ public final class Relays implements Courier {
             return;
         }
         Route route = routes.computeIfAbsent(node, first -> new Route());
-        if (timing.now() - route.probedAt < MIN_BETWEEN_PROBES) {
+        if (timing.nowMillis() - route.probedAt < MIN_BETWEEN_PROBES) {
             return;
         }
-        route.probedAt = timing.now();
+        route.probedAt = timing.nowMillis();
         route.awaitsEcho = true;
         Set<String> ways = new LinkedHashSet<>(List.of(DIRECT, route.via));
         List<String> others = heardDirectly(nodes.silences()).stream()
@@ -236,15 +236,15 @@ public final class Relays implements Courier {
             }
         } else if (route.awaitsEcho) {
             route.awaitsEcho = false;
-            route.echoAt = timing.now();
+            route.echoAt = timing.nowMillis();
             // On a busy node the direct echo may only be late. It gets as long again as the relayed echo took.
-            timing.after(route.isRelayed() ? 0 : timing.now() - route.since, () -> relay(route, echo));
+            timing.schedule(route.isRelayed() ? 0 : timing.nowMillis() - route.since, () -> relay(route, echo));
         }
     }
 
     private void relay(Route route, Echo echo) {
         if (routes.get(echo.from()) == route) {
-            if (route.isRelayed() && !route.logged && timing.now() - route.since > LOG_AFTER) {
+            if (route.isRelayed() && !route.logged && timing.nowMillis() - route.since > LOG_AFTER) {
                 route.logged = true;
                 LOG.warn(
                         "{} cannot be reached directly, so messages go through {}."
@@ -253,7 +253,7 @@ public final class Relays implements Courier {
                         name(echo.via()));
             }
             route.via = echo.via();
-            lastRelayed.put(echo.from(), timing.now());
+            lastRelayed.put(echo.from(), timing.nowMillis());
         }
     }
 

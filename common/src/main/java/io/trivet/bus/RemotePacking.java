@@ -33,7 +33,7 @@ final class RemotePacking implements Packing {
     RemotePacking(Desk desk, SendQueue queue) {
         this.desk = desk;
         this.queue = queue;
-        this.since = desk.timing().now();
+        this.since = desk.timing().nowMillis();
     }
 
     @Override

@@ -1,27 +1,26 @@
 package io.trivet.bus;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.watch.Changes;
 import java.util.List;
 import java.util.Optional;
 
 /** What a desk answers. Which question it answers is told by the future that carries it. */
 public sealed interface Response {
-    record OfMember(Answer answer) implements Response {}
+    record OfMember(ReplicaResponse answer) implements Response {}
 
-    record Operated(Performed performed) implements Response {}
+    record Operated(OperationResponse performed) implements Response {}
 
     record Map(Optional<ClusterMap> map) implements Response {}
 
-    record Testimony(Optional<Life> life) implements Response {}
+    record Testimony(Optional<DatabaseLineage> life) implements Response {}
 
     record Ok() implements Response {}
 
@@ -69,14 +68,14 @@ public sealed interface Response {
             String type,
             int size,
             Optional<Bytes> value) {
-        public static Item of(Bytes key, State state, Content.Value content, boolean withValue) {
+        public static Item of(Bytes key, KeyState state, KeyState.Content.Value content, boolean withValue) {
             return new Item(
                     key,
                     state.etag(),
                     state.version(),
                     state.expiresAt(),
                     state.writtenAt(),
-                    content.type(),
+                    content.mediaType(),
                     content.bytes().length(),
                     withValue ? Optional.of(content.bytes()) : Optional.empty());
         }

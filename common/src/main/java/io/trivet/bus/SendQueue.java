@@ -1,9 +1,9 @@
 package io.trivet.bus;
 
 import io.trivet.bus.DeskCounters.Count;
+import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.register.host.Timing.Cancellable;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -115,7 +115,7 @@ final class SendQueue {
         private final String from;
         private final Buffer bytes;
         private final long number = desk.nextNumber();
-        private final Cancellable expiry = desk.timing().after(TIME_LIMIT, this::drop);
+        private final Cancellable expiry = desk.timing().schedule(TIME_LIMIT, this::drop);
         private int next;
 
         LargeParcel(String from, Buffer bytes) {

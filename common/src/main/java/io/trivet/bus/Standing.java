@@ -1,6 +1,6 @@
 package io.trivet.bus;
 
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import java.util.Optional;
 
 /**
@@ -9,6 +9,6 @@ import java.util.Optional;
  * @param life of its database, as far as it is durable; none but a worker has one
  * @param mapVersion of the newest map that it has seen
  */
-public record Standing(Optional<Life> life, long mapVersion) {
+public record Standing(Optional<DatabaseLineage> life, long mapVersion) {
     public static final Standing NONE = new Standing(Optional.empty(), 0);
 }

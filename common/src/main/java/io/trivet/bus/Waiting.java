@@ -1,8 +1,8 @@
 package io.trivet.bus;
 
 import io.trivet.bus.DeskCounters.Count;
-import io.trivet.register.host.Timing;
-import io.trivet.register.host.Timing.Cancellable;
+import io.trivet.core.Scheduler;
+import io.trivet.core.Scheduler.Cancellable;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,14 +15,14 @@ import java.util.function.Predicate;
 
 /** The questions of a desk that wait for their answers. One timer looks after the limits of all of them. */
 final class Waiting {
-    private final Timing timing;
+    private final Scheduler timing;
     private final long sweep;
     private final DeskCounters counters;
     private final Consumer<Runnable> guarded;
     private final Map<Long, Ask> asks = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
 
-    Waiting(Timing timing, long sweep, DeskCounters counters, Consumer<Runnable> guarded) {
+    Waiting(Scheduler timing, long sweep, DeskCounters counters, Consumer<Runnable> guarded) {
         this.timing = timing;
         this.sweep = sweep;
         this.counters = counters;
@@ -32,7 +32,7 @@ final class Waiting {
     Future<Response> add(Ask ask) {
         asks.put(ask.correlation(), ask);
         if (timer.isEmpty()) {
-            timer = Optional.of(timing.after(sweep, this::sweep));
+            timer = Optional.of(timing.schedule(sweep, this::sweep));
         }
         return ask.answer().future();
     }
@@ -81,9 +81,9 @@ final class Waiting {
     }
 
     private void sweep() {
-        long now = timing.now();
+        long now = timing.nowMillis();
         giveUp(ask -> ask.until() <= now, "no answer in time");
-        timer = asks.isEmpty() ? Optional.empty() : Optional.of(timing.after(sweep, this::sweep));
+        timer = asks.isEmpty() ? Optional.empty() : Optional.of(timing.schedule(sweep, this::sweep));
     }
 
     void close() {

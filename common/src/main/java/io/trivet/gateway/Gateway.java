@@ -1,11 +1,11 @@
 package io.trivet.gateway;
 
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.OperationId;
 import io.trivet.gateway.Result.DidNotHappen;
 import io.trivet.gateway.Result.Reason;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.OperationId;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class Gateway {
             int number,
             GatewaySettings settings,
             GatewayRules rules,
-            Timing timing,
+            Scheduler timing,
             LongSupplier random,
             Workers workers) {
         this.shared = new Shared(number, settings, rules, timing, random, workers);
@@ -55,7 +55,8 @@ public final class Gateway {
     }
 
     private Optional<Reason> refusal(OperationId clientId) {
-        return shared.rules.refusal(clientId, shared.idClock.time(), shared.timing.wallClock(), shared.settings.ids());
+        return shared.rules.refusal(
+                clientId, shared.idClock.time(), shared.timing.wallClockMillis(), shared.settings.ids());
     }
 
     private static Future<Result> refused(OperationId id, Reason reason) {

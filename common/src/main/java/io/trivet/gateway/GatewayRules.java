@@ -1,8 +1,8 @@
 package io.trivet.gateway;
 
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.WriteReply;
 import io.trivet.gateway.Result.Reason;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
 import java.util.Optional;
 
 /**
@@ -23,7 +23,7 @@ public class GatewayRules {
      * A decline of an unmarked send leaves no trace. While another send is open it must not be passed on: that one may
      * be applied after the client was told of the refusal.
      */
-    public boolean passesOn(Reply reply, boolean marked, boolean othersOpen) {
+    public boolean passesOn(WriteReply reply, boolean marked, boolean othersOpen) {
         return !reply.isDecline() || marked || !othersOpen;
     }
 
@@ -55,9 +55,9 @@ public class GatewayRules {
         if (!clientId.isVersion7()) {
             return Optional.of(Reason.ID_NOT_VERSION_7);
         }
-        if (clientId.time() > idClock + ids.clientLead()) {
+        if (clientId.timeMillis() > idClock + ids.clientLead()) {
             return Optional.of(Reason.ID_FROM_THE_FUTURE);
         }
-        return maySendAgain(wallClock - clientId.time(), ids) ? Optional.empty() : Optional.of(Reason.ID_TOO_OLD);
+        return maySendAgain(wallClock - clientId.timeMillis(), ids) ? Optional.empty() : Optional.of(Reason.ID_TOO_OLD);
     }
 }

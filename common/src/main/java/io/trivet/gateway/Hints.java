@@ -1,7 +1,7 @@
 package io.trivet.gateway;
 
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.data.Ballot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -16,7 +16,7 @@ final class Hints {
 
     OptionalInt leader(int partition) {
         int worker = at(partition).worker;
-        return worker == NotTaken.NO_HINT ? OptionalInt.empty() : OptionalInt.of(worker);
+        return worker == Rejected.NO_HINT ? OptionalInt.empty() : OptionalInt.of(worker);
     }
 
     void heard(int partition, int worker, Ballot ballot) {
@@ -34,7 +34,7 @@ final class Hints {
     /** A worker says that it does not lead, and perhaps who does. */
     void denied(int partition, int worker, int hint) {
         Hint known = at(partition);
-        if (known.worker == worker || known.worker == NotTaken.NO_HINT) {
+        if (known.worker == worker || known.worker == Rejected.NO_HINT) {
             hints.put(partition, new Hint(hint, known.ballot));
         }
     }
@@ -44,6 +44,6 @@ final class Hints {
     }
 
     private record Hint(int worker, Ballot ballot) {
-        private static final Hint NONE = new Hint(NotTaken.NO_HINT, Ballot.NONE);
+        private static final Hint NONE = new Hint(Rejected.NO_HINT, Ballot.NONE);
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.gateway;
 
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.OperationId;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,18 +15,18 @@ final class IdClock {
 
     private static final long MOST_AHEAD = 1_200_000;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final LongSupplier random;
     private long told;
     private OperationId last = OperationId.NONE;
 
-    IdClock(Timing timing, LongSupplier random) {
+    IdClock(Scheduler timing, LongSupplier random) {
         this.timing = timing;
         this.random = random;
     }
 
     long time() {
-        long now = timing.wallClock();
+        long now = timing.wallClockMillis();
         return Math.max(now, Math.min(told, now + MOST_AHEAD));
     }
 
@@ -37,14 +37,14 @@ final class IdClock {
     /** Above all that were made here, unless the clock has been set back by so much that those lie ahead. */
     OperationId next() {
         OperationId fresh = OperationId.of(time(), random.getAsLong(), random.getAsLong());
-        boolean setBack = last.time() > fresh.time() + MOST_AHEAD;
-        last = setBack || fresh.time() > last.time() ? fresh : stepAbove(last);
+        boolean setBack = last.timeMillis() > fresh.timeMillis() + MOST_AHEAD;
+        last = setBack || fresh.timeMillis() > last.timeMillis() ? fresh : stepAbove(last);
         return last;
     }
 
     /** Above this id too, which may lie far ahead: that concerns its key alone. */
     OperationId nextAbove(OperationId other) {
-        told(other.time() + 1);
+        told(other.timeMillis() + 1);
         OperationId next = next();
         return next.isAbove(other) ? next : stepAbove(other);
     }
@@ -53,7 +53,7 @@ final class IdClock {
     private OperationId stepAbove(OperationId below) {
         long low = (below.low() & LOW_BITS) + 1 + (random.getAsLong() & STEP_BITS);
         return low <= LOW_BITS
-                ? OperationId.of(below.time(), below.high(), low)
-                : OperationId.of(below.time() + 1, random.getAsLong(), random.getAsLong());
+                ? OperationId.of(below.timeMillis(), below.high(), low)
+                : OperationId.of(below.timeMillis() + 1, random.getAsLong(), random.getAsLong());
     }
 }

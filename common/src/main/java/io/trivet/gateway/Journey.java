@@ -1,13 +1,13 @@
 package io.trivet.gateway;
 
+import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.OperationId;
 import io.trivet.gateway.Result.DidNotHappen;
 import io.trivet.gateway.Result.Reason;
 import io.trivet.gateway.Result.Unknown;
-import io.trivet.register.host.Timing.Cancellable;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.OperationId;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -46,11 +46,11 @@ final class Journey {
         this.submission = submission;
         this.ledger = new Ledger(shared, submission, id);
         this.pace = new Pace(shared.settings.pauses(), shared.random);
-        this.deadline = shared.timing.now() + submission.timeoutOr(shared.settings.defaultTimeout());
+        this.deadline = shared.timing.nowMillis() + submission.timeoutOr(shared.settings.defaultTimeout());
     }
 
     Future<Result> begin() {
-        atDeadline = shared.timing.after(deadline - shared.timing.now(), this::giveUp);
+        atDeadline = shared.timing.schedule(deadline - shared.timing.nowMillis(), this::giveUp);
         toLeader();
         return end.future();
     }
@@ -64,7 +64,7 @@ final class Journey {
     }
 
     private void send(Route route) {
-        if (shared.timing.now() >= deadline) {
+        if (shared.timing.nowMillis() >= deadline) {
             giveUp();
             return;
         }
@@ -106,7 +106,7 @@ final class Journey {
         send(shared.routing.past(partition(), sent.worker()));
     }
 
-    private void arrived(Sent sent, AsyncResult<Performed> answer) {
+    private void arrived(Sent sent, AsyncResult<OperationResponse> answer) {
         if (answer.succeeded()) {
             shared.learn(sent, answer.result());
         }
@@ -136,8 +136,8 @@ final class Journey {
         }
     }
 
-    private void answered(Sent sent, Outcome outcome) {
-        if (outcome instanceof NotTaken why) {
+    private void answered(Sent sent, OperationOutcome outcome) {
+        if (outcome instanceof Rejected why) {
             ledger.notTaken(sent);
             if (isAwaited(sent)) {
                 turnedAway(sent, why);
@@ -147,11 +147,11 @@ final class Journey {
         if (isAwaited(sent)) {
             shared.routing.served(partition(), sent.worker());
         }
-        if (outcome instanceof Outcome.Found found) {
+        if (outcome instanceof OperationOutcome.Found found) {
             finish(new Result.Found(ledger.id(), sent.worker(), found.row()));
-        } else if (outcome instanceof Outcome.TooLarge large) {
+        } else if (outcome instanceof OperationOutcome.TooLarge large) {
             finish(new Result.TooLarge(ledger.id(), large.size()));
-        } else if (outcome instanceof Outcome.Done done && ledger.passesOn(sent, done.reply())) {
+        } else if (outcome instanceof OperationOutcome.Done done && ledger.passesOn(sent, done.reply())) {
             finish(new Result.Done(ledger.id(), sent.worker(), done.reply()));
         } else {
             leftOpen(sent);
@@ -166,20 +166,20 @@ final class Journey {
         }
     }
 
-    private void turnedAway(Sent sent, NotTaken why) {
-        reasonAtDeadline = why.reason() == Outcome.Reason.OVERLOADED ? Reason.OVERLOADED : Reason.DEADLINE;
+    private void turnedAway(Sent sent, Rejected why) {
+        reasonAtDeadline = why.reason() == OperationOutcome.Reason.OVERLOADED ? Reason.OVERLOADED : Reason.DEADLINE;
         switch (why.reason()) {
-            case NOT_LEADER -> notLeader(sent, why.hint() == sent.worker() ? NotTaken.NO_HINT : why.hint());
+            case NOT_LEADER -> notLeader(sent, why.leaderHint() == sent.worker() ? Rejected.NO_HINT : why.leaderHint());
             case STALE_MAP -> staleMap(sent);
-            case OVERLOADED, LATE -> step(pace.pause(), this::toLeader);
-            case TOO_OLD -> tooOld(sent, why.newest());
-            case FROM_THE_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
+            case OVERLOADED, DEADLINE_EXCEEDED -> step(pace.pause(), this::toLeader);
+            case ID_TOO_OLD -> tooOld(sent, why.newestId());
+            case ID_IN_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
         }
     }
 
     private void notLeader(Sent sent, int hint) {
         shared.routing.denied(partition(), sent.worker(), hint);
-        if (hint != NotTaken.NO_HINT && !shared.routing.isMember(partition(), hint)) {
+        if (hint != Rejected.NO_HINT && !shared.routing.isMember(partition(), hint)) {
             staleMap(sent);
         } else {
             long pause = pace.turn();
@@ -249,7 +249,7 @@ final class Journey {
         if (delay == 0) {
             task.run();
         } else {
-            nextStep = shared.timing.after(delay, task);
+            nextStep = shared.timing.schedule(delay, task);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.trivet.gateway;
 
-import io.trivet.register.message.Perform;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,8 +23,8 @@ final class Ledger {
         this.submission = submission;
         this.id = id;
         // An id that a client brings has an age already.
-        long age = clientId() ? Math.max(0, shared.timing.wallClock() - id.time()) : 0;
-        this.idMadeAt = shared.timing.now() - age;
+        long age = clientId() ? Math.max(0, shared.timing.wallClockMillis() - id.timeMillis()) : 0;
+        this.idMadeAt = shared.timing.nowMillis() - age;
         shared.pending.add(id);
     }
 
@@ -34,12 +34,12 @@ final class Ledger {
 
     Sent open(Route route, int leader) {
         boolean marked = shared.rules.marks(clientId(), !open.isEmpty());
-        Sent sent = new Sent(route, marked, leader, shared.maps.version(), shared.timing.now());
+        Sent sent = new Sent(route, marked, leader, shared.maps.version(), shared.timing.nowMillis());
         open.add(sent);
         return sent;
     }
 
-    Perform message(Sent sent, int partition, long deadline) {
+    OperationRequest message(Sent sent, int partition, long deadline) {
         Operation operation = new Operation(
                 id,
                 submission.key(),
@@ -48,7 +48,7 @@ final class Ledger {
                 submission.fingerprint(),
                 shared.number,
                 shared.pending.answeredBelow());
-        return new Perform(partition, operation, sent.marked(), sent.takeover(), deadline, sent.mapVersion());
+        return new OperationRequest(partition, operation, sent.marked(), sent.takeover(), deadline, sent.mapVersion());
     }
 
     /** It was not taken and never will be: as if it had never been. */
@@ -56,13 +56,13 @@ final class Ledger {
         open.remove(sent);
     }
 
-    boolean passesOn(Sent sent, Reply reply) {
+    boolean passesOn(Sent sent, WriteReply reply) {
         boolean othersOpen = open.stream().anyMatch(other -> other != sent);
         return shared.rules.passesOn(reply, sent.marked(), othersOpen);
     }
 
     boolean maySendAgain() {
-        return shared.rules.maySendAgain(shared.timing.now() - idMadeAt, shared.settings.ids());
+        return shared.rules.maySendAgain(shared.timing.nowMillis() - idMadeAt, shared.settings.ids());
     }
 
     boolean mayTakeNewId() {
@@ -73,7 +73,7 @@ final class Ledger {
         close();
         open.clear();
         id = shared.idClock.nextAbove(above);
-        idMadeAt = shared.timing.now();
+        idMadeAt = shared.timing.nowMillis();
         shared.pending.add(id);
     }
 

@@ -1,20 +1,20 @@
 package io.trivet.gateway;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 
 /** The newest cluster map seen, and one question at a time for a newer one, shared by all who wait for it. */
 final class Maps {
-    private final Timing timing;
+    private final Scheduler timing;
     private final Workers workers;
     private final long timeout;
     private Optional<ClusterMap> newest = Optional.empty();
     private Optional<Fetch> running = Optional.empty();
 
-    Maps(Timing timing, Workers workers, long timeout) {
+    Maps(Scheduler timing, Workers workers, long timeout) {
         this.timing = timing;
         this.workers = workers;
         this.timeout = timeout;
@@ -49,7 +49,7 @@ final class Maps {
     }
 
     private void begin(Fetch fetch) {
-        fetch.timer = timing.after(timeout, () -> end(fetch));
+        fetch.timer = timing.schedule(timeout, () -> end(fetch));
         workers.newestMap().onComplete(answer -> {
             if (answer.succeeded()) {
                 see(answer.result());
@@ -68,6 +68,6 @@ final class Maps {
 
     private static final class Fetch {
         private final Promise<Void> done = Promise.promise();
-        private Timing.Cancellable timer = () -> {};
+        private Scheduler.Cancellable timer = () -> {};
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.gateway;
 
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.OperationId;
 import java.util.TreeMap;
 
 /** The ids of the operations that are under way. A client may submit one id several times at once. */

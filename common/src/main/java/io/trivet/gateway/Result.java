@@ -1,8 +1,8 @@
 package io.trivet.gateway;
 
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
 /** How an operation ended at its gateway: it happened, it did not, or nobody can say. A read is never unknown. */
@@ -16,7 +16,7 @@ public sealed interface Result {
     }
 
     /** A write was applied, or declined for good. */
-    record Done(OperationId id, int worker, Reply reply) implements Happened {}
+    record Done(OperationId id, int worker, WriteReply reply) implements Happened {}
 
     /** A read, and what was there. */
     record Found(OperationId id, int worker, Optional<Row> row) implements Happened {}

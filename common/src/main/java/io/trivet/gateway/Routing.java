@@ -3,9 +3,9 @@ package io.trivet.gateway;
 import io.trivet.cluster.Assignment;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import java.util.Map;
 
 /** Which worker to send to: the leader as last known, and who comes after it. Needs a map to have been seen. */
@@ -71,7 +71,7 @@ final class Routing {
      * take over; that unseats no leader that still leads.
      */
     Route onward(int partition, int denier, int hint, boolean circling) {
-        if (hint != NotTaken.NO_HINT) {
+        if (hint != Rejected.NO_HINT) {
             return new Route(hint, circling);
         }
         int leader = leader(partition);

@@ -1,8 +1,8 @@
 package io.trivet.gateway;
 
-import io.trivet.register.host.Timing;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Performed;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import java.util.function.LongSupplier;
 
 /** What all operations of a gateway have in common. */
@@ -10,7 +10,7 @@ final class Shared {
     final int number;
     final GatewaySettings settings;
     final GatewayRules rules;
-    final Timing timing;
+    final Scheduler timing;
     final LongSupplier random;
     final Workers workers;
     final IdClock idClock;
@@ -24,7 +24,7 @@ final class Shared {
             int number,
             GatewaySettings settings,
             GatewayRules rules,
-            Timing timing,
+            Scheduler timing,
             LongSupplier random,
             Workers workers) {
         this.number = number;
@@ -41,10 +41,11 @@ final class Shared {
     }
 
     /** What every answer teaches, also one that comes when its operation is long over. */
-    void learn(Sent sent, Performed performed) {
+    void learn(Sent sent, OperationResponse performed) {
         suspects.answered(sent.worker());
-        idClock.told(performed.newestIdTime());
-        boolean served = performed.outcome() instanceof Outcome.Done || performed.outcome() instanceof Outcome.Found;
+        idClock.told(performed.newestIdMillis());
+        boolean served = performed.outcome() instanceof OperationOutcome.Done
+                || performed.outcome() instanceof OperationOutcome.Found;
         if (served) {
             waited(sent);
         }
@@ -56,7 +57,7 @@ final class Shared {
      */
     void waited(Sent sent) {
         if (!sent.takeover()) {
-            attemptTime.record(timing.now() - sent.at());
+            attemptTime.record(timing.nowMillis() - sent.at());
         }
     }
 }

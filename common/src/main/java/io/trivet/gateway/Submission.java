@@ -1,9 +1,9 @@
 package io.trivet.gateway;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import java.util.Optional;
 
 /**
@@ -14,7 +14,12 @@ import java.util.Optional;
  * @param id the client's own, which counts as a retry: the client may have used it before, here or elsewhere
  */
 public record Submission(
-        Bytes key, Action action, Condition condition, int fingerprint, long timeoutMillis, Optional<OperationId> id) {
+        Bytes key,
+        Operation.Action action,
+        Precondition condition,
+        int fingerprint,
+        long timeoutMillis,
+        Optional<OperationId> id) {
     public static final long DEFAULT_TIMEOUT = 0;
 
     public Submission {
@@ -23,15 +28,15 @@ public record Submission(
         }
     }
 
-    public static Submission of(Bytes key, Action action) {
-        return new Submission(key, action, Condition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
+    public static Submission of(Bytes key, Operation.Action action) {
+        return new Submission(key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
     }
 
-    public Submission doing(Action other) {
+    public Submission doing(Operation.Action other) {
         return new Submission(key, other, condition, fingerprint, timeoutMillis, id);
     }
 
-    public Submission provided(Condition other) {
+    public Submission provided(Precondition other) {
         return new Submission(key, action, other, fingerprint, timeoutMillis, id);
     }
 
@@ -52,6 +57,6 @@ public record Submission(
     }
 
     public boolean isRead() {
-        return action instanceof Action.Get;
+        return action instanceof Operation.Action.Get;
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.gateway;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -10,10 +10,10 @@ import java.util.Map;
  */
 final class Suspects {
     private final GatewaySettings.Suspicion settings;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Map<Integer, Record> records = new HashMap<>();
 
-    Suspects(GatewaySettings.Suspicion settings, Timing timing) {
+    Suspects(GatewaySettings.Suspicion settings, Scheduler timing) {
         this.settings = settings;
         this.timing = timing;
     }
@@ -22,7 +22,7 @@ final class Suspects {
         Record record = records.computeIfAbsent(worker, number -> new Record());
         record.timeouts++;
         if (record.timeouts == settings.after()) {
-            record.nextProbe = timing.now() + settings.probeInterval();
+            record.nextProbe = timing.nowMillis() + settings.probeInterval();
         }
     }
 
@@ -38,10 +38,10 @@ final class Suspects {
     /** Whether one operation is to go to this suspect all the same; says so once per interval. */
     boolean takeProbe(int worker) {
         Record record = records.get(worker);
-        if (record == null || timing.now() < record.nextProbe) {
+        if (record == null || timing.nowMillis() < record.nextProbe) {
             return false;
         }
-        record.nextProbe = timing.now() + settings.probeInterval();
+        record.nextProbe = timing.nowMillis() + settings.probeInterval();
         return true;
     }
 

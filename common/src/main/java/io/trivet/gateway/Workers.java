@@ -1,8 +1,8 @@
 package io.trivet.gateway;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.vertx.core.Future;
 
 /** The way from a gateway to the workers. */
@@ -13,7 +13,7 @@ public interface Workers {
      *
      * @param send its deadline is on this gateway's own clock: the transport carries it as the time that is left
      */
-    Future<Performed> perform(int worker, Perform send);
+    Future<OperationResponse> perform(int worker, OperationRequest send);
 
     /** Reports a worker that has not answered in time. The transport may then look for another route to it. */
     default void unanswered(int worker) {}

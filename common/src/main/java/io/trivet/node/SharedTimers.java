@@ -1,6 +1,6 @@
 package io.trivet.node;
 
-import io.trivet.register.host.Timing.Cancellable;
+import io.trivet.core.Scheduler.Cancellable;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.HashMap;

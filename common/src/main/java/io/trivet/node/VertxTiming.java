@@ -1,6 +1,6 @@
 package io.trivet.node;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.future.FutureBase;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /** The time of one event loop. Only that event loop may use it: what runs on it shares state without locks. */
-public final class VertxTiming implements Timing {
+public final class VertxTiming implements Scheduler {
     private final SharedTimers timers;
     private final Context context;
     private final Thread loop;
@@ -43,24 +43,24 @@ public final class VertxTiming implements Timing {
     }
 
     @Override
-    public long now() {
+    public long nowMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     @Override
-    public long wallClock() {
+    public long wallClockMillis() {
         return System.currentTimeMillis();
     }
 
     /** After at least a millisecond, and up to a thirtieth later than asked for. */
     @Override
-    public Cancellable after(long millis, Runnable task) {
+    public Cancellable schedule(long millis, Runnable task) {
         checkLoop();
-        return timers.after(now(), millis, task);
+        return timers.after(nowMillis(), millis, task);
     }
 
     @Override
-    public void endOfTurn(Runnable task) {
+    public void runAtEndOfTurn(Runnable task) {
         checkLoop();
         atEndOfTurn.add(task);
         endTurn();

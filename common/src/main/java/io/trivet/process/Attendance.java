@@ -6,10 +6,10 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.cluster.plan.Situation;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
-import io.trivet.register.Life;
-import io.trivet.register.host.Timing;
 import io.trivet.rest.port.NodeStatus.Health;
 import java.util.HashMap;
 import java.util.List;
@@ -26,29 +26,29 @@ public final class Attendance {
     private static final long TICK = 500;
 
     private final Roster roster;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Detector detector;
     private final long replaceAfter;
     private final Map<UUID, Long> fitAt = new HashMap<>();
     private final Map<UUID, Long> inMapSince = new HashMap<>();
     private final Map<UUID, Long> downSince = new HashMap<>();
 
-    public Attendance(Roster roster, Timing timing, DetectionSettings settings) {
+    public Attendance(Roster roster, Scheduler timing, DetectionSettings settings) {
         this.roster = roster;
         this.timing = timing;
-        this.detector = new Detector(settings.suspectAfter(), settings.downAfter(), timing.now());
+        this.detector = new Detector(settings.suspectAfter(), settings.downAfter(), timing.nowMillis());
         this.replaceAfter = settings.replaceAfter();
     }
 
     /** Looks again and again from now on: whoever is asked only now and then would take its own sleep for silence. */
     public void start(MapExchange maps) {
-        timing.after(TICK, () -> start(maps));
-        detector.tick(timing.now());
+        timing.schedule(TICK, () -> start(maps));
+        detector.tick(timing.nowMillis());
         maps.newest().ifPresent(this::look);
     }
 
     private void look(ClusterMap map) {
-        long now = timing.now();
+        long now = timing.nowMillis();
         for (Peer peer : roster.view().peers()) {
             if (isFit(peer)) {
                 fitAt.merge(identity(peer).orElseThrow(), peer.heard(), Math::max);
@@ -82,7 +82,7 @@ public final class Attendance {
     }
 
     private static Optional<UUID> identity(Peer peer) {
-        return peer.heartbeat().life().map(Life::identity);
+        return peer.heartbeat().life().map(DatabaseLineage::identity);
     }
 
     private Health health(Worker worker, long now) {
@@ -94,7 +94,7 @@ public final class Attendance {
 
     /** How this node, whatever it is, does by how long it has been silent. */
     Health health(long silence) {
-        return detector.state(silence, timing.now());
+        return detector.state(silence, timing.nowMillis());
     }
 
     /** Whoever is down now counts as lost, however short its absence. */
@@ -105,7 +105,7 @@ public final class Attendance {
     /** What a planner has to know beside the map. */
     public Situation situation(ClusterMap map) {
         look(map);
-        long now = timing.now();
+        long now = timing.nowMillis();
         WorkerSet up = detector.isSure(now) ? of(map, worker -> isUp(worker, now)) : WorkerSet.empty();
         WorkerSet down = of(map, worker -> downSince.containsKey(worker.identity()));
         WorkerSet lost = of(map, worker -> down.contains(worker.number()) && isLost(worker, map.workers(), up, now));

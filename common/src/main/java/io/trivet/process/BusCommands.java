@@ -4,8 +4,8 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Response.Ordered;
 import io.trivet.cluster.plan.Order;
 import io.trivet.cluster.plan.OrderRefused;
+import io.trivet.core.Scheduler;
 import io.trivet.node.cluster.Roster;
-import io.trivet.register.host.Timing;
 import io.trivet.rest.port.Commands;
 import io.trivet.rest.port.OrderUnknown;
 import io.trivet.rest.port.Unavailable;
@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 final class BusCommands implements Commands {
     private final Desk desk;
     private final Roster roster;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Supplier<Future<Void>> leave;
     private final BooleanSupplier leaving;
 
     /** @param leave prepares this node to be stopped */
-    BusCommands(Desk desk, Roster roster, Timing timing, Supplier<Future<Void>> leave, BooleanSupplier leaving) {
+    BusCommands(Desk desk, Roster roster, Scheduler timing, Supplier<Future<Void>> leave, BooleanSupplier leaving) {
         this.desk = desk;
         this.roster = roster;
         this.timing = timing;

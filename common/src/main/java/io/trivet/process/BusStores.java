@@ -5,10 +5,10 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.rest.port.Cluster;
 import io.trivet.rest.port.Copies;
 import io.trivet.rest.port.Listing.Query;
@@ -30,11 +30,11 @@ final class BusStores implements Stores, Copies {
     private static final int PAGE = 1 << 20;
 
     private final Desk desk;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Cluster cluster;
     private final Directory directory;
 
-    BusStores(Desk desk, Timing timing, Cluster cluster, Directory directory) {
+    BusStores(Desk desk, Scheduler timing, Cluster cluster, Directory directory) {
         this.desk = desk;
         this.timing = timing;
         this.cluster = cluster;
@@ -85,7 +85,7 @@ final class BusStores implements Stores, Copies {
         Promise<WorkerSet> holders = Promise.promise();
         partition(key)
                 .onSuccess(partition -> look(
-                        new Look(key, partition, atLeast, enough, timing.now() + timeoutMillis, holders),
+                        new Look(key, partition, atLeast, enough, timing.nowMillis() + timeoutMillis, holders),
                         WorkerSet.empty()))
                 .onFailure(noMap -> holders.complete(WorkerSet.empty()));
         return holders.future();
@@ -96,7 +96,7 @@ final class BusStores implements Stores, Copies {
 
     private void look(Look look, WorkerSet known) {
         WorkerSet[] found = {known};
-        long left = look.deadline() - timing.now();
+        long left = look.deadline() - timing.nowMillis();
         List<Future<Void>> asked = new ArrayList<>();
         cluster.map().orElseThrow().config(look.partition()).members().minus(known).stream()
                 .forEach(worker -> asked.add(ask(
@@ -112,10 +112,10 @@ final class BusStores implements Stores, Copies {
                         .mapEmpty()));
         Future.join(asked).onComplete(all -> {
             completeIfEnough(look, found[0]);
-            if (timing.now() + ASK_AGAIN >= look.deadline()) {
+            if (timing.nowMillis() + ASK_AGAIN >= look.deadline()) {
                 look.holders().tryComplete(found[0]);
             } else if (!look.holders().future().isComplete()) {
-                timing.after(ASK_AGAIN, () -> look(look, found[0]));
+                timing.schedule(ASK_AGAIN, () -> look(look, found[0]));
             }
         });
     }

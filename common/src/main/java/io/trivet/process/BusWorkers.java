@@ -5,11 +5,11 @@ import io.trivet.bus.NotSent;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.gateway.NeverSent;
 import io.trivet.gateway.Workers;
-import io.trivet.register.host.Timing;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -19,11 +19,11 @@ final class BusWorkers implements Workers {
     private static final long AFTER_DEADLINE = 1_000;
 
     private final Desk desk;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Directory directory;
     private final long mapLimit;
 
-    BusWorkers(Desk desk, Timing timing, Directory directory, long mapLimit) {
+    BusWorkers(Desk desk, Scheduler timing, Directory directory, long mapLimit) {
         this.desk = desk;
         this.timing = timing;
         this.directory = directory;
@@ -31,12 +31,12 @@ final class BusWorkers implements Workers {
     }
 
     @Override
-    public Future<Performed> perform(int worker, Perform send) {
+    public Future<OperationResponse> perform(int worker, OperationRequest send) {
         Optional<String> address = directory.lane(worker, send.partition());
         if (address.isEmpty()) {
             return Future.failedFuture(new NeverSent("worker " + worker + " was not heard of lately"));
         }
-        long limit = send.deadline() - timing.now() + AFTER_DEADLINE;
+        long limit = send.deadlineMillis() - timing.nowMillis() + AFTER_DEADLINE;
         return desk.ask(address.get(), new Question.Operate(send), limit)
                 .map(response -> ((Response.Operated) response).performed())
                 .recover(why -> Future.failedFuture(

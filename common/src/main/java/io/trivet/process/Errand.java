@@ -7,9 +7,9 @@ import io.trivet.bus.Response.Ordered;
 import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.bus.Topics;
 import io.trivet.cluster.plan.Order;
+import io.trivet.core.Scheduler;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -25,17 +25,17 @@ final class Errand {
 
     private final Desk desk;
     private final Roster roster;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Order order;
     private final long deadline;
     private Optional<Ordered> unknown = Optional.empty();
 
-    Errand(Desk desk, Roster roster, Timing timing, Order order, long timeoutMillis) {
+    Errand(Desk desk, Roster roster, Scheduler timing, Order order, long timeoutMillis) {
         this.desk = desk;
         this.roster = roster;
         this.timing = timing;
         this.order = order;
-        this.deadline = timing.now() + timeoutMillis;
+        this.deadline = timing.nowMillis() + timeoutMillis;
     }
 
     /** Never fails: what became of it is in the answer. */
@@ -50,7 +50,7 @@ final class Errand {
     }
 
     private Future<Ordered> give(Peer active) {
-        long limit = Math.min(EACH, deadline - timing.now());
+        long limit = Math.min(EACH, deadline - timing.nowMillis());
         return desk.ask(active.address(Topics.DESK), new Question.CarryOut(order), limit)
                 .map(Ordered.class::cast)
                 .otherwise(cause -> cause instanceof NotSent
@@ -69,9 +69,9 @@ final class Errand {
         if (last.fate() == Fate.UNKNOWN) {
             unknown = Optional.of(last);
         }
-        if (deadline - timing.now() <= BETWEEN_TRIES) {
+        if (deadline - timing.nowMillis() <= BETWEEN_TRIES) {
             return Future.succeededFuture(unknown.orElse(last));
         }
-        return timing.rest(BETWEEN_TRIES).compose(rested -> run());
+        return timing.delay(BETWEEN_TRIES).compose(rested -> run());
     }
 }

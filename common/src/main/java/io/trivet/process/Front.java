@@ -2,6 +2,7 @@ package io.trivet.process;
 
 import io.trivet.bus.Desk;
 import io.trivet.bus.Heartbeat;
+import io.trivet.core.Scheduler;
 import io.trivet.gateway.Gateway;
 import io.trivet.gateway.GatewayRules;
 import io.trivet.gateway.GatewaySettings;
@@ -9,7 +10,6 @@ import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
 import io.trivet.node.telemetry.Health;
 import io.trivet.node.telemetry.Metrics;
-import io.trivet.register.host.Timing;
 import io.trivet.rest.RestApi;
 import io.trivet.rest.Telemetry;
 import io.trivet.rest.port.Ports;
@@ -119,7 +119,7 @@ public final class Front {
     }
 
     private Ports connect() {
-        Timing timing = membership.timing();
+        Scheduler timing = membership.timing();
         BusStores stores = new BusStores(desk, timing, cluster, membership.directory());
         return new Ports(
                 this::submit,
@@ -129,7 +129,7 @@ public final class Front {
                 cluster,
                 new BusCommands(desk, membership.roster(), timing, this::leave, () -> leaving),
                 new Telemetry(health, metrics),
-                timing::wallClock);
+                timing::wallClockMillis);
     }
 
     private HttpServer server() {

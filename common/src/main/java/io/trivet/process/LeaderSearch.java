@@ -1,10 +1,10 @@
 package io.trivet.process;
 
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
 import io.trivet.rest.port.Operations;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class LeaderSearch {
     }
 
     private Future<Result> read(Bytes key, long millis) {
-        return gateway.submit(Submission.of(key, new Action.Get()).within(millis));
+        return gateway.submit(Submission.of(key, new Operation.Action.Get()).within(millis));
     }
 
     private static Map<Integer, Bytes> someKeys(ClusterMap map, Set<Integer> partitions) {

@@ -4,8 +4,7 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response.Listed;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.host.Timing;
-import io.trivet.rest.http.Query;
+import io.trivet.core.Scheduler;
 import io.trivet.rest.port.Cluster;
 import io.trivet.rest.port.Listing;
 import io.trivet.rest.port.Page;
@@ -29,12 +28,12 @@ final class Lister implements Listing {
     private static final long PATIENCE = 400;
 
     private final Desk desk;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Cluster cluster;
     private final Directory directory;
     private final LeaderSearch search;
 
-    Lister(Desk desk, Timing timing, Cluster cluster, Directory directory, LeaderSearch search) {
+    Lister(Desk desk, Scheduler timing, Cluster cluster, Directory directory, LeaderSearch search) {
         this.desk = desk;
         this.timing = timing;
         this.cluster = cluster;
@@ -50,7 +49,7 @@ final class Lister implements Listing {
         }
         List<Integer> all =
                 IntStream.range(0, map.get().partitions().size()).boxed().toList();
-        Round round = new Round(query, timing.now() + query.timeoutMillis());
+        Round round = new Round(query, timing.nowMillis() + query.timeoutMillis());
         round.ask(all, Map.of());
         return round.done.future();
     }
@@ -90,7 +89,7 @@ final class Lister implements Listing {
         private Future<Void> ask(String address, List<Integer> partitions, List<Integer> left) {
             Question listing =
                     new Question.Listing(partitions, query.prefix(), query.after(), query.limit(), query.values());
-            return desk.ask(address, listing, Math.min(patience, deadline - timing.now()))
+            return desk.ask(address, listing, Math.min(patience, deadline - timing.nowMillis()))
                     .onSuccess(response -> {
                         Listed listed = (Listed) response;
                         merging.add(listed);
@@ -106,12 +105,12 @@ final class Lister implements Listing {
         private void goOn(List<Integer> left) {
             if (left.isEmpty()) {
                 done.complete(merging.page());
-            } else if (timing.now() + AGAIN >= deadline) {
+            } else if (timing.nowMillis() + AGAIN >= deadline) {
                 done.fail(new Unavailable(left.size() + " of the partitions have no leader that can list them yet."));
             } else {
                 patience *= 2;
-                search.find(newestMap(), left, deadline - timing.now())
-                        .onSuccess(proven -> timing.after(AGAIN, () -> ask(left, proven)));
+                search.find(newestMap(), left, deadline - timing.nowMillis())
+                        .onSuccess(proven -> timing.schedule(AGAIN, () -> ask(left, proven)));
             }
         }
     }

@@ -9,6 +9,7 @@ import io.trivet.bus.HeartbeatCodec;
 import io.trivet.bus.Relays;
 import io.trivet.bus.Standing;
 import io.trivet.bus.Topics;
+import io.trivet.core.Scheduler;
 import io.trivet.node.NodeSettings;
 import io.trivet.node.cluster.ClusterLink;
 import io.trivet.node.cluster.ClusterSettings;
@@ -16,7 +17,6 @@ import io.trivet.node.cluster.LinkListener;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
 import io.trivet.node.cluster.RosterListener;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -47,7 +47,7 @@ public final class Membership implements LinkListener, RosterListener {
     private final Vertx vertx;
     private final String name;
     private final Context main;
-    private final Timing timing;
+    private final Scheduler timing;
     private final ProcessEnd end;
     private final ClusterSettings cluster;
     private final ClusterLink link;
@@ -62,7 +62,7 @@ public final class Membership implements LinkListener, RosterListener {
     private volatile boolean leaving;
     private boolean strangersTold;
 
-    public Membership(Vertx local, Timing timing, NodeSettings settings, ProcessEnd end) {
+    public Membership(Vertx local, Scheduler timing, NodeSettings settings, ProcessEnd end) {
         this.vertx = local;
         this.name = settings.name();
         this.main = local.getOrCreateContext();
@@ -70,7 +70,7 @@ public final class Membership implements LinkListener, RosterListener {
         this.end = end;
         this.cluster = settings.cluster();
         this.link = new ClusterLink(settings.name(), settings.cluster(), this);
-        this.roster = new Roster(timing::now, SILENT_AFTER, this);
+        this.roster = new Roster(timing::nowMillis, SILENT_AFTER, this);
         this.nodes = new RosterNodes(roster, this::heard);
         this.relays = new Relays(link, nodes, timing, link.memory());
         this.desks = new Desks(relays, DeskSettings.DEFAULT, link.memory());
@@ -79,7 +79,7 @@ public final class Membership implements LinkListener, RosterListener {
     // ---------------------------------------------------------------- before it joins
 
     /** Opens a desk on an event loop, reachable in every session. */
-    public Desk seat(String name, Context context, Timing itsTiming, Supplier<Standing> self, Answering answering) {
+    public Desk seat(String name, Context context, Scheduler itsTiming, Supplier<Standing> self, Answering answering) {
         Desk opened = desks.open(name, itsTiming, task -> context.runOnContext(turn -> task.run()), self, answering);
         link.listen(name, context, opened::receive);
         return opened;
@@ -243,7 +243,7 @@ public final class Membership implements LinkListener, RosterListener {
         return maps;
     }
 
-    public Timing timing() {
+    public Scheduler timing() {
         return timing;
     }
 

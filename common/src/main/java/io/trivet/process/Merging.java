@@ -2,7 +2,7 @@ package io.trivet.process;
 
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.port.Item;
 import io.trivet.rest.port.Listing.Query;
 import io.trivet.rest.port.Page;

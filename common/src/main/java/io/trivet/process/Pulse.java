@@ -4,9 +4,9 @@ import io.trivet.bus.Courier;
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.HeartbeatCodec;
 import io.trivet.bus.Topics;
+import io.trivet.core.Scheduler;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
-import io.trivet.register.host.Timing;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,9 +22,9 @@ final class Pulse {
 
     private final Courier courier;
     private final Roster roster;
-    private final Timing timing;
+    private final Scheduler timing;
 
-    Pulse(Courier courier, Roster roster, Timing timing) {
+    Pulse(Courier courier, Roster roster, Scheduler timing) {
         this.courier = courier;
         this.roster = roster;
         this.timing = timing;
@@ -33,7 +33,7 @@ final class Pulse {
     /** @param heartbeat of this process, while it is in the cluster */
     void start(Supplier<Optional<Heartbeat>> heartbeat) {
         // The next one first: whatever goes wrong with this one, the process is not to fall silent for good.
-        timing.after(EVERY, () -> start(heartbeat));
+        timing.schedule(EVERY, () -> start(heartbeat));
         heartbeat.get().ifPresent(this::tell);
     }
 

@@ -1,10 +1,10 @@
 package io.trivet.process;
 
 import io.trivet.bus.Topics;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
 import io.trivet.process.Membership.OwnLanes;
-import io.trivet.register.Life;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,8 @@ final class RosterDirectory implements Directory {
     @Override
     public Optional<String> desk(UUID identity) {
         return roster.heardLately().stream()
-                .filter(peer -> peer.heartbeat().life().map(Life::identity).equals(Optional.of(identity)))
+                .filter(peer ->
+                        peer.heartbeat().life().map(DatabaseLineage::identity).equals(Optional.of(identity)))
                 .max(Comparator.comparing(Peer::since))
                 .map(peer -> peer.address(Topics.DESK));
     }

@@ -1,6 +1,6 @@
 package io.trivet.process;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -26,7 +26,7 @@ final class WarmUp {
     /** One read from each partition is fast if all are done within this many milliseconds. */
     private static final long FAST = 300;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final BooleanSupplier inCluster;
     private final DoubleSupplier ledShare;
     private final Reader reader;
@@ -40,7 +40,7 @@ final class WarmUp {
     }
 
     /** @param ledShare the share of the partitions that have a leader, from 0 to 1 */
-    WarmUp(Timing timing, BooleanSupplier inCluster, DoubleSupplier ledShare, Reader reader) {
+    WarmUp(Scheduler timing, BooleanSupplier inCluster, DoubleSupplier ledShare, Reader reader) {
         this.timing = timing;
         this.inCluster = inCluster;
         this.ledShare = ledShare;
@@ -49,26 +49,26 @@ final class WarmUp {
 
     void start() {
         if (!inCluster.getAsBoolean()) {
-            timing.after(LOOK_EVERY, this::start);
+            timing.schedule(LOOK_EVERY, this::start);
         } else if (ledShare.getAsDouble() > 0.5) {
             over = true;
         } else {
-            deadline = timing.now() + TIME_LIMIT;
+            deadline = timing.nowMillis() + TIME_LIMIT;
             next();
         }
     }
 
     private void next() {
-        long begun = timing.now();
+        long begun = timing.nowMillis();
         over |= begun >= deadline;
         if (over) {
             return;
         }
         if (ledShare.getAsDouble() < 1) {
-            timing.after(LOOK_EVERY, this::next);
+            timing.schedule(LOOK_EVERY, this::next);
         } else {
             reader.read(reads, deadline - begun).onComplete(read -> {
-                over = reads == MAX_READS && timing.now() - begun <= FAST;
+                over = reads == MAX_READS && timing.nowMillis() - begun <= FAST;
                 reads = Math.min(MAX_READS, 2 * reads);
                 next();
             });

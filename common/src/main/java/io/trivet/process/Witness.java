@@ -1,7 +1,7 @@
 package io.trivet.process;
 
 import io.trivet.bus.Standing;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +13,10 @@ public interface Witness {
     Standing standing();
 
     /** The furthest life that was seen of this database. Fails while that cannot be said for sure. */
-    Future<Optional<Life>> seen(UUID identity);
+    Future<Optional<DatabaseLineage>> seen(UUID identity);
 
     /** A database has lived so far. */
-    void heard(Life life);
+    void heard(DatabaseLineage life);
 
     /** An operator has given these databases up. Only who waits for what others have seen of its own need know. */
     default void givenUp(List<UUID> databases) {}

@@ -1,12 +1,11 @@
 package io.trivet.watch;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Recorded;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,17 +32,17 @@ public record Change(Bytes key, Stamp stamp, Kind kind, Facts facts, Optional<By
 
     /** @param mostBytes a larger value is left out */
     public static Change of(Bytes key, Row row, int mostBytes) {
-        State state = row.state();
-        Optional<Content.Value> content =
-                state.content() instanceof Content.Value value ? Optional.of(value) : Optional.empty();
+        KeyState state = row.state();
+        Optional<KeyState.Content.Value> content =
+                state.content() instanceof KeyState.Content.Value value ? Optional.of(value) : Optional.empty();
         Facts facts = new Facts(
                 state.etag(),
                 state.version(),
                 state.expiresAt(),
                 state.writtenAt(),
-                content.map(Content.Value::type).orElse(""),
+                content.map(KeyState.Content.Value::mediaType).orElse(""),
                 content.map(value -> value.bytes().length()).orElse(0));
-        Optional<Bytes> value = content.map(Content.Value::bytes).filter(bytes -> bytes.length() <= mostBytes);
+        Optional<Bytes> value = content.map(KeyState.Content.Value::bytes).filter(bytes -> bytes.length() <= mostBytes);
         return new Change(key, row.stamp(), kind(row), facts, value);
     }
 
@@ -56,11 +55,11 @@ public record Change(Bytes key, Stamp stamp, Kind kind, Facts facts, Optional<By
     }
 
     /** A tombstone that no operation made was made by the clock. Declines changed nothing. */
-    private static boolean wasDeleted(List<Recorded> operations) {
+    private static boolean wasDeleted(List<RecentOperations.Entry> operations) {
         for (int i = operations.size() - 1; i >= 0; i--) {
-            Reply reply = operations.get(i).reply();
+            WriteReply reply = operations.get(i).reply();
             if (!reply.isDecline()) {
-                return reply.kind() == Reply.Kind.DELETED;
+                return reply.kind() == WriteReply.Kind.DELETED;
             }
         }
         return false;

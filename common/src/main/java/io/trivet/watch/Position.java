@@ -1,6 +1,6 @@
 package io.trivet.watch;
 
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
 
 /**
  * How far a partition's changes have been told: all that was chosen under ballots below this one, and of what was

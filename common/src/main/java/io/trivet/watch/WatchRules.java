@@ -1,7 +1,7 @@
 package io.trivet.watch;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Stamp;
 
 /**
  * The decisions on which it rests that nothing is told too early and nothing is left out, each a line. Tests override

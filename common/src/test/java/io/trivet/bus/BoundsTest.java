@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Clerks.Patient;
 import io.trivet.bus.DeskCounters.Count;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Outcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,13 +130,13 @@ class BoundsTest {
         for (int i = 0; i < 4; i++) {
             gateway.ask(busy, new Question.Ping());
         }
-        Future<Response> operation = gateway.ask(busy, Clerks.put(gateway.time.now() + 500));
+        Future<Response> operation = gateway.ask(busy, Clerks.put(gateway.time.nowMillis() + 500));
         Future<Response> member = gateway.ask(busy, Clerks.confirm());
         Future<Response> other = gateway.ask(busy, new Question.NewestMap());
         town.pass(10);
 
         Response.Operated operated = (Response.Operated) operation.result();
-        assertEquals(NotTaken.because(Reason.OVERLOADED), operated.performed().outcome());
+        assertEquals(Rejected.because(Reason.OVERLOADED), operated.performed().outcome());
         assertFalse(member.isComplete());
         assertInstanceOf(PeerFailed.class, other.cause());
         assertEquals(3, busy.count(Count.OVERLOADED));

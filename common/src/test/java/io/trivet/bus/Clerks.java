@@ -1,23 +1,20 @@
 package io.trivet.bus;
 
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -37,15 +34,15 @@ final class Clerks {
         if (question instanceof Question.Stored stored) {
             return new Response.Found(Optional.of(row(stored.key().length(), stored.key())));
         }
-        if (question instanceof Question.OfMember member && member.request() instanceof Request.Accept accept) {
-            return new Response.OfMember(new Answer.Accepted(
+        if (question instanceof Question.OfMember member && member.request() instanceof ReplicaRequest.Accept accept) {
+            return new Response.OfMember(new ReplicaResponse.Accepted(
                     accept.entries().stream().map(entry -> true).toList()));
         }
         if (question instanceof Question.OfMember) {
-            return new Response.OfMember(new Answer.Confirmed(List.of()));
+            return new Response.OfMember(new ReplicaResponse.Confirmed(List.of()));
         }
         if (question instanceof Question.Operate) {
-            return new Response.Operated(new Performed(NotTaken.notLeader(2), 5));
+            return new Response.Operated(new OperationResponse(Rejected.notLeader(2), 5));
         }
         return new Response.Ok();
     }
@@ -67,27 +64,30 @@ final class Clerks {
     }
 
     static Question confirm() {
-        return new Question.OfMember(new Request.Confirm(List.of(new Request.Held(0, Ballot.of(1, 1, 1)))));
+        return new Question.OfMember(
+                new ReplicaRequest.Confirm(List.of(new ReplicaRequest.PartitionBallot(0, Ballot.of(1, 1, 1)))));
     }
 
     static Question accept(int bytes) {
         Row row = row(1, Bytes.of(new byte[bytes]));
         return new Question.OfMember(
-                new Request.Accept(0, Ballot.of(1, 1, 1), List.of(new Entry(Bytes.utf8("key"), row))));
+                new ReplicaRequest.Accept(0, Ballot.of(1, 1, 1), List.of(new Row.Entry(Bytes.utf8("key"), row))));
     }
 
     static Question.Operate put(long deadline) {
         OperationId id = OperationId.of(1_700_000_000_000L, 1, 1);
-        Action action = new Action.Put(Bytes.utf8("value"), "text/plain", Action.FOREVER);
-        Operation operation = new Operation(id, Bytes.utf8("key"), action, Condition.NONE, 1, 2, OperationId.NONE);
-        return new Question.Operate(new Perform(0, operation, false, false, deadline, 1));
+        Operation.Action action = new Operation.Action.Put(Bytes.utf8("value"), "text/plain", Operation.Action.NO_TTL);
+        Operation operation = new Operation(id, Bytes.utf8("key"), action, Precondition.NONE, 1, 2, OperationId.NONE);
+        return new Question.Operate(new OperationRequest(0, operation, false, false, deadline, 1));
     }
 
     static Row row(long step, Bytes value) {
         Stamp stamp = new Stamp(Ballot.of(1, 1, 1), step);
-        Clock clock = Clock.NONE.tick(Clock.LOCAL);
-        Content content = new Content.Value(value, "text/plain");
-        return new Row(stamp, new State(content, stamp, 1, State.NEVER, 1_700_000_000_000L, clock, Recent.NONE));
+        VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL);
+        KeyState.Content content = new KeyState.Content.Value(value, "text/plain");
+        return new Row(
+                stamp,
+                new KeyState(content, stamp, 1, KeyState.NEVER, 1_700_000_000_000L, clock, RecentOperations.NONE));
     }
 
     /** Keeps all that it is asked and told, and answers when the test says so. */

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Clerks.Patient;
 import io.trivet.bus.DeskCounters.Count;
-import io.trivet.register.Life;
-import io.trivet.register.message.Answer;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.Future;
 import io.vertx.core.impl.future.FutureBase;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ class DeskTest {
 
     @Test
     void eachParcelSaysHowItsSenderStands() {
-        Life life = new Life(new UUID(1, 2), 3, 4, 5, 6);
+        DatabaseLineage life = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
         Standing standing = new Standing(Optional.of(life), 7);
         asker.standing = () -> standing;
         there.seat("lane0", patient);
@@ -77,7 +77,7 @@ class DeskTest {
 
     @Test
     void whoAnswersIsHeardBeforeItsAnswers() {
-        Life life = new Life(new UUID(1, 2), 3, 4, 5, 6);
+        DatabaseLineage life = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
         Seat other = there.seat("lane0", Clerks::answers);
         Standing standing = new Standing(Optional.of(life), 7);
         other.standing = () -> standing;
@@ -146,7 +146,7 @@ class DeskTest {
         Future<Response> accepted = asker.ask(other, Clerks.accept(1));
         town.pass(10);
         patient.answers.get(0).complete(new Response.Ok());
-        patient.answers.get(1).complete(new Response.OfMember(new Answer.Accepted(List.of())));
+        patient.answers.get(1).complete(new Response.OfMember(new ReplicaResponse.Accepted(List.of())));
         town.pass(10);
 
         assertFalse(map.isComplete() || accepted.isComplete());
@@ -170,18 +170,18 @@ class DeskTest {
     @Test
     void anOperationArrivesWithTheTimeThatIsLeftOnTheClockOfWhoeverGetsIt() {
         Seat other = there.seat("lane0", patient);
-        asker.ask(other, Clerks.put(asker.time.now() + 300));
+        asker.ask(other, Clerks.put(asker.time.nowMillis() + 300));
         town.pass(1);
 
         Question.Operate arrived = (Question.Operate) patient.questions.get(0);
-        assertEquals(other.time.now() + 300, arrived.perform().deadline());
-        assertEquals(Clerks.put(arrived.perform().deadline()), arrived);
+        assertEquals(other.time.nowMillis() + 300, arrived.perform().deadlineMillis());
+        assertEquals(Clerks.put(arrived.perform().deadlineMillis()), arrived);
     }
 
     @Test
     void anOperationWithoutTimeIsNotSent() {
         Seat other = there.seat("lane0", patient);
-        Future<Response> answer = asker.ask(other, Clerks.put(asker.time.now()));
+        Future<Response> answer = asker.ask(other, Clerks.put(asker.time.nowMillis()));
         town.pass(10);
 
         assertInstanceOf(NotSent.class, answer.cause());

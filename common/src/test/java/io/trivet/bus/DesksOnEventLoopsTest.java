@@ -3,8 +3,8 @@ package io.trivet.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.trivet.core.Scheduler;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -84,25 +84,25 @@ class DesksOnEventLoopsTest {
         }
     }
 
-    private record LoopTiming(Vertx vertx, Context context) implements Timing {
+    private record LoopTiming(Vertx vertx, Context context) implements Scheduler {
         @Override
-        public long now() {
+        public long nowMillis() {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         }
 
         @Override
-        public long wallClock() {
+        public long wallClockMillis() {
             return System.currentTimeMillis();
         }
 
         @Override
-        public Cancellable after(long millis, Runnable task) {
+        public Cancellable schedule(long millis, Runnable task) {
             long timer = vertx.setTimer(Math.max(1, millis), fired -> task.run());
             return () -> vertx.cancelTimer(timer);
         }
 
         @Override
-        public void endOfTurn(Runnable task) {
+        public void runAtEndOfTurn(Runnable task) {
             context.runOnContext(turn -> task.run());
         }
     }

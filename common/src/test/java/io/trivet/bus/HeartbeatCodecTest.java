@@ -9,7 +9,7 @@ import io.trivet.bus.Heartbeat.Role;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.bus.wire.Damage;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -3,7 +3,7 @@ package io.trivet.bus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;

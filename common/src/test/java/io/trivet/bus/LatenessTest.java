@@ -73,20 +73,20 @@ class LatenessTest {
         Patient patient = new Patient();
         Seat frozen = town.house("w2").seat("lane0", patient);
         Seat gateway = town.house("w1").seat("desk", Clerks::answers);
-        gateway.ask(frozen, Clerks.put(gateway.time.now() + 300));
+        gateway.ask(frozen, Clerks.put(gateway.time.nowMillis() + 300));
         town.pass(10);
 
         frozen.time.pause(town.time.now() + 60_000);
-        gateway.ask(frozen, Clerks.put(gateway.time.now() + 5_000));
+        gateway.ask(frozen, Clerks.put(gateway.time.nowMillis() + 5_000));
         gateway.ask(frozen, Clerks.confirm());
         town.pass(58_000);
-        gateway.ask(frozen, Clerks.put(gateway.time.now() + 5_000));
+        gateway.ask(frozen, Clerks.put(gateway.time.nowMillis() + 5_000));
         town.pass(3_000);
 
         assertEquals(3, patient.questions.size());
         assertEquals(Clerks.confirm(), patient.questions.get(1));
         Question.Operate recent = (Question.Operate) patient.questions.get(2);
-        assertTrue(recent.perform().deadline() <= frozen.time.now() + 2_001, "what it waited for is gone");
+        assertTrue(recent.perform().deadlineMillis() <= frozen.time.nowMillis() + 2_001, "what it waited for is gone");
         assertEquals(1, frozen.count(Count.LATE));
     }
 

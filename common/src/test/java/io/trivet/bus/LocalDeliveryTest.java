@@ -70,7 +70,7 @@ class LocalDeliveryTest {
 
     @Test
     void theDeadlineOfAnOperationStays() {
-        Question.Operate put = Clerks.put(asker.time.now() + 300);
+        Question.Operate put = Clerks.put(asker.time.nowMillis() + 300);
         asker.ask(Topics.here("lane0"), put);
         town.pass(1);
 
@@ -80,7 +80,7 @@ class LocalDeliveryTest {
     @Test
     void whatALaneTookUpTooLateIsDropped() {
         lane.time.pause(town.time.now() + 500);
-        asker.ask(Topics.here("lane0"), Clerks.put(asker.time.now() + 300));
+        asker.ask(Topics.here("lane0"), Clerks.put(asker.time.nowMillis() + 300));
         asker.ask(Topics.here("lane0"), Clerks.confirm());
         town.pass(600);
 

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.wire.Damage;
 import io.trivet.bus.wire.WireWriter;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Condition.Match;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition.Match;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Random;
@@ -40,10 +40,10 @@ class ParcelCodecTest {
 
         assertEquals(kinds(Question.class), kinds(samples.questions()));
         assertEquals(kinds(Response.class), kinds(samples.responses()));
-        assertEquals(kinds(Request.class), kinds(samples.requests()));
-        assertEquals(kinds(Answer.class), kinds(samples.answers()));
-        assertEquals(kinds(Outcome.class), kinds(samples.outcomes()));
-        assertEquals(kinds(Action.class), kinds(samples.actions()));
+        assertEquals(kinds(ReplicaRequest.class), kinds(samples.requests()));
+        assertEquals(kinds(ReplicaResponse.class), kinds(samples.answers()));
+        assertEquals(kinds(OperationOutcome.class), kinds(samples.outcomes()));
+        assertEquals(kinds(Operation.Action.class), kinds(samples.actions()));
         assertEquals(kinds(Match.class), kinds(samples.matches()));
     }
 

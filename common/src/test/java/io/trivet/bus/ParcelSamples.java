@@ -8,7 +8,7 @@ import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.cluster.plan.Order;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Stamp;
 import io.trivet.watch.Change;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Poll;

@@ -2,8 +2,8 @@ package io.trivet.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Performed;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class AttemptTimeTest {
     void soDoesSilenceWhereMostAreSilent() {
         Shared shared = new Shared(
                 1, GatewaySettings.DEFAULTS, new GatewayRules(), stage.timing, new Random(1)::nextLong, stage);
-        Sent sent = new Sent(new Route(0, false), false, 0, 1, stage.timing.now());
+        Sent sent = new Sent(new Route(0, false), false, 0, 1, stage.timing.nowMillis());
         stage.pass(Stage.LONGEST_ATTEMPT);
         IntStream.range(0, 32).forEach(i -> shared.waited(sent));
         assertEquals(3 * Stage.LONGEST_ATTEMPT, shared.attemptTime.millis(false));
@@ -75,8 +75,8 @@ class AttemptTimeTest {
 
     private void learn(Shared shared, boolean takeover) {
         for (int i = 0; i < 100; i++) {
-            Sent sent = new Sent(new Route(0, takeover), false, 0, 1, stage.timing.now());
-            shared.learn(sent, new Performed(new Outcome.Done(Stage.CREATED), 0));
+            Sent sent = new Sent(new Route(0, takeover), false, 0, 1, stage.timing.nowMillis());
+            shared.learn(sent, new OperationResponse(new OperationOutcome.Done(Stage.CREATED), 0));
         }
     }
 }

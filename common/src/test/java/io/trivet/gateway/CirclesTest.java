@@ -3,7 +3,7 @@ package io.trivet.gateway;
 import static io.trivet.gateway.Stage.PUT;
 import static io.trivet.gateway.Stage.TAKEOVER_ATTEMPT;
 
-import io.trivet.register.message.Outcome.NotTaken;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class CirclesTest {
     @Test
     void aDenialWithoutAHintThenLeadsToTheNextVoter() {
         stage.pass(PAUSES.shortest());
-        stage.last().notLeader(NotTaken.NO_HINT);
+        stage.last().notLeader(Rejected.NO_HINT);
         stage.pass(PAUSES.longest());
         stage.last().assertIs(2, false, true);
     }

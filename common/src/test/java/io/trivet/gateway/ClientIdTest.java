@@ -7,10 +7,10 @@ import static io.trivet.gateway.Stage.assertNothingHappened;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.OperationId;
 import io.trivet.gateway.Result.Reason;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.OperationId;
 import io.vertx.core.Future;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class ClientIdTest {
     private final Stage stage = new Stage();
 
     private Future<Result> submitMadeAt(long offset) {
-        return stage.gateway.submit(PUT.under(OperationId.of(stage.timing.wallClock() + offset, 3, 4)));
+        return stage.gateway.submit(PUT.under(OperationId.of(stage.timing.wallClockMillis() + offset, 3, 4)));
     }
 
     @Test
@@ -58,7 +58,8 @@ class ClientIdTest {
             if (!end.isComplete()) {
                 stage.last()
                         .answer()
-                        .complete(new Performed(new Outcome.Done(Stage.CREATED), stage.timing.wallClock() + ahead));
+                        .complete(new OperationResponse(
+                                new OperationOutcome.Done(Stage.CREATED), stage.timing.wallClockMillis() + ahead));
             }
         } while (end.result() instanceof Result.Done && ahead < 3_600_000);
         assertNothingHappened(Reason.ID_FROM_THE_FUTURE, end);
@@ -84,8 +85,8 @@ class ClientIdTest {
     @Test
     void howFarItIsAheadIsByTheIdClockAndHowOldItIsByTheWallClock() {
         stage.gateway.submit(PUT);
-        long told = stage.timing.wallClock() + 100_000;
-        stage.last().answer().complete(new Performed(new Outcome.Done(Stage.CREATED), told));
+        long told = stage.timing.wallClockMillis() + 100_000;
+        stage.last().answer().complete(new OperationResponse(new OperationOutcome.Done(Stage.CREATED), told));
         submitMadeAt(100_000 + IDS.clientLead());
         stage.assertSends(2);
         submitMadeAt(0);
@@ -102,7 +103,7 @@ class ClientIdTest {
 
     @Test
     void oneSubmittedTwiceAtOnceIsCountedTwice() {
-        OperationId id = OperationId.of(stage.timing.wallClock(), 1, 1);
+        OperationId id = OperationId.of(stage.timing.wallClockMillis(), 1, 1);
         stage.gateway.submit(PUT.under(id));
         stage.gateway.submit(PUT.under(id));
         assertEquals(2, stage.gateway.inFlight());

@@ -11,7 +11,7 @@ import static io.trivet.gateway.Stage.assertUnknown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.message.Outcome;
+import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class DeadlineTest {
     void aReadIsNeverUnknown() {
         Future<Result> end = stage.gateway.submit(GET);
         stage.pass(LONGEST_ATTEMPT);
-        stage.last().answer(new Outcome.Unknown());
+        stage.last().answer(new OperationOutcome.Unknown());
         stage.pass(TIMEOUT);
         assertNothingHappened(Result.Reason.DEADLINE, end);
     }
@@ -41,9 +41,9 @@ class DeadlineTest {
     @Test
     void aWriteOfWhichEverySendWasNotTakenDidNotHappen() {
         Future<Result> end = stage.gateway.submit(PUT.within(100));
-        stage.last().notTaken(Outcome.Reason.LATE);
+        stage.last().notTaken(OperationOutcome.Reason.DEADLINE_EXCEEDED);
         stage.pass(50);
-        stage.last().notTaken(Outcome.Reason.LATE);
+        stage.last().notTaken(OperationOutcome.Reason.DEADLINE_EXCEEDED);
         while (!end.isComplete()) {
             stage.pass(1);
             stage.last().answer().tryFail(new NeverSent("gone"));
@@ -57,7 +57,7 @@ class DeadlineTest {
         int answered = 0;
         while (!end.isComplete()) {
             for (; answered < stage.sends.size(); answered++) {
-                stage.send(answered).notTaken(Outcome.Reason.OVERLOADED);
+                stage.send(answered).notTaken(OperationOutcome.Reason.OVERLOADED);
             }
             stage.pass(1);
         }
@@ -68,7 +68,7 @@ class DeadlineTest {
     @Test
     void overloadedOnceIsForgivenWhenARetrySucceeds() {
         Future<Result> end = stage.gateway.submit(PUT);
-        stage.last().notTaken(Outcome.Reason.OVERLOADED);
+        stage.last().notTaken(OperationOutcome.Reason.OVERLOADED);
         stage.assertSends(1);
         stage.pass(GatewaySettings.Pauses.DEFAULTS.shortest());
         stage.last().assertIs(0, false, false);
@@ -79,7 +79,7 @@ class DeadlineTest {
     @Test
     void theClientsTimeoutIsTheDeadlineThatWorkersSee() {
         stage.gateway.submit(PUT.within(300));
-        assertEquals(stage.timing.now() + 300, stage.last().message().deadline());
+        assertEquals(stage.timing.nowMillis() + 300, stage.last().message().deadlineMillis());
     }
 
     @Test

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.OperationId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,11 +74,15 @@ class EveryOperationEndsTest {
             case 0 -> send.fail(new IllegalStateException("lost"));
             case 1 -> send.fail(new NeverSent("lost"));
             case 2, 3 -> send.notLeader(random.nextInt(5) - 1);
-            case 4 -> send.notTaken(Outcome.Reason.values()[random.nextInt(4)]);
-            case 5 -> send.tooOld(OperationId.of(stage.timing.wallClock(), random.nextLong(), 0));
-            case 6 -> send.answer(new Outcome.Unknown());
-            case 7 -> send.answer(read ? new Outcome.Found(Optional.empty()) : new Outcome.Done(Stage.REFUSED));
-            default -> send.answer(read ? new Outcome.Found(Optional.empty()) : new Outcome.Done(Stage.CREATED));
+            case 4 -> send.notTaken(OperationOutcome.Reason.values()[random.nextInt(4)]);
+            case 5 -> send.tooOld(OperationId.of(stage.timing.wallClockMillis(), random.nextLong(), 0));
+            case 6 -> send.answer(new OperationOutcome.Unknown());
+            case 7 ->
+                send.answer(
+                        read ? new OperationOutcome.Found(Optional.empty()) : new OperationOutcome.Done(Stage.REFUSED));
+            default ->
+                send.answer(
+                        read ? new OperationOutcome.Found(Optional.empty()) : new OperationOutcome.Done(Stage.CREATED));
         }
     }
 
@@ -91,20 +95,22 @@ class EveryOperationEndsTest {
                 sends.stream().filter(EveryOperationEndsTest::mayHaveBeenTaken).toList();
         assertFalse(result instanceof Result.DidNotHappen && !open.isEmpty(), "a lie: " + result);
         assertTrue(open.stream().map(Stage.Send::id).distinct().count() <= 1, "two ids, both perhaps applied");
-        open.stream().skip(1).forEach(later -> assertTrue(later.message().marked(), "an unmarked retry"));
+        open.stream().skip(1).forEach(later -> assertTrue(later.message().mayBeDuplicate(), "an unmarked retry"));
         if (result instanceof Result.Done done && done.reply().isDecline() && open.size() > 1) {
             assertTrue(open.stream().anyMatch(EveryOperationEndsTest::isRecorded), "a decline that was not recorded");
         }
     }
 
     private static boolean isRecorded(Stage.Send send) {
-        Future<Performed> answer = send.answer().future();
-        return send.message().marked() && answer.succeeded() && answer.result().outcome() instanceof Outcome.Done;
+        Future<OperationResponse> answer = send.answer().future();
+        return send.message().mayBeDuplicate()
+                && answer.succeeded()
+                && answer.result().outcome() instanceof OperationOutcome.Done;
     }
 
     private static boolean mayHaveBeenTaken(Stage.Send send) {
-        Future<Performed> answer = send.answer().future();
+        Future<OperationResponse> answer = send.answer().future();
         boolean neverSent = answer.failed() && answer.cause() instanceof NeverSent;
-        return !neverSent && !(answer.succeeded() && answer.result().outcome() instanceof NotTaken);
+        return !neverSent && !(answer.succeeded() && answer.result().outcome() instanceof Rejected);
     }
 }

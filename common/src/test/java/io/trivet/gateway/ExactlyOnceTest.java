@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trivet.register.message.Outcome;
+import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,13 +39,13 @@ class ExactlyOnceTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = Outcome.Reason.class,
+            value = OperationOutcome.Reason.class,
             names = {"NOT_LEADER", "STALE_MAP", "OVERLOADED", "LATE"})
-    void aSendThatWasNotTakenDoesNotCountForMarking(Outcome.Reason reason) {
+    void aSendThatWasNotTakenDoesNotCountForMarking(OperationOutcome.Reason reason) {
         stage.gateway.submit(PUT);
         stage.last().notTaken(reason);
         stage.pass(GatewaySettings.DEFAULTS.mapFetchTimeout());
-        assertFalse(stage.send(1).message().marked());
+        assertFalse(stage.send(1).message().mayBeDuplicate());
     }
 
     @Test
@@ -74,7 +74,7 @@ class ExactlyOnceTest {
     @Test
     void anUnknownOutcomeCountsAsUnansweredFromThenOn() {
         stage.gateway.submit(PUT);
-        stage.last().answer(new Outcome.Unknown());
+        stage.last().answer(new OperationOutcome.Unknown());
         stage.last().assertIs(0, true, false);
     }
 
@@ -119,7 +119,7 @@ class ExactlyOnceTest {
     void aDeclineIsPassedOnWhenTheOtherSendWasNotTaken() {
         Future<Result> end = stage.gateway.submit(PUT);
         stage.pass(LONGEST_ATTEMPT);
-        stage.send(1).notTaken(Outcome.Reason.OVERLOADED);
+        stage.send(1).notTaken(OperationOutcome.Reason.OVERLOADED);
         stage.send(0).done(REFUSED);
         assertEndsWith(REFUSED, end);
     }
@@ -139,7 +139,7 @@ class ExactlyOnceTest {
     void aReadIsAnsweredByAnySend() {
         Future<Result> end = stage.gateway.submit(GET);
         stage.pass(LONGEST_ATTEMPT);
-        stage.send(0).answer(new Outcome.Found(Optional.empty()));
+        stage.send(0).answer(new OperationOutcome.Found(Optional.empty()));
         assertInstanceOf(Result.Found.class, end.result());
     }
 

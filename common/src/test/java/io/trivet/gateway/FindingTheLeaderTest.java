@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.vertx.core.Future;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,9 +45,9 @@ class FindingTheLeaderTest {
     void withoutAHintThePrimaryIsAskedAndThenTheNextVoterIsToTakeOver() {
         stage.heardThatLeads(2, 1);
         stage.gateway.submit(PUT);
-        stage.last().notLeader(NotTaken.NO_HINT);
+        stage.last().notLeader(Rejected.NO_HINT);
         stage.last().assertIs(0, false, false);
-        stage.last().notLeader(NotTaken.NO_HINT);
+        stage.last().notLeader(Rejected.NO_HINT);
         stage.last().assertIs(1, false, true);
     }
 
@@ -89,7 +89,7 @@ class FindingTheLeaderTest {
     @Test
     void aStaleMapIsFetchedAndTheOperationSentAgain() {
         stage.gateway.submit(PUT);
-        stage.last().notTaken(Outcome.Reason.STALE_MAP);
+        stage.last().notTaken(OperationOutcome.Reason.STALE_MAP);
         stage.assertSends(1);
         stage.mapQuestions.get(0).complete(newer(1));
         stage.last().assertIs(1, false, false);
@@ -99,7 +99,7 @@ class FindingTheLeaderTest {
     @Test
     void aMapThatCannotBeHadDelaysAnOperationOnly() {
         stage.gateway.submit(PUT);
-        stage.last().notTaken(Outcome.Reason.STALE_MAP);
+        stage.last().notTaken(OperationOutcome.Reason.STALE_MAP);
         stage.pass(GatewaySettings.DEFAULTS.mapFetchTimeout());
         stage.assertSends(2);
     }
@@ -108,8 +108,8 @@ class FindingTheLeaderTest {
     void oneQuestionForTheMapServesAllWhoWait() {
         stage.gateway.submit(PUT);
         stage.gateway.submit(PUT);
-        stage.send(0).notTaken(Outcome.Reason.STALE_MAP);
-        stage.send(1).notTaken(Outcome.Reason.STALE_MAP);
+        stage.send(0).notTaken(OperationOutcome.Reason.STALE_MAP);
+        stage.send(1).notTaken(OperationOutcome.Reason.STALE_MAP);
         assertEquals(1, stage.mapQuestions.size());
         stage.gateway.see(newer(1));
         stage.assertSends(4);

@@ -3,7 +3,7 @@ package io.trivet.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.OperationId;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -21,25 +21,25 @@ class IdClockTest {
             assertTrue(next.isAbove(last) && next.isVersion7());
             last = next;
         }
-        assertEquals(timing.wallClock(), last.time());
+        assertEquals(timing.wallClockMillis(), last.timeMillis());
     }
 
     @Test
     void idsRiseWhereTheRandomBitsOfAMillisecondAreUsedUp() {
-        OperationId highest = OperationId.of(timing.wallClock(), -1, -1);
+        OperationId highest = OperationId.of(timing.wallClockMillis(), -1, -1);
         OperationId next = clock.nextAbove(highest);
         assertTrue(next.isAbove(highest));
-        assertEquals(highest.time() + 1, next.time());
+        assertEquals(highest.timeMillis() + 1, next.timeMillis());
     }
 
     @Test
     void anIdFarAheadConcernsItsKeyAlone() {
-        OperationId far = OperationId.of(timing.wallClock() + 7 * HOUR, 1, 2);
-        clock.told(far.time());
+        OperationId far = OperationId.of(timing.wallClockMillis() + 7 * HOUR, 1, 2);
+        clock.told(far.timeMillis());
         assertTrue(clock.nextAbove(far).isAbove(far));
         assertTrue(clock.nextAbove(far).isAbove(far));
         OperationId other = clock.next();
-        assertTrue(other.time() < timing.wallClock() + HOUR / 2);
+        assertTrue(other.timeMillis() < timing.wallClockMillis() + HOUR / 2);
         assertTrue(clock.next().isAbove(other));
     }
 
@@ -48,16 +48,16 @@ class IdClockTest {
         OperationId before = clock.next();
         timing.setBack(2 * HOUR);
         OperationId after = clock.next();
-        assertTrue(after.time() < before.time() - HOUR);
+        assertTrue(after.timeMillis() < before.timeMillis() - HOUR);
         assertTrue(clock.next().isAbove(after));
     }
 
     @Test
     void theClockNeverRunsBehindATimeItWasTold() {
-        clock.told(timing.wallClock() + 700);
-        clock.told(timing.wallClock() + 300);
-        assertEquals(timing.wallClock() + 700, clock.next().time());
+        clock.told(timing.wallClockMillis() + 700);
+        clock.told(timing.wallClockMillis() + 300);
+        assertEquals(timing.wallClockMillis() + 700, clock.next().timeMillis());
         timing.pass(1_000);
-        assertEquals(timing.wallClock(), clock.next().time());
+        assertEquals(timing.wallClockMillis(), clock.next().timeMillis());
     }
 }

@@ -10,16 +10,16 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -31,14 +31,14 @@ import java.util.stream.IntStream;
 
 /** A gateway before workers 0, 1 and 2, which answer what the test says when it says so. Worker 0 is the primary. */
 final class Stage implements Workers {
-    static final Reply CREATED = new Reply(Reply.Kind.CREATED, new Stamp(Ballot.of(1, 1, 0), 1), 1, 0);
-    static final Reply REFUSED = new Reply(Reply.Kind.PRECONDITION_FAILED, Stamp.NONE, 0, 0);
+    static final WriteReply CREATED = new WriteReply(WriteReply.Kind.CREATED, new Stamp(Ballot.of(1, 1, 0), 1), 1, 0);
+    static final WriteReply REFUSED = new WriteReply(WriteReply.Kind.PRECONDITION_FAILED, Stamp.NONE, 0, 0);
     static final long LONGEST_ATTEMPT = GatewaySettings.Attempts.DEFAULTS.longest();
     static final long TAKEOVER_ATTEMPT = LONGEST_ATTEMPT + GatewaySettings.Attempts.DEFAULTS.takeover();
     static final long TIMEOUT = GatewaySettings.DEFAULTS.defaultTimeout();
-    static final Submission PUT =
-            Submission.of(Bytes.utf8("k"), new Action.Put(Bytes.utf8("v"), "text/plain", Action.FOREVER));
-    static final Submission GET = Submission.of(Bytes.utf8("k"), new Action.Get());
+    static final Submission PUT = Submission.of(
+            Bytes.utf8("k"), new Operation.Action.Put(Bytes.utf8("v"), "text/plain", Operation.Action.NO_TTL));
+    static final Submission GET = Submission.of(Bytes.utf8("k"), new Operation.Action.Get());
     static final ClusterMap MAP = map(0, PartitionConfig.of(1, WorkerSet.of(0, 1, 2)));
 
     final VirtualTiming timing = new VirtualTiming();
@@ -63,8 +63,8 @@ final class Stage implements Workers {
     }
 
     @Override
-    public Future<Performed> perform(int worker, Perform send) {
-        sends.add(new Send(worker, send, timing.now(), Promise.promise()));
+    public Future<OperationResponse> perform(int worker, OperationRequest send) {
+        sends.add(new Send(worker, send, timing.nowMillis(), Promise.promise()));
         return last().answer.future();
     }
 
@@ -103,7 +103,7 @@ final class Stage implements Workers {
         assertEquals(expected, sends.size());
     }
 
-    static void assertEndsWith(Reply reply, Future<Result> end) {
+    static void assertEndsWith(WriteReply reply, Future<Result> end) {
         assertTrue(end.isComplete());
         assertEquals(reply, assertInstanceOf(Result.Done.class, end.result()).reply());
     }
@@ -125,25 +125,25 @@ final class Stage implements Workers {
     }
 
     /** A send that a worker has got, and how it answers. */
-    record Send(int worker, Perform message, long at, Promise<Performed> answer) {
-        void done(Reply reply) {
-            answer(new Outcome.Done(reply));
+    record Send(int worker, OperationRequest message, long at, Promise<OperationResponse> answer) {
+        void done(WriteReply reply) {
+            answer(new OperationOutcome.Done(reply));
         }
 
-        void notTaken(Outcome.Reason reason) {
-            answer(NotTaken.because(reason));
+        void notTaken(OperationOutcome.Reason reason) {
+            answer(Rejected.because(reason));
         }
 
         void notLeader(int hint) {
-            answer(NotTaken.notLeader(hint));
+            answer(Rejected.notLeader(hint));
         }
 
         void tooOld(OperationId newest) {
-            answer(NotTaken.tooOld(newest));
+            answer(Rejected.tooOld(newest));
         }
 
-        void answer(Outcome outcome) {
-            answer.complete(new Performed(outcome, 0));
+        void answer(OperationOutcome outcome) {
+            answer.complete(new OperationResponse(outcome, 0));
         }
 
         void fail(RuntimeException why) {
@@ -157,7 +157,7 @@ final class Stage implements Workers {
         void assertIs(int expectedWorker, boolean marked, boolean takeover) {
             assertEquals(
                     "worker " + expectedWorker + " marked " + marked + " takeover " + takeover,
-                    "worker " + worker + " marked " + message.marked() + " takeover " + message.takeover());
+                    "worker " + worker + " marked " + message.mayBeDuplicate() + " takeover " + message.failover());
         }
     }
 }

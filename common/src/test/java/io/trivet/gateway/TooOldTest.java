@@ -10,15 +10,15 @@ import static io.trivet.gateway.Stage.assertUnknown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.message.Outcome;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.data.OperationId;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
 /** Ids that a worker does not take. */
 class TooOldTest {
     private final Stage stage = new Stage();
-    private final OperationId newest = OperationId.of(stage.timing.wallClock() + 5_000, 0, 0);
+    private final OperationId newest = OperationId.of(stage.timing.wallClockMillis() + 5_000, 0, 0);
 
     @Test
     void anOperationThatWasNeverTakenGetsANewIdAboveTheOneNamed() {
@@ -74,14 +74,14 @@ class TooOldTest {
     @Test
     void afterAnUnknownOutcomeTheIdIsKeptAndTheOutcomeIsUnknown() {
         Future<Result> end = stage.gateway.submit(PUT);
-        stage.last().answer(new Outcome.Unknown());
+        stage.last().answer(new OperationOutcome.Unknown());
         stage.last().tooOld(newest);
         assertUnknown(end);
     }
 
     @Test
     void aClientsIdIsNeverReplacedAndNothingWasDoneUnderIt() {
-        Future<Result> end = stage.gateway.submit(PUT.under(OperationId.of(stage.timing.wallClock(), 1, 2)));
+        Future<Result> end = stage.gateway.submit(PUT.under(OperationId.of(stage.timing.wallClockMillis(), 1, 2)));
         stage.last().tooOld(newest);
         assertNothingHappened(Result.Reason.ID_TOO_OLD, end);
         stage.assertSends(1);
@@ -101,7 +101,7 @@ class TooOldTest {
     @Test
     void anIdFromTheFutureEndsTheOperation() {
         Future<Result> end = stage.gateway.submit(PUT);
-        stage.last().notTaken(Outcome.Reason.FROM_THE_FUTURE);
+        stage.last().notTaken(OperationOutcome.Reason.ID_IN_FUTURE);
         assertNothingHappened(Result.Reason.ID_FROM_THE_FUTURE, end);
     }
 
@@ -109,7 +109,7 @@ class TooOldTest {
     void anIdFromTheFutureIsUnknownWhileAnotherSendIsOpen() {
         Future<Result> end = stage.gateway.submit(PUT);
         stage.pass(LONGEST_ATTEMPT);
-        stage.last().notTaken(Outcome.Reason.FROM_THE_FUTURE);
+        stage.last().notTaken(OperationOutcome.Reason.ID_IN_FUTURE);
         assertUnknown(end);
     }
 

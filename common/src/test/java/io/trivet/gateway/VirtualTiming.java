@@ -1,10 +1,10 @@
 package io.trivet.gateway;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.TreeMap;
 
 /** Time that stands still until a test lets it go on. */
-final class VirtualTiming implements Timing {
+final class VirtualTiming implements Scheduler {
     static final long WALL_CLOCK_AHEAD = 1_700_000_000_000L;
 
     private final TreeMap<Due, Runnable> timers = new TreeMap<>();
@@ -13,25 +13,25 @@ final class VirtualTiming implements Timing {
     private long setBack;
 
     @Override
-    public long now() {
+    public long nowMillis() {
         return now;
     }
 
     @Override
-    public long wallClock() {
+    public long wallClockMillis() {
         return now + WALL_CLOCK_AHEAD - setBack;
     }
 
     @Override
-    public Cancellable after(long millis, Runnable task) {
+    public Cancellable schedule(long millis, Runnable task) {
         Due due = new Due(now + millis, number++);
         timers.put(due, task);
         return () -> timers.remove(due);
     }
 
     @Override
-    public void endOfTurn(Runnable task) {
-        after(0, task);
+    public void runAtEndOfTurn(Runnable task) {
+        schedule(0, task);
     }
 
     void setBack(long millis) {

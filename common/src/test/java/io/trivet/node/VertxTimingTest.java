@@ -3,7 +3,7 @@ package io.trivet.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,8 +30,8 @@ final class VertxTimingTest {
     void theEndOfATurnComesAfterEverythingInIt(Vertx vertx, VertxTestContext test) {
         onLoop(vertx, timing -> {
                     Promise<Void> end = Promise.promise();
-                    timing.endOfTurn(() -> done.add("first"));
-                    timing.endOfTurn(end::complete);
+                    timing.runAtEndOfTurn(() -> done.add("first"));
+                    timing.runAtEndOfTurn(end::complete);
                     done.add("turn");
                     return end.future();
                 })
@@ -45,15 +45,15 @@ final class VertxTimingTest {
     void whatIsAddedAtTheEndOfATurnWaitsForTheNextOne(Vertx vertx, VertxTestContext test) {
         onLoop(vertx, timing -> {
                     Promise<Void> end = Promise.promise();
-                    timing.endOfTurn(() -> {
+                    timing.runAtEndOfTurn(() -> {
                         done.add("one");
-                        timing.endOfTurn(() -> {
+                        timing.runAtEndOfTurn(() -> {
                             done.add("three");
                             end.complete();
                         });
                         Vertx.currentContext().runOnContext(turn -> done.add("two and a half"));
                     });
-                    timing.endOfTurn(() -> done.add("two"));
+                    timing.runAtEndOfTurn(() -> done.add("two"));
                     Vertx.currentContext().runOnContext(turn -> done.add("between"));
                     return end.future();
                 })
@@ -68,10 +68,10 @@ final class VertxTimingTest {
         onLoop(vertx, timing -> {
                     Promise<Void> end = Promise.promise();
                     Vertx.currentContext().exceptionHandler(failure -> done.add(failure.getMessage()));
-                    timing.endOfTurn(() -> {
+                    timing.runAtEndOfTurn(() -> {
                         throw new IllegalStateException("broken");
                     });
-                    timing.endOfTurn(end::complete);
+                    timing.runAtEndOfTurn(end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -84,9 +84,9 @@ final class VertxTimingTest {
     void aTaskThatIsCalledOffDoesNotRun(Vertx vertx, VertxTestContext test) {
         onLoop(vertx, timing -> {
                     Promise<Void> end = Promise.promise();
-                    timing.after(0, () -> done.add("called off")).cancel();
-                    timing.after(0, () -> done.add("run"));
-                    timing.after(20, end::complete);
+                    timing.schedule(0, () -> done.add("called off")).cancel();
+                    timing.schedule(0, () -> done.add("run"));
+                    timing.schedule(20, end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -99,15 +99,15 @@ final class VertxTimingTest {
     void whatIsDueAtOneTimeRunsInTheOrderInWhichItWasAskedFor(Vertx vertx, VertxTestContext test) {
         onLoop(vertx, timing -> {
                     Promise<Void> end = Promise.promise();
-                    timing.after(50, () -> done.add("one"));
-                    timing.after(50, () -> done.add("called off")).cancel();
-                    Timing.Cancellable[] third = new Timing.Cancellable[1];
-                    timing.after(50, () -> {
+                    timing.schedule(50, () -> done.add("one"));
+                    timing.schedule(50, () -> done.add("called off")).cancel();
+                    Scheduler.Cancellable[] third = new Scheduler.Cancellable[1];
+                    timing.schedule(50, () -> {
                         done.add("two");
                         third[0].cancel();
                     });
-                    third[0] = timing.after(50, () -> done.add("called off at the last moment"));
-                    timing.after(60, end::complete);
+                    third[0] = timing.schedule(50, () -> done.add("called off at the last moment"));
+                    timing.schedule(60, end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -121,11 +121,11 @@ final class VertxTimingTest {
         onLoop(vertx, timing -> {
                     Promise<Void> end = Promise.promise();
                     Vertx.currentContext().exceptionHandler(failure -> done.add(failure.getMessage()));
-                    timing.after(1_000, () -> done.add("called off")).cancel();
-                    timing.after(20, () -> {
+                    timing.schedule(1_000, () -> done.add("called off")).cancel();
+                    timing.schedule(20, () -> {
                         throw new IllegalStateException("broken");
                     });
-                    timing.after(20, end::complete);
+                    timing.schedule(20, end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -141,7 +141,7 @@ final class VertxTimingTest {
                     for (long millis : new long[] {1, 2, 3, 31, 32, 33, 63, 64, 65, 100, 333}) {
                         Promise<Long> missing = Promise.promise();
                         long due = System.nanoTime() / 1_000_000 + millis;
-                        timing.after(millis, () -> missing.complete(due - System.nanoTime() / 1_000_000));
+                        timing.schedule(millis, () -> missing.complete(due - System.nanoTime() / 1_000_000));
                         early.add(missing.future());
                     }
                     return Future.all(early).<List<Long>>map(all -> all.list());
@@ -160,8 +160,8 @@ final class VertxTimingTest {
         onLoop(vertx, Future::succeededFuture)
                 .onComplete(test.succeeding(timing -> test.verify(() -> {
                     Thread other = new Thread(() -> test.verify(() -> {
-                        assertThrows(IllegalStateException.class, () -> timing.endOfTurn(() -> {}));
-                        assertThrows(IllegalStateException.class, () -> timing.after(1, () -> {}));
+                        assertThrows(IllegalStateException.class, () -> timing.runAtEndOfTurn(() -> {}));
+                        assertThrows(IllegalStateException.class, () -> timing.schedule(1, () -> {}));
                         test.completeNow();
                     }));
                     other.start();

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Question;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.rest.port.Page;
 import io.trivet.rest.port.Unavailable;
 import io.vertx.core.Future;

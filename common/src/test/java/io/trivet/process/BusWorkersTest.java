@@ -7,14 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.trivet.bus.NoAnswer;
 import io.trivet.bus.Response;
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.gateway.NeverSent;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +23,18 @@ final class BusWorkersTest {
     private final Gate gate = new Gate();
     private final BusWorkers workers = new BusWorkers(gate.desk, gate.here.time(), gate.directory, 500);
 
-    private Future<Performed> perform(int worker, long millisLeft) {
+    private Future<OperationResponse> perform(int worker, long millisLeft) {
         Operation read = new Operation(
-                OperationId.NONE, Bytes.utf8("key"), new Action.Get(), Condition.NONE, 0, 1, OperationId.NONE);
+                OperationId.NONE,
+                Bytes.utf8("key"),
+                new Operation.Action.Get(),
+                Precondition.NONE,
+                0,
+                1,
+                OperationId.NONE);
         return workers.perform(
-                worker, new Perform(0, read, false, false, gate.here.time().now() + millisLeft, 1));
+                worker,
+                new OperationRequest(0, read, false, false, gate.here.time().nowMillis() + millisLeft, 1));
     }
 
     @Test
@@ -39,7 +45,7 @@ final class BusWorkersTest {
     @Test
     void withoutASessionNothingWasSent() {
         gate.here.leave();
-        Future<Performed> performed = perform(1, 1_000);
+        Future<OperationResponse> performed = perform(1, 1_000);
         gate.street.pass(10);
         assertInstanceOf(NeverSent.class, performed.cause());
     }
@@ -52,7 +58,7 @@ final class BusWorkersTest {
     @Test
     void silenceLeavesTheOutcomeOpenAndLastsALittleBeyondTheDeadline() {
         gate.workers.get(1).freeze(60_000);
-        Future<Performed> performed = perform(1, 1_000);
+        Future<OperationResponse> performed = perform(1, 1_000);
         gate.street.pass(1_900);
         assertFalse(performed.isComplete());
         gate.street.pass(200);

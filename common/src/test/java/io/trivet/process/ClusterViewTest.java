@@ -8,7 +8,7 @@ import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
 import io.trivet.rest.port.NodeStatus;
 import io.trivet.rest.port.NodeStatus.Health;
 import io.trivet.rest.port.NodeStatus.Vitals;

@@ -5,9 +5,9 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
 import io.trivet.bus.Sender;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ final class Lanes implements Answering {
                 .map(row -> Response.Item.of(
                         row.getKey(),
                         row.getValue().state(),
-                        (Content.Value) row.getValue().state().content(),
+                        (KeyState.Content.Value) row.getValue().state().content(),
                         false))
                 .toList();
     }

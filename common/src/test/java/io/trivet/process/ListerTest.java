@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.OperationId;
 import io.trivet.gateway.Result;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.OperationId;
 import io.trivet.rest.port.Listing.Query;
 import io.trivet.rest.port.Operations;
 import io.trivet.rest.port.Page;

@@ -8,7 +8,7 @@ import io.trivet.bus.Response;
 import io.trivet.bus.Sender;
 import io.trivet.bus.Standing;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +75,7 @@ final class MainDeskTest {
     }
 
     private static final class Memory implements Witness {
-        private final Map<UUID, Life> seen = new HashMap<>();
+        private final Map<UUID, DatabaseLineage> seen = new HashMap<>();
         private boolean loaded = true;
         private List<UUID> givenUp = List.of();
 
@@ -85,14 +85,14 @@ final class MainDeskTest {
         }
 
         @Override
-        public Future<Optional<Life>> seen(UUID identity) {
+        public Future<Optional<DatabaseLineage>> seen(UUID identity) {
             return loaded
                     ? Future.succeededFuture(Optional.ofNullable(seen.get(identity)))
                     : Future.failedFuture("not started yet");
         }
 
         @Override
-        public void heard(Life life) {
+        public void heard(DatabaseLineage life) {
             seen.put(life.identity(), life);
         }
 

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
 import io.trivet.rest.port.Listing.Query;
 import io.trivet.rest.port.Page;
 import java.util.List;
@@ -29,7 +29,10 @@ final class MergingTest {
     private static Response.Item item(String key) {
         Row row = Samples.row(1, "ten bytes.");
         return Response.Item.of(
-                Bytes.utf8(key), row.state(), (Content.Value) row.state().content(), true);
+                Bytes.utf8(key),
+                row.state(),
+                (KeyState.Content.Value) row.state().content(),
+                true);
     }
 
     private static Page page(Query query, Listed... pages) {

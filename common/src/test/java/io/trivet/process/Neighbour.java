@@ -37,7 +37,7 @@ public final class Neighbour implements Courier, RosterListener {
         this.street = street;
         this.name = name;
         this.time = new NodeTime(street.world(), clock, WallClock.exact());
-        this.roster = new Roster(time::now, SILENT_AFTER, this);
+        this.roster = new Roster(time::nowMillis, SILENT_AFTER, this);
         desks.joined(name, session());
     }
 
@@ -74,7 +74,7 @@ public final class Neighbour implements Courier, RosterListener {
 
     /** Tells of itself twice a second, as long as it is not frozen. */
     public void pulse(Supplier<Heartbeat> heartbeat) {
-        time.after(PULSE, () -> pulse(heartbeat));
+        time.schedule(PULSE, () -> pulse(heartbeat));
         if (connected) {
             street.tell(heartbeat.get());
         }

@@ -9,15 +9,14 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Life;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +34,8 @@ public final class Samples {
         return new UUID(7, worker);
     }
 
-    public static Life life(int worker, long incarnation, long beat) {
-        return new Life(identity(worker), incarnation, 100 * worker + incarnation, 1, beat);
+    public static DatabaseLineage life(int worker, long incarnation, long beat) {
+        return new DatabaseLineage(identity(worker), incarnation, 100 * worker + incarnation, 1, beat);
     }
 
     /** Workers 0, 1 and 2, of whom each has each partition; the primary of partition p is p modulo 3. */
@@ -104,9 +103,16 @@ public final class Samples {
     }
 
     public static Row row(long step, String value) {
-        Content content = new Content.Value(Bytes.utf8(value), "text/plain");
+        KeyState.Content content = new KeyState.Content.Value(Bytes.utf8(value), "text/plain");
         return new Row(
                 stamp(step),
-                new State(content, stamp(step), 1, State.NEVER, 1_700_000_000_000L, Clock.NONE, Recent.NONE));
+                new KeyState(
+                        content,
+                        stamp(step),
+                        1,
+                        KeyState.NEVER,
+                        1_700_000_000_000L,
+                        VectorClock.NONE,
+                        RecentOperations.NONE));
     }
 }

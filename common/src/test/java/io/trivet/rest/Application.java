@@ -1,103 +1,103 @@
 package io.trivet.rest;
 
-import io.trivet.register.message.Outcome;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recorded;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Reply.Kind;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.WriteReply.Kind;
 import java.util.List;
 import java.util.Optional;
 
 /** One operation on one key, by the rules of the store. */
 final class Application {
     static final Ballot BALLOT = Ballot.of(1, 1, 0);
-    static final State NOTHING = State.absent(Clock.NONE, OperationId.NONE);
+    static final KeyState NOTHING = KeyState.absent(VectorClock.NONE, OperationId.NONE);
     private static final int MOST_IDS = 128;
 
     private final long step;
     private final long wallClock;
-    private State state;
+    private KeyState state;
 
-    Application(State before, long step, long wallClock) {
+    Application(KeyState before, long step, long wallClock) {
         this.state = before;
         this.step = step;
         this.wallClock = wallClock;
     }
 
-    static State gone(State expired) {
-        return new State(Content.TOMBSTONE, Stamp.NONE, 0, State.NEVER, 0, expired.clock(), expired.recent());
+    static KeyState gone(KeyState expired) {
+        return new KeyState(
+                KeyState.Content.TOMBSTONE, Stamp.NONE, 0, KeyState.NEVER, 0, expired.clock(), expired.recent());
     }
 
-    State state() {
+    KeyState state() {
         return state;
     }
 
-    Outcome apply(Operation operation, boolean marked) {
-        Optional<Recorded> earlier = state.recent().find(operation.id());
+    OperationOutcome apply(Operation operation, boolean marked) {
+        Optional<RecentOperations.Entry> earlier = state.recent().find(operation.id());
         if (earlier.isPresent()) {
             boolean same = earlier.get().fingerprint() == operation.fingerprint();
-            return new Outcome.Done(same ? earlier.get().reply() : reply(Kind.ANOTHER_REQUEST, 0));
+            return new OperationOutcome.Done(same ? earlier.get().reply() : reply(Kind.ANOTHER_REQUEST, 0));
         }
-        Optional<Kind> refusal = operation.condition().refusal(state);
-        Reply reply = refusal.isPresent() ? reply(refusal.get(), 0) : act(operation.action());
+        Optional<Kind> refusal = operation.precondition().check(state);
+        WriteReply reply = refusal.isPresent() ? reply(refusal.get(), 0) : act(operation.action());
         if (!reply.isDecline() || marked) {
             record(operation, reply);
         }
-        return new Outcome.Done(reply);
+        return new OperationOutcome.Done(reply);
     }
 
-    private Reply act(Action action) {
+    private WriteReply act(Operation.Action action) {
         Kind stored = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
-        if (action instanceof Action.Put put) {
-            long expiry = put.ttl() == Action.FOREVER ? State.NEVER : wallClock + put.ttl();
-            change(new Content.Value(put.value(), put.type()), true, expiry);
+        if (action instanceof Operation.Action.Put put) {
+            long expiry = put.ttlMillis() == Operation.Action.NO_TTL ? KeyState.NEVER : wallClock + put.ttlMillis();
+            change(new KeyState.Content.Value(put.value(), put.mediaType()), true, expiry);
             return reply(stored, 0);
         }
-        if (action instanceof Action.Increment increment) {
-            return increment(increment.by(), stored);
+        if (action instanceof Operation.Action.Increment increment) {
+            return increment(increment.delta(), stored);
         }
         if (!state.isPresent()) {
             return reply(Kind.ABSENT, 0);
         }
-        if (action instanceof Action.Touch touch) {
-            change(state.content(), false, wallClock + touch.ttl());
+        if (action instanceof Operation.Action.Touch touch) {
+            change(state.content(), false, wallClock + touch.ttlMillis());
             return reply(Kind.TOUCHED, 0);
         }
-        change(Content.TOMBSTONE, true, State.NEVER);
+        change(KeyState.Content.TOMBSTONE, true, KeyState.NEVER);
         return reply(Kind.DELETED, 0);
     }
 
-    private Reply increment(long by, Kind kind) {
+    private WriteReply increment(long by, Kind kind) {
         try {
-            long before = state.content() instanceof Content.Value value
+            long before = state.content() instanceof KeyState.Content.Value value
                     ? Long.parseLong(value.bytes().text())
                     : 0;
             long sum = Math.addExact(before, by);
-            change(new Content.Value(Bytes.utf8(Long.toString(sum)), "text/plain"), true, state.expiresAt());
+            change(new KeyState.Content.Value(Bytes.utf8(Long.toString(sum)), "text/plain"), true, state.expiresAt());
             return reply(kind, sum);
         } catch (NumberFormatException | ArithmeticException notANumber) {
             return reply(Kind.NOT_A_NUMBER, 0);
         }
     }
 
-    private void change(Content content, boolean written, long expiresAt) {
+    private void change(KeyState.Content content, boolean written, long expiresAt) {
         Stamp etag = written ? new Stamp(BALLOT, step) : state.etag();
         long version = content.isValue() ? state.version() + 1 : 0;
-        Clock clock = state.clock().tick(Clock.LOCAL);
-        state = new State(content, etag, version, expiresAt, wallClock, clock, state.recent());
+        VectorClock clock = state.clock().tick(VectorClock.LOCAL);
+        state = new KeyState(content, etag, version, expiresAt, wallClock, clock, state.recent());
     }
 
-    private void record(Operation operation, Reply reply) {
-        Recorded recorded = new Recorded(operation.id(), operation.fingerprint(), operation.gateway(), reply);
-        state = new State(
+    private void record(Operation operation, WriteReply reply) {
+        RecentOperations.Entry recorded =
+                new RecentOperations.Entry(operation.id(), operation.fingerprint(), operation.gateway(), reply);
+        state = new KeyState(
                 state.content(),
                 state.etag(),
                 state.version(),
@@ -107,7 +107,7 @@ final class Application {
                 state.recent().with(List.of(recorded), MOST_IDS, 0, each -> false));
     }
 
-    private Reply reply(Kind kind, long number) {
-        return new Reply(kind, state.isPresent() ? state.etag() : Stamp.NONE, state.version(), number);
+    private WriteReply reply(Kind kind, long number) {
+        return new WriteReply(kind, state.isPresent() ? state.etag() : Stamp.NONE, state.version(), number);
     }
 }

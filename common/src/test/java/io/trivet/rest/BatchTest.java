@@ -3,7 +3,7 @@ package io.trivet.rest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.MemoryWorkers.Mood;
 import io.trivet.rest.port.RestSettings;
 import io.trivet.rest.port.RestSettings.Sizes;

@@ -1,10 +1,10 @@
 package io.trivet.rest;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.rest.port.Copies;
 import io.trivet.rest.port.Instruments;
 import io.trivet.rest.port.Item;
@@ -74,7 +74,7 @@ final class FakePorts implements Listing, Stores, Copies, Instruments {
 
     private List<Item> items(Bytes after, boolean values) {
         List<Item> items = new ArrayList<>();
-        for (Map.Entry<Bytes, State> entry : workers.states.entrySet()) {
+        for (Map.Entry<Bytes, KeyState> entry : workers.states.entrySet()) {
             if (entry.getKey().compareTo(after) > 0) {
                 Row row = new Row(entry.getValue().etag(), entry.getValue());
                 Item.of(entry.getKey(), row, values).ifPresent(items::add);

@@ -1,9 +1,9 @@
 package io.trivet.rest;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.watch.Change;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Changes.Part;

@@ -1,18 +1,17 @@
 package io.trivet.rest;
 
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.gateway.NeverSent;
 import io.trivet.gateway.Workers;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -36,7 +35,7 @@ final class MemoryWorkers implements Workers {
         AWAY
     }
 
-    final Map<Bytes, State> states = new ConcurrentSkipListMap<>();
+    final Map<Bytes, KeyState> states = new ConcurrentSkipListMap<>();
     final AtomicInteger sends = new AtomicInteger();
     final AtomicLong clockAhead = new AtomicLong();
     volatile Mood mood = Mood.WELL;
@@ -59,33 +58,35 @@ final class MemoryWorkers implements Workers {
     }
 
     @Override
-    public Future<Performed> perform(int worker, Perform send) {
+    public Future<OperationResponse> perform(int worker, OperationRequest send) {
         sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Mood.SILENT : mood) {
-            case WELL -> Future.succeededFuture(new Performed(outcome(send.operation(), send.marked()), 0));
-            case SILENT -> Promise.<Performed>promise().future();
+            case WELL ->
+                Future.succeededFuture(new OperationResponse(outcome(send.operation(), send.mayBeDuplicate()), 0));
+            case SILENT -> Promise.<OperationResponse>promise().future();
             case DOING_SILENTLY -> {
-                outcome(send.operation(), send.marked());
-                yield Promise.<Performed>promise().future();
+                outcome(send.operation(), send.mayBeDuplicate());
+                yield Promise.<OperationResponse>promise().future();
             }
-            case OVERLOADED -> Future.succeededFuture(new Performed(NotTaken.because(Outcome.Reason.OVERLOADED), 0));
+            case OVERLOADED ->
+                Future.succeededFuture(new OperationResponse(Rejected.because(OperationOutcome.Reason.OVERLOADED), 0));
             case AWAY -> Future.failedFuture(new NeverSent("they are away"));
         };
     }
 
-    private Outcome outcome(Operation operation, boolean marked) {
+    private OperationOutcome outcome(Operation operation, boolean marked) {
         Bytes key = operation.key();
-        State before = alive(key);
+        KeyState before = alive(key);
         if (operation.isRead()) {
             int size = before.content().length();
-            if (!((Action.Get) operation.action()).accepts(size)) {
-                return new Outcome.TooLarge(size);
+            if (!((Operation.Action.Get) operation.action()).accepts(size)) {
+                return new OperationOutcome.TooLarge(size);
             }
-            return new Outcome.Found(before.isPresent() ? row(key) : Optional.empty());
+            return new OperationOutcome.Found(before.isPresent() ? row(key) : Optional.empty());
         }
         Application application = new Application(before, steps.incrementAndGet(), wallClock());
-        Outcome outcome = application.apply(operation, marked);
+        OperationOutcome outcome = application.apply(operation, marked);
         states.put(key, application.state());
         if (!application.state().etag().equals(before.etag())) {
             onChange.accept(key, row(key).orElseThrow());
@@ -93,8 +94,8 @@ final class MemoryWorkers implements Workers {
         return outcome;
     }
 
-    private State alive(Bytes key) {
-        State state = states.getOrDefault(key, Application.NOTHING);
+    private KeyState alive(Bytes key) {
+        KeyState state = states.getOrDefault(key, Application.NOTHING);
         return state.isExpired(wallClock()) ? Application.gone(state) : state;
     }
 
@@ -103,7 +104,7 @@ final class MemoryWorkers implements Workers {
         return Optional.ofNullable(states.get(key)).map(state -> new Row(stamp(state), state));
     }
 
-    private Stamp stamp(State state) {
+    private Stamp stamp(KeyState state) {
         return new Stamp(Application.BALLOT, Math.max(steps.get(), state.etag().step()));
     }
 }

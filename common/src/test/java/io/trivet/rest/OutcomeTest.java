@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.OperationId;
 import io.trivet.rest.MemoryWorkers.Mood;
 import java.util.Optional;
 import java.util.UUID;

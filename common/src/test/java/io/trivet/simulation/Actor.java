@@ -2,25 +2,25 @@ package io.trivet.simulation;
 
 import io.trivet.bus.wire.RowCodec;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Replica;
-import io.trivet.register.host.Host;
-import io.trivet.register.host.Watcher;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Row;
-import io.trivet.register.store.MemoryRows;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
 import io.trivet.simulation.world.NodeTime;
+import io.trivet.simulation.world.StoreOptions;
 import io.trivet.simulation.world.WallClock;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -30,23 +30,21 @@ final class Actor {
     private final Stage stage;
     private final int number;
     private final FencedRows rows;
-    private Replica replica;
+    private LaneReplicas replica;
     private boolean synced;
     private long operations;
 
     Actor(Stage stage, int number) {
         this.stage = stage;
         this.number = number;
-        this.rows = new FencedRows(new MemoryRows(0));
+        this.rows = new FencedRows(new InMemoryRows(0));
         this.replica = process();
     }
 
-    private Replica process() {
-        boolean asks = stage.mutant()
-                .storeOptions(io.trivet.simulation.world.StoreOptions.sound(1))
-                .fenceOnConfirm();
+    private LaneReplicas process() {
+        boolean asks = stage.mutant().storeOptions(StoreOptions.sound(1)).fenceOnConfirm();
         NodeTime time = new NodeTime(stage.time(), 0, WallClock.exact());
-        Host host = new Host(
+        ReplicaEnvironment host = new ReplicaEnvironment(
                 number,
                 stage.time().now() + 1,
                 (to, request) -> stage.ask(number, to, request),
@@ -55,7 +53,7 @@ final class Actor {
                 stage.settings(),
                 stage.mutant().rules(),
                 new Noting());
-        return Replica.open(
+        return LaneReplicas.open(
                         host,
                         rows.connect(asks, (write, done) -> stage.invariants().committed(number, write, done)),
                         RowCodec.PACKING,
@@ -64,31 +62,31 @@ final class Actor {
     }
 
     /** Another process takes the worker over; messages go on to the old one until {@link #switchOver}. */
-    Replica startAnother() {
+    LaneReplicas startAnother() {
         return process();
     }
 
-    void switchOver(Replica other) {
+    void switchOver(LaneReplicas other) {
         replica = other;
     }
 
-    Replica replica() {
+    LaneReplicas replica() {
         return replica;
     }
 
     void see(ClusterMap map) {
-        replica.see(map);
+        replica.applyMap(map);
     }
 
     void lead() {
-        replica.lead(0);
+        replica.tryToLead(0);
     }
 
-    Future<Answer> answer(Request request) {
-        return replica.answer(request);
+    Future<ReplicaResponse> answer(ReplicaRequest request) {
+        return replica.handle(request);
     }
 
-    void store(Entry entry) {
+    void store(Row.Entry entry) {
         rows.force(entry);
     }
 
@@ -98,47 +96,48 @@ final class Actor {
 
     // ---------------------------------------------------------------- clients
 
-    Future<Performed> put(String key, String value) {
+    Future<OperationResponse> put(String key, String value) {
         return put(0, key, value);
     }
 
-    Future<Performed> put(int partition, String key, String value) {
-        return perform(partition, key, new Action.Put(Bytes.utf8(value), "", Action.FOREVER));
+    Future<OperationResponse> put(int partition, String key, String value) {
+        return perform(partition, key, new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL));
     }
 
-    Future<Performed> get(String key) {
-        return perform(0, key, new Action.Get());
+    Future<OperationResponse> get(String key) {
+        return perform(0, key, new Operation.Action.Get());
     }
 
-    private Future<Performed> perform(int partition, String key, Action action) {
+    private Future<OperationResponse> perform(int partition, String key, Operation.Action action) {
         OperationId id = OperationId.of(WallClock.START + stage.time().now(), number, ++operations);
-        Operation operation = new Operation(id, Bytes.utf8(key), action, Condition.NONE, 0, number, OperationId.NONE);
-        return replica.perform(new Perform(partition, operation, false, false, Long.MAX_VALUE, 0));
+        Operation operation =
+                new Operation(id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE);
+        return replica.execute(new OperationRequest(partition, operation, false, false, Long.MAX_VALUE, 0));
     }
 
     /** What a read found, if it was answered: the value, or "absent". */
-    static Optional<String> seen(Future<Performed> read) {
-        if (!read.succeeded() || !(read.result().outcome() instanceof Outcome.Found found)) {
+    static Optional<String> seen(Future<OperationResponse> read) {
+        if (!read.succeeded() || !(read.result().outcome() instanceof OperationOutcome.Found found)) {
             return Optional.empty();
         }
         Optional<Row> row = found.row();
-        return Optional.of(
-                row.map(r -> ((Content.Value) r.state().content()).bytes().text())
-                        .orElse("absent"));
+        return Optional.of(row.map(r ->
+                        ((KeyState.Content.Value) r.state().content()).bytes().text())
+                .orElse("absent"));
     }
 
-    static boolean isDone(Future<Performed> write) {
-        return write.succeeded() && write.result().outcome() instanceof Outcome.Done;
+    static boolean isDone(Future<OperationResponse> write) {
+        return write.succeeded() && write.result().outcome() instanceof OperationOutcome.Done;
     }
 
-    private final class Noting implements Watcher {
+    private final class Noting implements ConsensusListener {
         @Override
-        public void synced(int partition, Ballot ballot) {
+        public void onSynced(int partition, Ballot ballot) {
             synced = true;
         }
 
         @Override
-        public void leads(int partition, Ballot ballot, io.trivet.cluster.PartitionConfig config) {
+        public void onElected(int partition, Ballot ballot, PartitionConfig config) {
             stage.invariants().leads(partition, ballot, config);
         }
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.message.Request;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,10 +29,10 @@ class ChangeTest {
         }
         stage.run(300);
         stage.drop(message -> {
-            if (message.asks(Request.Digest.class) && !stage.worker(B).hasSynced()) {
+            if (message.asks(ReplicaRequest.Digest.class) && !stage.worker(B).hasSynced()) {
                 compared.add(message.to());
             }
-            if (message.asks(Request.Accept.class)) {
+            if (message.asks(ReplicaRequest.Accept.class)) {
                 filled.add(message.to());
             }
             return Stage.isolate(A).test(message);

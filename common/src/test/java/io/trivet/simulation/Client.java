@@ -1,12 +1,12 @@
 package io.trivet.simulation;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +57,7 @@ final class Client {
         int submission = ++attempt.submissions;
         boolean own = id.isPresent() || dice.below(4) < cluster.profile().load().clientIds();
         OperationId used =
-                id.orElseGet(() -> OperationId.of(gateway.time().wallClock(), dice.nextLong(), dice.nextLong()));
+                id.orElseGet(() -> OperationId.of(gateway.time().wallClockMillis(), dice.nextLong(), dice.nextLong()));
         Submission plain = Submission.of(attempt.choice.key(), attempt.choice.action())
                 .provided(attempt.choice.condition())
                 .fingerprinted(attempt.number);
@@ -75,7 +75,7 @@ final class Client {
         }
         cluster.trace().add(() -> "client " + attempt.number + " is answered " + result);
         cluster.digest().addClientResult(attempt.number, result);
-        if (result instanceof Result.Unknown && attempt.choice.action() instanceof Action.Get) {
+        if (result instanceof Result.Unknown && attempt.choice.action() instanceof Operation.Action.Get) {
             cluster.invariants().violated("a read ends as unknown: " + attempt.choice);
         }
         if (result instanceof Result.Done done) {

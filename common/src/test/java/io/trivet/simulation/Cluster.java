@@ -1,15 +1,15 @@
 package io.trivet.simulation;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
-import io.trivet.register.host.Rules;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.simulation.history.History;
 import io.trivet.simulation.history.Result;
 import io.trivet.simulation.world.Latency;
@@ -96,8 +96,8 @@ final class Cluster {
     }
 
     /** The same, with the answering worker's life told along. */
-    Future<Answer> ask(WorkerProcess asker, int to, Request request) {
-        Promise<Answer> promise = Promise.promise();
+    Future<ReplicaResponse> ask(WorkerProcess asker, int to, ReplicaRequest request) {
+        Promise<ReplicaResponse> promise = Promise.promise();
         int from = asker.node().number();
         digest.addReplicaRequest(from, to, request);
         net.send(
@@ -105,7 +105,7 @@ final class Cluster {
                 to,
                 () -> worker(to)
                         .deliver(process -> process.answer(request).onSuccess(answer -> {
-                            Life life = process.life();
+                            DatabaseLineage life = process.life();
                             digest.addReplicaResponse(to, from, answer);
                             net.send(
                                     to,
@@ -118,7 +118,7 @@ final class Cluster {
         return promise.future();
     }
 
-    void heartbeat(WorkerNode from, Life life, Map<Integer, Ballot> leads, Optional<ClusterMap> map) {
+    void heartbeat(WorkerNode from, DatabaseLineage life, Map<Integer, Ballot> leads, Optional<ClusterMap> map) {
         for (WorkerNode other : workers) {
             if (other != from) {
                 net.once(
@@ -192,7 +192,7 @@ final class Cluster {
 
     // ---------------------------------------------------------------- clients
 
-    int begin(Bytes key, Action action, Condition condition) {
+    int begin(Bytes key, Operation.Action action, Precondition condition) {
         counters.operations++;
         return history.begin(key, OperationId.NONE, action, condition, instant());
     }

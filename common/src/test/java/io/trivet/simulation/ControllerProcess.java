@@ -5,14 +5,14 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Seen;
-import io.trivet.register.host.Host;
-import io.trivet.register.map.FirstStart;
-import io.trivet.register.map.FirstStart.Heard;
-import io.trivet.register.map.MapRegister;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.consensus.leader.BallotGenerator;
+import io.trivet.core.consensus.leader.ReplicatedClusterMap;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.BootstrapCheck;
+import io.trivet.core.topology.BootstrapCheck.DiscoveredWorker;
 import io.trivet.simulation.world.NodeTime;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -28,11 +28,11 @@ final class ControllerProcess {
     private final ControllerNode node;
     private final NodeTime time;
     private final int number;
-    private final Seen seen;
+    private final BallotGenerator seen;
     private final Planner planner;
     private final Map<UUID, HeardWorker> heard = new TreeMap<>();
     private Optional<ClusterMap> map = Optional.empty();
-    private Optional<MapRegister> register = Optional.empty();
+    private Optional<ReplicatedClusterMap> register = Optional.empty();
     private long publishedAt;
     private boolean changing;
 
@@ -44,25 +44,25 @@ final class ControllerProcess {
         this.node = node;
         this.time = time;
         this.number = WorkerSet.CONTROLLER_BIT | cluster.dice().below(WorkerSet.CONTROLLER_BIT);
-        this.seen = new Seen(number, Ballot.NONE);
+        this.seen = new BallotGenerator(number, Ballot.NONE);
         this.planner = new Planner(cluster, this);
     }
 
     void start() {
-        time.after(cluster.dice().below(100), this::tick);
+        time.schedule(cluster.dice().below(100), this::tick);
     }
 
     void heard(WorkerNode worker, Optional<ClusterMap> known) {
-        heard.put(worker.identity(), new HeardWorker(worker, time.now(), known));
+        heard.put(worker.identity(), new HeardWorker(worker, time.nowMillis(), known));
         known.ifPresent(this::see);
     }
 
     void see(ClusterMap newer) {
         if (map.map(ClusterMap::version).orElse(0L) < newer.version()) {
             map = Optional.of(newer);
-            register.ifPresent(present -> present.adopt(newer.electors()));
+            register.ifPresent(present -> present.reconfigure(newer.electors()));
         }
-        publishedAt = time.now();
+        publishedAt = time.nowMillis();
     }
 
     void synced(int partition, int epoch) {
@@ -70,10 +70,10 @@ final class ControllerProcess {
     }
 
     private void tick() {
-        time.after(40 + cluster.dice().below(80), this::tick);
-        register = register.filter(present -> !present.leader().isOver());
+        time.schedule(40 + cluster.dice().below(80), this::tick);
+        register = register.filter(present -> !present.leader().hasEnded());
         if (register.isEmpty()) {
-            boolean alone = time.now() - publishedAt > 300;
+            boolean alone = time.nowMillis() - publishedAt > 300;
             if (alone || cluster.dice().oneIn(20)) {
                 become();
             }
@@ -89,15 +89,15 @@ final class ControllerProcess {
         }
         List<String> electors =
                 cluster.firstElectors().stream().map(String::valueOf).toList();
-        Map<String, Heard> byName = new TreeMap<>();
+        Map<String, DiscoveredWorker> byName = new TreeMap<>();
         heard.values()
                 .forEach(h -> byName.put(
                         String.valueOf(h.worker().number()),
-                        new Heard(
+                        new DiscoveredWorker(
                                 String.valueOf(h.worker().number()),
                                 h.worker().identity(),
                                 h.map().map(ClusterMap::clusterId))));
-        if (FirstStart.judge(electors, byName) instanceof FirstStart.Verdict.Found) {
+        if (BootstrapCheck.decide(electors, byName) instanceof BootstrapCheck.Verdict.Bootstrap) {
             int[] numbers = cluster.firstElectors().stream().mapToInt(i -> i).toArray();
             PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(numbers));
             prepare(config, Optional.of(first(config)));
@@ -124,7 +124,7 @@ final class ControllerProcess {
     }
 
     private void prepare(PartitionConfig electors, Optional<ClusterMap> first) {
-        Host host = new Host(
+        ReplicaEnvironment host = new ReplicaEnvironment(
                 number,
                 cluster.dice().nextLong() | 1,
                 this::ask,
@@ -133,14 +133,14 @@ final class ControllerProcess {
                 cluster.profile().settings(),
                 cluster.rules(),
                 new Witness(cluster, node));
-        MapRegister attempt = MapRegister.prepare(host, electors, seen);
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(host, electors, seen);
         register = Optional.of(attempt);
-        attempt.led()
-                .compose(led -> attempt.change(known -> known.isPresent() ? Optional.empty() : first))
+        attempt.elected()
+                .compose(led -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
                 .onSuccess(chosen -> chosen.ifPresent(this::chosen));
     }
 
-    private Future<Answer> ask(int worker, Request request) {
+    private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {
         return cluster.call(node.address(), worker, time, process -> process.answer(request));
     }
 
@@ -152,14 +152,14 @@ final class ControllerProcess {
     }
 
     private void act() {
-        if (time.now() - publishedAt > 120) {
+        if (time.nowMillis() - publishedAt > 120) {
             publish();
         }
         if (!changing) {
             changing = true;
             Optional<ClusterMap> planned = planner.plan(map.orElseThrow());
             planned.map(next ->
-                            register.get().change(known -> follows(known, next) ? Optional.of(next) : Optional.empty()))
+                            register.get().update(known -> follows(known, next) ? Optional.of(next) : Optional.empty()))
                     .orElse(Future.succeededFuture(Optional.empty()))
                     .onComplete(done -> {
                         changing = false;
@@ -175,7 +175,7 @@ final class ControllerProcess {
     }
 
     private void publish() {
-        publishedAt = time.now();
+        publishedAt = time.nowMillis();
         map.ifPresent(newest -> cluster.publish(node.address(), newest));
     }
 

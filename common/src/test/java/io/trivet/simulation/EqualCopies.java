@@ -1,9 +1,9 @@
 package io.trivet.simulation;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Replica;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -44,15 +44,15 @@ final class EqualCopies {
             int of = partition;
             boolean vacant = cluster.workers().stream()
                     .flatMap(node -> replica(node, of).stream())
-                    .noneMatch(replica -> replica.leads().containsKey(of));
+                    .noneMatch(replica -> replica.leaderBallots().containsKey(of));
             if (vacant) {
                 replica(cluster.worker(map.assignment(partition).primary()), partition)
-                        .ifPresent(replica -> replica.lead(of));
+                        .ifPresent(replica -> replica.tryToLead(of));
             }
         }
     }
 
-    private static Optional<Replica> replica(WorkerNode node, int partition) {
+    private static Optional<LaneReplicas> replica(WorkerNode node, int partition) {
         return node.process().flatMap(process -> process.lane(partition).replica());
     }
 
@@ -100,7 +100,7 @@ final class EqualCopies {
     /** One whose process or store is away, or has not heard of it yet, will see it later. */
     private static boolean hasSeen(WorkerNode node, ClusterMap map, int partition) {
         return replica(node, partition)
-                .flatMap(Replica::map)
+                .flatMap(LaneReplicas::map)
                 .filter(seen -> seen.version() == map.version())
                 .isPresent();
     }

@@ -1,11 +1,10 @@
 package io.trivet.simulation;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Row;
-import io.trivet.register.store.MemoryRows;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -15,27 +14,28 @@ import java.util.function.Supplier;
 
 /** Rows that are durable at once, for whoever connected last. */
 final class FencedRows {
-    private final MemoryRows rows;
+    private final InMemoryRows rows;
     private int fence;
 
-    FencedRows(MemoryRows rows) {
+    FencedRows(InMemoryRows rows) {
         this.rows = rows;
     }
 
-    Store connect(boolean asksOnConfirm, BiConsumer<Store.Write, Store.Committed> onCommit) {
+    ReplicaStorage connect(
+            boolean asksOnConfirm, BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> onCommit) {
         return new Connection(++fence, asksOnConfirm, onCommit);
     }
 
-    void force(Entry entry) {
-        rows.apply(Store.Write.rows(0, Optional.empty(), List.of(entry)));
+    void force(Row.Entry entry) {
+        rows.apply(ReplicaStorage.Write.rows(0, Optional.empty(), List.of(entry)));
     }
 
-    private final class Connection implements Store {
+    private final class Connection implements ReplicaStorage {
         private final int own;
         private final boolean asksOnConfirm;
-        private final BiConsumer<Write, Committed> onCommit;
+        private final BiConsumer<Write, CommitResult> onCommit;
 
-        Connection(int own, boolean asksOnConfirm, BiConsumer<Write, Committed> onCommit) {
+        Connection(int own, boolean asksOnConfirm, BiConsumer<Write, CommitResult> onCommit) {
             this.own = own;
             this.asksOnConfirm = asksOnConfirm;
             this.onCommit = onCommit;
@@ -46,14 +46,14 @@ final class FencedRows {
         }
 
         @Override
-        public Future<Map<Integer, Durable>> recover() {
+        public Future<Map<Integer, AcceptorState>> recover() {
             return fenced(() -> rows.recover(partition -> true));
         }
 
         @Override
-        public Future<Committed> commit(Write write) {
+        public Future<CommitResult> commit(Write write) {
             return fenced(() -> {
-                Committed committed = rows.apply(write);
+                CommitResult committed = rows.apply(write);
                 onCommit.accept(write, committed);
                 return committed;
             });
@@ -70,12 +70,12 @@ final class FencedRows {
         }
 
         @Override
-        public Future<Answer.Page> page(int partition, int bucket, Bytes after, int limit) {
-            return fenced(() -> rows.page(partition, bucket, after, limit));
+        public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
+            return fenced(() -> rows.listKeys(partition, bucket, after, limit));
         }
 
         @Override
-        public Future<Void> fence() {
+        public Future<Void> checkFence() {
             return asksOnConfirm ? fenced(() -> null) : Future.succeededFuture();
         }
     }

@@ -6,9 +6,9 @@ import static io.trivet.simulation.Stage.C;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Settings.Passes;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A read is confirmed by no more members than it takes, until one of them is slow. A leads; B and C are the others. */
 class FewFirstTest {
     /** Other work of a leader asks members, too; there is none of it here. */
-    private final Stage stage = new Stage(Mutant.NONE, Passes.restless(60_000));
+    private final Stage stage = new Stage(Mutant.NONE, Maintenance.withoutCooldown(60_000));
 
     private final List<Integer> asked = new ArrayList<>();
     private int silent = -1;
@@ -30,7 +30,7 @@ class FewFirstTest {
         stage.worker(A).put("k", "v");
         stage.run(50);
         stage.drop(message -> {
-            if (message.asks(Request.Confirm.class)) {
+            if (message.asks(ReplicaRequest.Confirm.class)) {
                 asked.add(message.to());
             }
             return message.to() == silent;
@@ -68,7 +68,7 @@ class FewFirstTest {
     }
 
     private void assertRead(long within) {
-        Future<Performed> read = stage.worker(A).get("k");
+        Future<OperationResponse> read = stage.worker(A).get("k");
         stage.run(within);
         assertEquals(Optional.of("v"), Actor.seen(read));
     }

@@ -1,9 +1,9 @@
 package io.trivet.simulation;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
 import io.trivet.gateway.Submission;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
 import io.trivet.simulation.history.Result;
 import java.util.Optional;
 
@@ -26,8 +26,8 @@ final class FinalReads {
     }
 
     private void read(GatewayNode gateway, Bytes key) {
-        int number = cluster.begin(key, new Action.Get(), Condition.NONE);
-        gateway.submit(Submission.of(key, new Action.Get())).onSuccess(result -> {
+        int number = cluster.begin(key, new Operation.Action.Get(), Precondition.NONE);
+        gateway.submit(Submission.of(key, new Operation.Action.Get())).onSuccess(result -> {
             if (result instanceof io.trivet.gateway.Result.Found found) {
                 left--;
                 cluster.finish(number, Result.found(found.row()));

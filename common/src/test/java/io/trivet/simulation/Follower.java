@@ -1,12 +1,12 @@
 package io.trivet.simulation;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
 import io.trivet.watch.Change;
 import io.trivet.watch.hub.Ids;
 import io.trivet.watch.hub.Positions;
@@ -75,7 +75,7 @@ final class Follower {
     private void wake() {
         if (cluster.isHealed()) {
             for (int key = 0; key < cluster.profile().shape().keys(); key++) {
-                cluster.pickGateway(dice).submit(Submission.of(cluster.key(key), new Action.Get()));
+                cluster.pickGateway(dice).submit(Submission.of(cluster.key(key), new Operation.Action.Get()));
             }
         }
     }
@@ -174,7 +174,7 @@ final class Follower {
         }
         GatewayNode through = cluster.pickGateway(dice);
         boolean[] answered = {false};
-        through.submit(Submission.of(key, new Action.Get())).onSuccess(result -> {
+        through.submit(Submission.of(key, new Operation.Action.Get())).onSuccess(result -> {
             if (!answered[0] && result instanceof Result.Found found) {
                 answered[0] = true;
                 found(made, key, found.row());
@@ -189,7 +189,7 @@ final class Follower {
     }
 
     private void found(Listing made, Bytes key, Optional<Row> row) {
-        made.found.put(key, row.map(Row::state).map(State::etag));
+        made.found.put(key, row.map(Row::state).map(KeyState::etag));
         boolean present = listing.filter(one -> one == made).isPresent();
         if (present && made.found.size() == cluster.profile().shape().keys()) {
             listing = Optional.empty();

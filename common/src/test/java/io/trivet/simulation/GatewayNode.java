@@ -1,13 +1,13 @@
 package io.trivet.simulation;
 
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Ballot;
 import io.trivet.gateway.Gateway;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
 import io.trivet.gateway.Workers;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Ballot;
 import io.trivet.simulation.world.NodeTime;
 import io.trivet.simulation.world.WallClock;
 import io.vertx.core.Future;
@@ -59,10 +59,10 @@ final class GatewayNode implements Workers {
     }
 
     @Override
-    public Future<Performed> perform(int worker, Perform send) {
-        Promise<Performed> promise = Promise.promise();
+    public Future<OperationResponse> perform(int worker, OperationRequest send) {
+        Promise<OperationResponse> promise = Promise.promise();
         NodeTime sender = time;
-        long left = send.deadline() - time.now();
+        long left = send.deadlineMillis() - time.nowMillis();
         cluster.trace().add(() -> this + " sends to w" + worker + " " + send);
         cluster.digest().addOperationRequest(address, worker, send);
         cluster.net()
@@ -70,12 +70,12 @@ final class GatewayNode implements Workers {
                         address,
                         worker,
                         () -> cluster.worker(worker).deliver(process -> {
-                            Perform arrived = new Perform(
+                            OperationRequest arrived = new OperationRequest(
                                     send.partition(),
                                     send.operation(),
-                                    send.marked(),
-                                    send.takeover(),
-                                    process.time().now() + left,
+                                    send.mayBeDuplicate(),
+                                    send.failover(),
+                                    process.time().nowMillis() + left,
                                     send.mapVersion());
                             process.perform(arrived)
                                     .onSuccess(response ->

@@ -2,7 +2,7 @@ package io.trivet.simulation;
 
 import io.trivet.bus.Topics;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
 import io.trivet.simulation.world.NodeTime;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Poll;
@@ -35,7 +35,7 @@ final class HubNode implements Leaders {
         this.cluster = cluster;
         this.gateway = gateway;
         this.time = gateway.time();
-        this.asker = gateway + "." + time.now();
+        this.asker = gateway + "." + time.nowMillis();
         this.hub = new Hub(this, time, watching.rules(), MANY);
     }
 
@@ -46,14 +46,14 @@ final class HubNode implements Leaders {
     void heard(Map<Integer, Ballot> leads) {
         leads.forEach((partition, ballot) -> {
             if (!ballot.isBelow(leader(partition))) {
-                heard.put(partition, new Heard(time.now(), ballot));
+                heard.put(partition, new Heard(time.nowMillis(), ballot));
             }
         });
     }
 
     private Ballot leader(int partition) {
         Heard last = heard.getOrDefault(partition, Heard.NOTHING);
-        return time.now() - last.at > LATELY ? Ballot.NONE : last.ballot;
+        return time.nowMillis() - last.at > LATELY ? Ballot.NONE : last.ballot;
     }
 
     @Override
@@ -90,7 +90,7 @@ final class HubNode implements Leaders {
                                                         worker,
                                                         self,
                                                         () -> time.deliver(() -> heard(address, changes, answer))))));
-        time.after(limitMillis, () -> answer.tryFail("no answer in time"));
+        time.schedule(limitMillis, () -> answer.tryFail("no answer in time"));
         return answer.future();
     }
 

@@ -5,13 +5,12 @@ import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Quorum;
 import io.trivet.cluster.Verdict;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Floor;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -67,19 +66,19 @@ final class Invariants {
     }
 
     /** A database has committed this. */
-    void committed(int worker, Store.Write write, Store.Committed result) {
-        write.memory().ifPresent(memory -> remembered(worker, write.partition(), memory));
-        if (result.hasTwin()) {
+    void committed(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
+        write.acceptorState().ifPresent(memory -> remembered(worker, write.partition(), memory));
+        if (result.hasConflict()) {
             violated("invariant 1: worker " + worker + " holds another row with the stamp of one in " + write.rows());
         }
         for (int i = 0; i < write.rows().size(); i++) {
-            if (result.rows().get(i) == Store.Stored.STORED) {
+            if (result.rows().get(i) == ReplicaStorage.RowStatus.STORED) {
                 stored(worker, write.partition(), write.rows().get(i));
             }
         }
     }
 
-    private void remembered(int worker, int partition, Store.Durable memory) {
+    private void remembered(int worker, int partition, ReplicaStorage.AcceptorState memory) {
         memory.config().ifPresent(config -> {
             config(partition, config);
             seen.computeIfAbsent(partition, p -> new TreeMap<>()).put(worker, config);
@@ -99,7 +98,7 @@ final class Invariants {
      * Invariant 3: a row below a member's promise is stored only if it was chosen already. Invariant 8: whoever has
      * seen that it is a member no more stores nothing, for it has dropped its rows and nobody would drop that one.
      */
-    private void stored(int worker, int partition, Entry entry) {
+    private void stored(int worker, int partition, Row.Entry entry) {
         PartitionConfig last = seen.getOrDefault(partition, Map.of()).get(worker);
         if (last != null && !last.isMember(worker)) {
             violated("invariant 8: worker " + worker + ", no member by " + last + ", stored " + entry + " of p"
@@ -172,7 +171,7 @@ final class Invariants {
         });
         boolean risen = known.isPresent()
                 && known.get().state().isPresent()
-                && !key.equals(Floor.KEY)
+                && !key.equals(PurgeWatermark.KEY)
                 && purged.containsKey(register)
                 && !ballot.isBelow(purgedUnder.get(register))
                 && !known.get().state().etag().isAbove(purged.get(register));
@@ -228,6 +227,6 @@ final class Invariants {
     }
 
     private static String name(int partition, Bytes key) {
-        return "p" + partition + "/" + (key.equals(Floor.KEY) ? "floor" : key);
+        return "p" + partition + "/" + (key.equals(PurgeWatermark.KEY) ? "floor" : key);
     }
 }

@@ -3,17 +3,17 @@ package io.trivet.simulation;
 import io.trivet.bus.Topics;
 import io.trivet.bus.wire.RowCodec;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
-import io.trivet.register.Replica;
-import io.trivet.register.host.Host;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Outcome.Reason;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.store.WatchedStore;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.consensus.replica.MonitoredStorage;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.simulation.world.SimStore;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Poll;
@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** One lane of a worker's process: a store, and the replica over it. When the store is lost both are made anew. */
-final class Lane implements WatchedStore.Listener {
+final class Lane implements MonitoredStorage.Listener {
     private static final long STALL_LIMIT = 60;
     private static final long RECONNECT = 15;
 
@@ -35,7 +35,7 @@ final class Lane implements WatchedStore.Listener {
     private final int index;
     private final Optional<Lookout> lookout;
     private SimStore store;
-    private Optional<Replica> replica = Optional.empty();
+    private Optional<LaneReplicas> replica = Optional.empty();
     private boolean stalled;
 
     Lane(Cluster cluster, WorkerProcess process, int index) {
@@ -57,7 +57,7 @@ final class Lane implements WatchedStore.Listener {
         store = newStore();
         store.connect()
                 .onSuccess(connected -> then.accept(this))
-                .onFailure(cause -> process.time().after(RECONNECT, () -> connect(then)));
+                .onFailure(cause -> process.time().schedule(RECONNECT, () -> connect(then)));
     }
 
     /** Before anything is believed of a database that was connected to again. */
@@ -66,12 +66,12 @@ final class Lane implements WatchedStore.Listener {
         connected
                 .transaction(database -> database.life(database.node().nonce))
                 .onSuccess(found -> process.reconnected(this, found))
-                .onFailure(cause -> process.time().after(RECONNECT, () -> connect(Lane::inspect)));
+                .onFailure(cause -> process.time().schedule(RECONNECT, () -> connect(Lane::inspect)));
     }
 
     void open() {
-        WatchedStore watched = new WatchedStore(store, process.time(), () -> STALL_LIMIT, this);
-        Host host = new Host(
+        MonitoredStorage watched = new MonitoredStorage(store, process.time(), () -> STALL_LIMIT, this);
+        ReplicaEnvironment host = new ReplicaEnvironment(
                 process.node().number(),
                 process.session(),
                 this::ask,
@@ -81,7 +81,7 @@ final class Lane implements WatchedStore.Listener {
                 cluster.rules(),
                 witness());
         stalled = false;
-        Replica.open(host, watched, RowCodec.PACKING, this::isOwn).onSuccess(opened -> {
+        LaneReplicas.open(host, watched, RowCodec.PACKING, this::isOwn).onSuccess(opened -> {
             replica = Optional.of(opened);
             seeMap();
         });
@@ -96,7 +96,7 @@ final class Lane implements WatchedStore.Listener {
         return index == Topics.laneOf(partition, process.lanes().size());
     }
 
-    private Future<Answer> ask(int worker, Request request) {
+    private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {
         if (worker == process.node().number()) {
             return process.answer(request);
         }
@@ -104,33 +104,33 @@ final class Lane implements WatchedStore.Listener {
     }
 
     @Override
-    public void lost(Throwable cause) {
+    public void onLost(Throwable cause) {
         cluster.counters().lanesLost++;
         cluster.trace().add(() -> process.node() + " lane " + index + " lost: " + cause.getMessage());
         replica.ifPresent(present -> present.close("the store is lost"));
         replica = Optional.empty();
-        process.time().after(RECONNECT, () -> connect(Lane::inspect));
+        process.time().schedule(RECONNECT, () -> connect(Lane::inspect));
     }
 
     @Override
-    public void stalled() {
+    public void onStalled() {
         stalled = true;
         replica.ifPresent(present -> present.resign("the database does not answer"));
-        process.time().after(STALL_LIMIT, () -> stalled = false);
+        process.time().schedule(STALL_LIMIT, () -> stalled = false);
     }
 
     @Override
-    public void answers() {}
+    public void onRecovered() {}
 
-    Future<Answer> answer(Request request) {
-        return replica.map(open -> open.answer(request))
-                .orElseGet(() -> Promise.<Answer>promise().future());
+    Future<ReplicaResponse> answer(ReplicaRequest request) {
+        return replica.map(open -> open.handle(request))
+                .orElseGet(() -> Promise.<ReplicaResponse>promise().future());
     }
 
-    Future<Performed> perform(Perform send) {
+    Future<OperationResponse> perform(OperationRequest send) {
         return replica.filter(open -> !stalled)
-                .map(open -> open.perform(send))
-                .orElseGet(() -> Future.succeededFuture(new Performed(NotTaken.because(Reason.NOT_LEADER), 0)));
+                .map(open -> open.execute(send))
+                .orElseGet(() -> Future.succeededFuture(new OperationResponse(Rejected.because(Reason.NOT_LEADER), 0)));
     }
 
     Future<Changes> watch(String asker, Poll poll) {
@@ -138,7 +138,7 @@ final class Lane implements WatchedStore.Listener {
     }
 
     void seeMap() {
-        process.map().ifPresent(map -> replica.ifPresent(open -> open.see(map)));
+        process.map().ifPresent(map -> replica.ifPresent(open -> open.applyMap(map)));
     }
 
     /** Writes down what the process has seen of the map and of others, now and then. */
@@ -146,7 +146,7 @@ final class Lane implements WatchedStore.Listener {
         if (replica.isEmpty()) {
             return;
         }
-        Map<UUID, Life> seen = Map.copyOf(process.seen());
+        Map<UUID, DatabaseLineage> seen = Map.copyOf(process.seen());
         Optional<ClusterMap> map = process.map();
         store.transaction(database -> {
                     database.node().seen.putAll(seen);
@@ -157,14 +157,14 @@ final class Lane implements WatchedStore.Listener {
     }
 
     Map<Integer, Ballot> leads() {
-        return replica.map(Replica::leads).orElse(Map.of());
+        return replica.map(LaneReplicas::leaderBallots).orElse(Map.of());
     }
 
     int index() {
         return index;
     }
 
-    Optional<Replica> replica() {
+    Optional<LaneReplicas> replica() {
         return replica;
     }
 

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Replica;
-import io.trivet.register.message.Performed;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class LastResortTest {
     private final Stage stage = new Stage(Mutant.NONE);
 
     private Optional<String> read(int at, String key) {
-        Future<Performed> read = stage.worker(at).get(key);
+        Future<OperationResponse> read = stage.worker(at).get(key);
         stage.run(200);
         return Actor.seen(read);
     }
@@ -38,7 +38,7 @@ class LastResortTest {
     void theSurvivorServesWhatItStoredAndFillsOthers() {
         loseAandB();
         assertEquals(Optional.of("old"), read(C, "k"));
-        Future<Performed> written = stage.worker(C).put("k", "new");
+        Future<OperationResponse> written = stage.worker(C).put("k", "new");
         stage.change(stage.config().begin(WorkerSet.of(C, D, E)), C, C, D, E);
         stage.run(2_000);
         assertTrue(Actor.isDone(written));
@@ -52,10 +52,10 @@ class LastResortTest {
     @Test
     void itRemembersThatAcrossARestart() {
         loseAandB();
-        Future<Performed> written = stage.worker(C).put("k", "new");
+        Future<OperationResponse> written = stage.worker(C).put("k", "new");
         stage.run(100);
         assertTrue(Actor.isDone(written));
-        Replica other = stage.worker(C).startAnother();
+        LaneReplicas other = stage.worker(C).startAnother();
         stage.worker(C).switchOver(other);
         stage.lead(C);
         assertEquals(Optional.of("new"), read(C, "k"));

@@ -1,9 +1,9 @@
 package io.trivet.simulation;
 
-import io.trivet.register.host.Rules;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Row;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -56,10 +56,10 @@ final class LeaderMutants {
     private static Mutant restampAbandoned() {
         return Mutant.of("F6: a restamp abandoned half-way", new Rules() {
             @Override
-            public Future<Void> finished(Future<Void> step, Supplier<Future<Void>> learnAgain, Timing timing) {
+            public Future<Void> finished(Future<Void> step, Supplier<Future<Void>> learnAgain, Scheduler timing) {
                 Promise<Void> finished = Promise.promise();
                 step.onSuccess(finished::tryComplete).onFailure(finished::tryFail);
-                timing.after(12, () -> {
+                timing.schedule(12, () -> {
                     if (!finished.future().isComplete()) {
                         learnAgain.get().onComplete(result -> finished.tryComplete());
                     }
@@ -95,8 +95,8 @@ final class LeaderMutants {
             }
 
             @Override
-            public void late(Timing timing, Runnable then) {
-                timing.after(150, then);
+            public void late(Scheduler timing, Runnable then) {
+                timing.schedule(150, then);
             }
 
             @Override

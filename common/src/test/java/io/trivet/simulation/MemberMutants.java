@@ -3,12 +3,12 @@ package io.trivet.simulation;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Quorum;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Rules;
-import io.trivet.register.host.Store.Committed;
-import io.trivet.register.host.Store.Durable;
-import io.trivet.register.host.Store.Write;
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
+import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.data.Ballot;
 import io.trivet.simulation.world.StoreOptions;
 import io.vertx.core.Future;
 import java.util.List;
@@ -45,9 +45,10 @@ final class MemberMutants {
     private static Mutant promiseAnsweredEarly() {
         return Mutant.of("a promise answered before it is durable", new Rules() {
             @Override
-            public Future<Answer> whenDurable(Future<Committed> commit, Write write, Function<Committed, Answer> then) {
-                return write.memory().isPresent() && write.rows().isEmpty()
-                        ? Future.succeededFuture(then.apply(new Committed(List.of())))
+            public Future<ReplicaResponse> whenDurable(
+                    Future<CommitResult> commit, Write write, Function<CommitResult, ReplicaResponse> then) {
+                return write.acceptorState().isPresent() && write.rows().isEmpty()
+                        ? Future.succeededFuture(then.apply(new CommitResult(List.of())))
                         : commit.map(then);
             }
         });
@@ -65,8 +66,8 @@ final class MemberMutants {
     private static Mutant forgetsPromise() {
         return Mutant.of("a removed member forgets its promise", new Rules() {
             @Override
-            public Durable keptAfterDrop(Durable memory) {
-                return Durable.NOTHING;
+            public AcceptorState keptAfterDrop(AcceptorState memory) {
+                return AcceptorState.INITIAL;
             }
         });
     }

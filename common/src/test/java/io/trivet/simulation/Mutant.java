@@ -1,7 +1,7 @@
 package io.trivet.simulation;
 
+import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.gateway.GatewayRules;
-import io.trivet.register.host.Rules;
 import io.trivet.simulation.world.StoreOptions;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -3,7 +3,7 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Rules;
+import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.simulation.Simulation.Outcome;
 import java.util.HashSet;
 import java.util.List;

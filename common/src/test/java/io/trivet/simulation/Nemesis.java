@@ -1,6 +1,6 @@
 package io.trivet.simulation;
 
-import io.trivet.register.Replica;
+import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,7 @@ final class Nemesis {
 
     private void lead(WorkerNode worker) {
         int partition = dice.below(cluster.profile().shape().partitions());
-        replica(worker, partition).ifPresent(replica -> replica.lead(partition));
+        replica(worker, partition).ifPresent(replica -> replica.tryToLead(partition));
     }
 
     private void usurp() {
@@ -95,13 +95,13 @@ final class Nemesis {
         int partition = dice.below(cluster.profile().shape().partitions());
         WorkerNode to = worker();
         worker.deliver(process -> replica(worker, partition)
-                .filter(replica -> replica.leading(partition).isPresent())
-                .ifPresent(replica -> replica.yield(partition, to.number())
+                .filter(replica -> replica.activeLeader(partition).isPresent())
+                .ifPresent(replica -> replica.transferLeadership(partition, to.number())
                         .onSuccess(yielded -> to.deliver(
-                                process2 -> replica(to, partition).ifPresent(other -> other.lead(partition))))));
+                                process2 -> replica(to, partition).ifPresent(other -> other.tryToLead(partition))))));
     }
 
-    private static Optional<Replica> replica(WorkerNode worker, int partition) {
+    private static Optional<LaneReplicas> replica(WorkerNode worker, int partition) {
         return worker.process()
                 .filter(process -> !process.time().isFrozen())
                 .flatMap(process -> process.lane(partition).replica());

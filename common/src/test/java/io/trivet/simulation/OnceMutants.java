@@ -1,10 +1,10 @@
 package io.trivet.simulation;
 
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import io.trivet.gateway.GatewayRules;
-import io.trivet.register.host.Rules;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
 import java.util.List;
 
 /** Mistakes that break exactly-once, versions or ETags: of folds, of rows made anew, of gateways. */
@@ -91,7 +91,7 @@ final class OnceMutants {
     private static Mutant firstDeclinePassedOn() {
         return Mutant.of("F4: a gateway passes on the first decline", new GatewayRules() {
             @Override
-            public boolean passesOn(Reply reply, boolean marked, boolean othersOpen) {
+            public boolean passesOn(WriteReply reply, boolean marked, boolean othersOpen) {
                 return true;
             }
         });

@@ -1,24 +1,24 @@
 package io.trivet.simulation;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
 import java.util.Map;
 
 /** Chooses what a client does next. Values are numbers, each written once, so that increments work on all of them. */
 final class Operations {
     private Operations() {}
 
-    record Choice(Bytes key, Action action, Condition condition) {
+    record Choice(Bytes key, Operation.Action action, Precondition condition) {
         @Override
         public String toString() {
             return action.getClass().getSimpleName() + " " + key + detail()
-                    + (condition.equals(Condition.NONE) ? "" : " if " + condition);
+                    + (condition.equals(Precondition.NONE) ? "" : " if " + condition);
         }
 
         private String detail() {
-            return action instanceof Action.Put put ? " = " + put.value() : "";
+            return action instanceof Operation.Action.Put put ? " = " + put.value() : "";
         }
     }
 
@@ -26,39 +26,44 @@ final class Operations {
         Bytes key = cluster.key(dice.below(cluster.profile().shape().keys()));
         int draw = dice.below(100);
         if (draw < 35) {
-            return new Choice(key, new Action.Get(), Condition.NONE);
+            return new Choice(key, new Operation.Action.Get(), Precondition.NONE);
         }
         if (draw < 52) {
-            return new Choice(key, put(dice, cluster), Condition.NONE);
+            return new Choice(key, put(dice, cluster), Precondition.NONE);
         }
         if (draw < 60) {
-            return new Choice(key, put(dice, cluster), dice.oneIn(4) ? Condition.ifPresent() : Condition.ifAbsent());
+            return new Choice(
+                    key, put(dice, cluster), dice.oneIn(4) ? Precondition.ifPresent() : Precondition.ifAbsent());
         }
         if (draw < 74) {
             return conditional(dice, cluster, key, etags);
         }
         if (draw < 86) {
-            return new Choice(key, new Action.Delete(), Condition.NONE);
+            return new Choice(key, new Operation.Action.Delete(), Precondition.NONE);
         }
         if (draw < 97) {
-            return new Choice(key, new Action.Increment(dice.between(1, 3)), Condition.NONE);
+            return new Choice(key, new Operation.Action.Increment(dice.between(1, 3)), Precondition.NONE);
         }
         boolean expiry = cluster.profile().load().expiry();
-        return new Choice(key, expiry ? new Action.Touch(dice.between(50, 800)) : new Action.Get(), Condition.NONE);
+        return new Choice(
+                key,
+                expiry ? new Operation.Action.Touch(dice.between(50, 800)) : new Operation.Action.Get(),
+                Precondition.NONE);
     }
 
     private static Choice conditional(Dice dice, Cluster cluster, Bytes key, Map<Bytes, Stamp> etags) {
         Stamp etag = etags.getOrDefault(key, Stamp.NONE);
-        Action action = dice.oneIn(5) ? new Action.Delete() : put(dice, cluster);
+        Operation.Action action = dice.oneIn(5) ? new Operation.Action.Delete() : put(dice, cluster);
         if (etag.equals(Stamp.NONE)) {
-            return new Choice(key, put(dice, cluster), dice.oneIn(2) ? Condition.becomes(1) : Condition.ifAbsent());
+            return new Choice(
+                    key, put(dice, cluster), dice.oneIn(2) ? Precondition.ifNextVersion(1) : Precondition.ifAbsent());
         }
-        return new Choice(key, action, Condition.ifMatch(etag));
+        return new Choice(key, action, Precondition.ifMatch(etag));
     }
 
-    private static Action put(Dice dice, Cluster cluster) {
+    private static Operation.Action put(Dice dice, Cluster cluster) {
         boolean expires = cluster.profile().load().expiry() && dice.oneIn(3);
-        long ttl = expires ? dice.between(30, 600) : Action.FOREVER;
-        return new Action.Put(Bytes.utf8(Long.toString(cluster.nextValue())), "text/plain", ttl);
+        long ttl = expires ? dice.between(30, 600) : Operation.Action.NO_TTL;
+        return new Operation.Action.Put(Bytes.utf8(Long.toString(cluster.nextValue())), "text/plain", ttl);
     }
 }

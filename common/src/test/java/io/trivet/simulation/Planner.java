@@ -76,7 +76,7 @@ final class Planner {
         if (config.isJoint()) {
             return finish(map, partition, config);
         }
-        long now = process.time().now();
+        long now = process.time().nowMillis();
         int mean = cluster.profile().faults().changes();
         if (cluster.isHealed() || mean == 0 || now < nextChange) {
             return Optional.empty();
@@ -142,6 +142,6 @@ final class Planner {
 
     private boolean isUp(int number) {
         HeardWorker heard = process.heard().get(cluster.workers().get(number).identity());
-        return heard != null && process.time().now() - heard.at() < DOWN_AFTER;
+        return heard != null && process.time().nowMillis() - heard.at() < DOWN_AFTER;
     }
 }

@@ -1,13 +1,13 @@
 package io.trivet.simulation;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.gateway.GatewaySettings;
-import io.trivet.register.host.Settings;
 
 /**
  * What kind of bad day a run has. Drawn from its seed, so that each seed aims at something: rare flaws hide from runs
  * that do a little of everything.
  */
-record Profile(Kind kind, Shape shape, Network network, Faults faults, Load load, Settings settings) {
+record Profile(Kind kind, Shape shape, Network network, Faults faults, Load load, ConsensusSettings settings) {
     enum Kind {
         /** A little of everything. */
         GENERAL,
@@ -69,19 +69,22 @@ record Profile(Kind kind, Shape shape, Network network, Faults faults, Load load
         return new Faults(mean, changes, stall, kind == Kind.TAKEOVERS || dice.oneIn(3));
     }
 
-    private static Settings settings(Kind kind, Dice dice) {
+    private static ConsensusSettings settings(Kind kind, Dice dice) {
         long grace = kind == Kind.REJOIN || dice.oneIn(2) ? dice.between(0, 60) : 100_000;
-        Settings.Horizons horizons = new Settings.Horizons(60_000, 3_600_000, grace);
+        ConsensusSettings.Retention horizons = new ConsensusSettings.Retention(60_000, 3_600_000, grace);
         int background = kind == Kind.REJOIN ? dice.between(20, 60) : dice.between(20, 200);
-        Settings.Passes passes = Settings.Passes.restless(background);
-        Settings.Times times = new Settings.Times(dice.between(15, 40), 200, 6, 300, 2_500, 50, passes, horizons);
+        ConsensusSettings.Maintenance passes = ConsensusSettings.Maintenance.withoutCooldown(background);
+        ConsensusSettings.Times times =
+                new ConsensusSettings.Times(dice.between(15, 40), 200, 6, 300, 2_500, 50, passes, horizons);
         int ids = dice.oneIn(3) ? dice.between(1, 3) : dice.between(4, 16);
         int knownKeys = dice.between(1, 6);
         int page = dice.between(2, 6);
         // In half of all runs there is room for one row or two; in the others what is not at hand is forgotten.
         long packed = page % 2 == 0 ? 500 : 0;
-        return new Settings(
-                times, new Settings.Sizes(ids, knownKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
+        return new ConsensusSettings(
+                times,
+                new ConsensusSettings.Limits(
+                        ids, knownKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
     }
 
     GatewaySettings gateway() {
@@ -92,6 +95,6 @@ record Profile(Kind kind, Shape shape, Network network, Faults faults, Load load
                 new GatewaySettings.Attempts(20, 60, 3, 60),
                 new GatewaySettings.Pauses(4, 5, 50),
                 new GatewaySettings.Suspicion(3, 200),
-                new GatewaySettings.Ids(settings.times().horizons().retry(), 60_000));
+                new GatewaySettings.Ids(settings.times().retention().retryWindowMillis(), 60_000));
     }
 }

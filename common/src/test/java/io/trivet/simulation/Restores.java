@@ -2,8 +2,7 @@ package io.trivet.simulation;
 
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Life;
-import io.trivet.register.Testimony;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.simulation.world.DatabaseNode;
 import java.util.Comparator;
 import java.util.List;
@@ -42,11 +41,11 @@ final class Restores {
         long know = others.stream()
                 .filter(other -> knows(cluster.worker(other), worker.identity(), backup.beat))
                 .count();
-        return know > others.size() - Testimony.needed(others.size());
+        return know > others.size() - DatabaseLineage.requiredReports(others.size());
     }
 
     private static boolean knows(WorkerNode node, UUID identity, long beat) {
-        Life seen = node.database().node().seen.get(identity);
-        return seen != null && seen.beat() > beat;
+        DatabaseLineage seen = node.database().node().seen.get(identity);
+        return seen != null && seen.commitCount() > beat;
     }
 }

@@ -7,13 +7,13 @@ import io.trivet.bus.wire.RequestCodec;
 import io.trivet.bus.wire.WatchCodec;
 import io.trivet.bus.wire.WireWriter;
 import io.trivet.cluster.KeyHash;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.RowDigest;
 import io.trivet.gateway.Result;
-import io.trivet.register.host.RowDigest;
-import io.trivet.register.host.Store;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
 import io.trivet.simulation.world.VirtualTime;
 import io.trivet.watch.Change;
 import io.trivet.watch.Changes;
@@ -52,26 +52,26 @@ final class RunDigest {
         enabled = true;
     }
 
-    void addReplicaRequest(int from, int to, Request request) {
+    void addReplicaRequest(int from, int to, ReplicaRequest request) {
         add(Event.REPLICA_REQUEST, from, to, out -> RequestCodec.write(out, request));
     }
 
-    void addReplicaResponse(int from, int to, Answer response) {
+    void addReplicaResponse(int from, int to, ReplicaResponse response) {
         add(Event.REPLICA_RESPONSE, from, to, out -> AnswerCodec.write(out, response));
     }
 
-    void addOperationRequest(int from, int to, Perform request) {
+    void addOperationRequest(int from, int to, OperationRequest request) {
         add(Event.OPERATION_REQUEST, from, to, out -> PerformCodec.write(out, request));
     }
 
-    void addOperationResponse(int from, int to, Performed response) {
+    void addOperationResponse(int from, int to, OperationResponse response) {
         add(Event.OPERATION_RESPONSE, from, to, out -> OutcomeCodec.write(out, response));
     }
 
-    void addCommit(int worker, Store.Write write, Store.Committed committed) {
+    void addCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult committed) {
         add(Event.COMMIT, worker, write.partition(), out -> {
-            out.flag(write.clear());
-            write.memory().ifPresent(state -> out.ballot(state.promised()));
+            out.flag(write.clearRows());
+            write.acceptorState().ifPresent(state -> out.ballot(state.promised()));
             write.rows().forEach(entry -> out.fixed(RowDigest.of(entry.key(), entry.row(), 0)));
             write.removal().ifPresent(removal -> out.stamp(removal.stamp()));
             committed.rows().forEach(row -> out.octet(row.ordinal()));

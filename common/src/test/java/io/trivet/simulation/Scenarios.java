@@ -8,11 +8,11 @@ import static io.trivet.simulation.Stage.E;
 
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Replica;
-import io.trivet.register.host.Settings.Passes;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -29,19 +29,20 @@ final class Scenarios {
         stage.lead(A);
         stage.worker(A).put("k", "old");
         stage.run(50);
-        stage.hold(message -> message.answers(Answer.Confirmed.class));
+        stage.hold(message -> message.answers(ReplicaResponse.Confirmed.class));
         stage.worker(A).get("k");
         stage.run(10);
         stage.drop(Stage.isolate(A));
         stage.lead(B);
-        Future<Performed> written = stage.worker(B).put("k", "new");
+        Future<OperationResponse> written = stage.worker(B).put("k", "new");
         stage.run(50);
-        Future<Performed> read = stage.worker(A).get("k");
+        Future<OperationResponse> read = stage.worker(A).get("k");
         stage.release();
         return stale(written, read, "old");
     }
 
-    private static Optional<String> stale(Future<Performed> written, Future<Performed> read, String old) {
+    private static Optional<String> stale(
+            Future<OperationResponse> written, Future<OperationResponse> read, String old) {
         boolean stale = Actor.isDone(written) && Actor.seen(read).equals(Optional.of(old));
         return stale
                 ? Optional.of("a read answered " + old + " after something newer was acknowledged")
@@ -53,17 +54,17 @@ final class Scenarios {
      * promises, which name B's ballot, are late; that B goes by A's new ballot is no reason to answer a read.
      */
     static Optional<String> promisesThatAreLate(Mutant mutant) {
-        Stage stage = new Stage(mutant, Passes.restless(60_000));
+        Stage stage = new Stage(mutant, Maintenance.withoutCooldown(60_000));
         stage.lead(A);
         stage.worker(A).put("k", "old");
         stage.run(50);
         stage.drop(Stage.isolate(A));
         stage.lead(B);
-        Future<Performed> written = stage.worker(B).put("k", "new");
+        Future<OperationResponse> written = stage.worker(B).put("k", "new");
         stage.run(50);
         stage.drop(message -> false);
-        stage.hold(message -> message.answers(Answer.Promised.class));
-        Future<Performed> read = stage.worker(A).get("k");
+        stage.hold(message -> message.answers(ReplicaResponse.Promised.class));
+        Future<OperationResponse> read = stage.worker(A).get("k");
         stage.change(stage.config().renew(), A, A);
         return stale(written, read, "old");
     }
@@ -74,17 +75,17 @@ final class Scenarios {
      * again for a new config, and must not go on with the fill, for it would bring D what C wrote.
      */
     static Optional<String> fillThatRests(Mutant mutant) {
-        Stage stage = new Stage(mutant, Passes.restless(60_000));
+        Stage stage = new Stage(mutant, Maintenance.withoutCooldown(60_000));
         String large = "v".repeat(200 << 10);
         stage.lead(A);
         stage.worker(A).put("first", large);
         stage.worker(A).put("second", large);
         stage.worker(A).put(1, "other", "v");
         stage.run(50);
-        stage.hold(message -> message.from() == D && message.answers(Answer.Accepted.class));
+        stage.hold(message -> message.from() == D && message.answers(ReplicaResponse.Accepted.class));
         stage.changeBoth(stage.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
         stage.release();
-        stage.drop(message -> message.from() == C && message.to() != A && message.asks(Request.Accept.class));
+        stage.drop(message -> message.from() == C && message.to() != A && message.asks(ReplicaRequest.Accept.class));
         stage.lead(C);
         stage.worker(C).put("second", "new");
         stage.run(10);
@@ -102,16 +103,16 @@ final class Scenarios {
         stage.lead(A);
         stage.worker(A).put("k", "old");
         stage.run(50);
-        Replica frozen = stage.worker(B).replica();
-        Replica other = stage.worker(B).startAnother();
+        LaneReplicas frozen = stage.worker(B).replica();
+        LaneReplicas other = stage.worker(B).startAnother();
         stage.worker(B).switchOver(other);
         stage.drop(Stage.isolate(A));
         stage.lead(C);
-        Future<Performed> written = stage.worker(C).put("k", "new");
+        Future<OperationResponse> written = stage.worker(C).put("k", "new");
         stage.run(50);
         stage.worker(B).switchOver(frozen);
         stage.drop(Stage.isolate(C));
-        Future<Performed> read = stage.worker(A).get("k");
+        Future<OperationResponse> read = stage.worker(A).get("k");
         stage.run(50);
         return stale(written, read, "old");
     }
@@ -124,7 +125,7 @@ final class Scenarios {
         Stage stage = new Stage(mutant);
         stage.haunt(D, "k", "ghost");
         stage.lead(A);
-        stage.drop(message -> message.to() == D && message.asks(Request.Prepare.class));
+        stage.drop(message -> message.to() == D && message.asks(ReplicaRequest.Prepare.class));
         stage.change(stage.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
         stage.worker(A).put("other", "1");
         stage.run(10);
@@ -140,7 +141,7 @@ final class Scenarios {
         Stage stage = new Stage(mutant);
         stage.haunt(D, "k", "ghost");
         stage.lead(A);
-        stage.drop(message -> message.to() == D && message.asks(Request.Digest.class));
+        stage.drop(message -> message.to() == D && message.asks(ReplicaRequest.Digest.class));
         stage.change(stage.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
         return completed(stage, 2_000);
     }
@@ -166,7 +167,7 @@ final class Scenarios {
         stage.drop(Stage.isolate(A));
         stage.change(stage.config().complete(), B, B, C, D);
         stage.lead(B);
-        Future<Performed> read = stage.worker(B).get("k");
+        Future<OperationResponse> read = stage.worker(B).get("k");
         stage.run(300);
         boolean back = Actor.seen(read).equals(Optional.of("ghost"));
         return back ? Optional.of("a value that was purged is back") : Optional.empty();
@@ -180,13 +181,13 @@ final class Scenarios {
         Stage stage = new Stage(mutant);
         stage.drop(Stage.isolate(A));
         stage.lead(B);
-        Future<Performed> written = stage.worker(B).put("k", "new");
+        Future<OperationResponse> written = stage.worker(B).put("k", "new");
         stage.run(50);
         stage.drop(message -> isOld(message.from()) || isOld(message.to()));
         PartitionConfig change = stage.config().begin(WorkerSet.of(A, D, E));
         stage.change(change, A, A, D, E);
         stage.lead(A);
-        Future<Performed> read = stage.worker(A).get("k");
+        Future<OperationResponse> read = stage.worker(A).get("k");
         stage.run(100);
         return stage.violation().or(() -> stale(written, read, "absent"));
     }
@@ -208,10 +209,10 @@ final class Scenarios {
         stage.worker(A).put("k", "new");
         stage.run(50);
         stage.drop(message -> isNew(message.from()) || isNew(message.to()));
-        Future<Performed> written = stage.worker(B).put("k", "newest");
+        Future<OperationResponse> written = stage.worker(B).put("k", "newest");
         stage.run(200);
         stage.drop(message -> false);
-        Future<Performed> read = stage.worker(A).get("k");
+        Future<OperationResponse> read = stage.worker(A).get("k");
         stage.run(100);
         return stale(written, read, "new");
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.message.Request;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import org.junit.jupiter.api.Test;
 
 /** A key that is written while D is filled, and that D is slow to tell of. */
@@ -19,8 +19,8 @@ class SlowKeyTest {
 
     private static boolean isPage(Stage.Message message) {
         return message.to() == D
-                && message.asks(Request.Accept.class)
-                && ((Request.Accept) message.request()).entries().size() > 1;
+                && message.asks(ReplicaRequest.Accept.class)
+                && ((ReplicaRequest.Accept) message.request()).entries().size() > 1;
     }
 
     @Test
@@ -39,7 +39,7 @@ class SlowKeyTest {
         stage.drop(message -> {
             pages += isPage(message) ? 1 : 0;
             return message.to() == D
-                    && message.asks(Request.Read.class)
+                    && message.asks(ReplicaRequest.Read.class)
                     && stage.time().now() < slowUntil;
         });
         stage.release();

@@ -5,18 +5,17 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Settings;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import io.trivet.simulation.world.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,12 +41,12 @@ final class Stage {
     static final long PASSES_PAUSE = 20;
 
     /** A question under way, or its answer. */
-    record Message(int from, int to, Request request, Optional<Answer> answer) {
-        boolean asks(Class<? extends Request> kind) {
+    record Message(int from, int to, ReplicaRequest request, Optional<ReplicaResponse> answer) {
+        boolean asks(Class<? extends ReplicaRequest> kind) {
             return answer.isEmpty() && kind.isInstance(request);
         }
 
-        boolean answers(Class<? extends Answer> kind) {
+        boolean answers(Class<? extends ReplicaResponse> kind) {
             return answer.filter(kind::isInstance).isPresent();
         }
     }
@@ -55,7 +54,7 @@ final class Stage {
     private final VirtualTime time = new VirtualTime();
     private final Invariants invariants = new Invariants();
     private final Mutant mutant;
-    private final Settings.Passes passes;
+    private final ConsensusSettings.Maintenance passes;
     private final List<Actor> actors = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
     private Predicate<Message> dropped = message -> false;
@@ -64,10 +63,10 @@ final class Stage {
 
     /** All five know a first map, by which the first three are the replicas. */
     Stage(Mutant mutant) {
-        this(mutant, Settings.Passes.restless(PASSES_PAUSE));
+        this(mutant, ConsensusSettings.Maintenance.withoutCooldown(PASSES_PAUSE));
     }
 
-    Stage(Mutant mutant, Settings.Passes passes) {
+    Stage(Mutant mutant, ConsensusSettings.Maintenance passes) {
         this.mutant = mutant;
         this.passes = passes;
         PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(A, B, C));
@@ -143,11 +142,17 @@ final class Stage {
 
     /** What a worker still stores from a time when it was a member; the others have purged it since. */
     void haunt(int number, String key, String value) {
-        Stamp stamp = new Stamp(io.trivet.register.row.Ballot.of(0, 1, C), 1);
-        Recent recent = Recent.droppedUpTo(OperationId.NONE);
-        State state = new State(
-                new Content.Value(Bytes.utf8(value), ""), stamp, 1, State.NEVER, 0, Clock.NONE.tick("local"), recent);
-        worker(number).store(new Entry(Bytes.utf8(key), new Row(stamp, state)));
+        Stamp stamp = new Stamp(Ballot.of(0, 1, C), 1);
+        RecentOperations recent = RecentOperations.droppedUpTo(OperationId.NONE);
+        KeyState state = new KeyState(
+                new KeyState.Content.Value(Bytes.utf8(value), ""),
+                stamp,
+                1,
+                KeyState.NEVER,
+                0,
+                VectorClock.NONE.tick("local"),
+                recent);
+        worker(number).store(new Row.Entry(Bytes.utf8(key), new Row(stamp, state)));
     }
 
     Optional<String> violation() {
@@ -156,8 +161,8 @@ final class Stage {
 
     // ---------------------------------------------------------------- what the workers use
 
-    Future<Answer> ask(int from, int to, Request request) {
-        Promise<Answer> promise = Promise.promise();
+    Future<ReplicaResponse> ask(int from, int to, ReplicaRequest request) {
+        Promise<ReplicaResponse> promise = Promise.promise();
         travel(
                 new Message(from, to, request, Optional.empty()),
                 () -> worker(to)
@@ -190,9 +195,10 @@ final class Stage {
         return invariants;
     }
 
-    Settings settings() {
-        Settings.Horizons horizons = new Settings.Horizons(60_000, 3_600_000, 100_000);
-        Settings.Times times = new Settings.Times(20, 200, 8, 300, 2_000, 40, passes, horizons);
-        return new Settings(times, new Settings.Sizes(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 100, 10));
+    ConsensusSettings settings() {
+        ConsensusSettings.Retention horizons = new ConsensusSettings.Retention(60_000, 3_600_000, 100_000);
+        ConsensusSettings.Times times = new ConsensusSettings.Times(20, 200, 8, 300, 2_000, 40, passes, horizons);
+        return new ConsensusSettings(
+                times, new ConsensusSettings.Limits(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 100, 10));
     }
 }

@@ -9,24 +9,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Settings.Passes;
-import io.trivet.register.host.Settings.Rest;
-import io.trivet.register.message.Request;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Whom the leader A compares itself with, while C is away and when it is back. */
 class UpkeepTest {
-    private static final Rest NEVER_AGAIN = new Rest(Integer.MAX_VALUE, Long.MAX_VALUE);
-    private static final Rest NONE = new Rest(0, 0);
+    private static final Cooldown NEVER_AGAIN = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private static final Cooldown NONE = new Cooldown(0, 0);
 
     private final Set<Integer> compared = new TreeSet<>();
 
     private void cIsAway(Stage stage, boolean away) {
         compared.clear();
         stage.drop(message -> {
-            if (message.asks(Request.Digest.class)) {
+            if (message.asks(ReplicaRequest.Digest.class)) {
                 compared.add(message.to());
             }
             return away && Stage.isolate(C).test(message);
@@ -49,7 +49,7 @@ class UpkeepTest {
     /** A has led only since C is away, and knows nothing of what C missed before. */
     @Test
     void whoWasAwayIsComparedWithAsSoonAsItAnswers() {
-        Stage stage = new Stage(Mutant.NONE, new Passes(Stage.PASSES_PAUSE, NONE, NEVER_AGAIN, NEVER_AGAIN));
+        Stage stage = new Stage(Mutant.NONE, new Maintenance(Stage.PASSES_PAUSE, NONE, NEVER_AGAIN, NEVER_AGAIN));
         cIsAway(stage, true);
         stage.lead(A);
         stage.run(5_000);
@@ -66,17 +66,17 @@ class UpkeepTest {
     /** Under the former config A asks C, to compare itself with it. That fails, and the next pass must come soon. */
     @Test
     void aChangeOfReplicasDoesNotWaitForThePassUnderWay() {
-        Stage stage = new Stage(Mutant.NONE, new Passes(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));
+        Stage stage = new Stage(Mutant.NONE, new Maintenance(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));
         stage.lead(A);
         stage.worker(A).put("k", "v");
         stage.run(100);
         Set<Integer> probed = new TreeSet<>();
         Set<Integer> filled = new TreeSet<>();
         stage.drop(message -> {
-            if (message.asks(Request.Confirm.class)) {
+            if (message.asks(ReplicaRequest.Confirm.class)) {
                 probed.add(message.to());
             }
-            if (message.asks(Request.Accept.class)) {
+            if (message.asks(ReplicaRequest.Accept.class)) {
                 filled.add(message.to());
             }
             return Stage.isolate(C).test(message);

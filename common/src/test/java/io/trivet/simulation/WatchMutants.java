@@ -1,7 +1,7 @@
 package io.trivet.simulation;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Stamp;
 import io.trivet.watch.WatchRules;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.trivet.simulation;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.watch.leader.Lookout;
 
 /** A witness that tells those who watch, as a worker's lane does. */
@@ -17,34 +17,34 @@ final class WatchedWitness extends Witness {
     }
 
     @Override
-    public void sends(int partition, Bytes key, Row row, String why) {
-        super.sends(partition, key, row, why);
+    public void onProposed(int partition, Bytes key, Row row, String why) {
+        super.onProposed(partition, key, row, why);
         if (cluster.watching().orElseThrow().rules() instanceof WatchMutants.TellsWhatIsSent) {
             lookout.chosen(partition, key, row);
         }
     }
 
     @Override
-    public void chosen(int partition, Ballot ballot, Bytes key, Row row) {
-        super.chosen(partition, ballot, key, row);
+    public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
+        super.onChosen(partition, ballot, key, row);
         lookout.chosen(partition, key, row);
     }
 
     @Override
-    public void succeeds(int partition, Ballot from, Ballot to, boolean kept) {
-        super.succeeds(partition, from, to, kept);
+    public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
+        super.onBallotRenewed(partition, from, to, kept);
         lookout.succeeds(partition, to, kept);
     }
 
     @Override
-    public void leadsNoMore(int partition, Ballot ballot, String why) {
-        super.leadsNoMore(partition, ballot, why);
+    public void onLeadershipEnded(int partition, Ballot ballot, String why) {
+        super.onLeadershipEnded(partition, ballot, why);
         lookout.leadsNoMore(partition);
     }
 
     @Override
-    public void verified(int partition, Ballot ballot) {
-        super.verified(partition, ballot);
+    public void onVerified(int partition, Ballot ballot) {
+        super.onVerified(partition, ballot);
         lookout.verified(partition);
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.simulation;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.leader.Lookout;
 import io.trivet.watch.leader.WatchBounds;
@@ -27,7 +27,7 @@ final class Watching {
         return rules;
     }
 
-    Lookout lookout(Timing timing) {
+    Lookout lookout(Scheduler timing) {
         return new Lookout(timing, bounds, rules);
     }
 

@@ -1,16 +1,16 @@
 package io.trivet.simulation;
 
 import io.trivet.cluster.PartitionConfig;
-import io.trivet.register.host.Store;
-import io.trivet.register.host.Watcher;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Floor;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
 import java.util.Optional;
 
 /** Hears what one node's replicas and leaders do: for the invariants, the counters, the trace and the controllers. */
-class Witness implements Watcher {
+class Witness implements ConsensusListener {
     private final Cluster cluster;
     private final Object node;
 
@@ -20,14 +20,14 @@ class Witness implements Watcher {
     }
 
     @Override
-    public void leads(int partition, Ballot ballot, PartitionConfig config) {
+    public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         cluster.counters().takeovers++;
         cluster.invariants().leads(partition, ballot, config);
         cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " by " + config);
     }
 
     @Override
-    public void succeeds(int partition, Ballot from, Ballot to, boolean kept) {
+    public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
         cluster.counters().successions++;
         cluster.trace()
                 .add(() -> node + " succeeds itself p" + partition + " " + from + " by " + to
@@ -35,12 +35,12 @@ class Witness implements Watcher {
     }
 
     @Override
-    public void leadsNoMore(int partition, Ballot ballot, String why) {
+    public void onLeadershipEnded(int partition, Ballot ballot, String why) {
         cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " no more: " + why);
     }
 
     @Override
-    public void sends(int partition, Bytes key, Row row, String why) {
+    public void onProposed(int partition, Bytes key, Row row, String why) {
         cluster.invariants().sends(partition, key, row);
         count(why);
         cluster.trace().add(() -> node + " sends p" + partition + "/" + name(key) + " " + row + " (" + why + ")");
@@ -55,13 +55,13 @@ class Witness implements Watcher {
     }
 
     @Override
-    public void chosen(int partition, Ballot ballot, Bytes key, Row row) {
+    public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
         cluster.counters().chosen++;
         cluster.trace().add(() -> node + " has chosen p" + partition + "/" + name(key) + " " + row);
     }
 
     @Override
-    public void knows(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
+    public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
         cluster.invariants().knows(partition, ballot, key, row);
         cluster.trace()
                 .add(() -> node + " knows p" + partition + "/" + name(key) + " "
@@ -69,43 +69,43 @@ class Witness implements Watcher {
     }
 
     @Override
-    public void twin(int partition) {
+    public void onConflictingRows(int partition) {
         cluster.invariants().violated("invariant 1: " + node + " met two rows with one stamp in p" + partition);
     }
 
     @Override
-    public void broken(int partition, Throwable mistake) {
+    public void onInternalError(int partition, Throwable mistake) {
         cluster.invariants().violated("a mistake at " + node + " in p" + partition + ": " + mistake);
     }
 
     @Override
-    public void verified(int partition, Ballot ballot) {
+    public void onVerified(int partition, Ballot ballot) {
         cluster.counters().verified++;
         cluster.trace().add(() -> node + " has verified p" + partition + " " + ballot);
     }
 
     @Override
-    public void synced(int partition, Ballot ballot) {
+    public void onSynced(int partition, Ballot ballot) {
         cluster.counters().synced++;
         cluster.trace().add(() -> node + " has synced p" + partition + " " + ballot);
         cluster.synced(node, partition, ballot.epoch());
     }
 
     @Override
-    public void purges(int partition, Ballot ballot, Bytes key, Row tombstone) {
+    public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
         cluster.counters().purges++;
         cluster.invariants().purges(partition, ballot, key, tombstone);
         cluster.trace().add(() -> node + " purges p" + partition + "/" + name(key) + " " + tombstone);
     }
 
-    static String text(Store.Write write, Store.Committed result) {
+    static String text(ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
         StringBuilder text = new StringBuilder("p").append(write.partition());
-        write.memory()
+        write.acceptorState()
                 .ifPresent(memory -> text.append(" promise ")
                         .append(memory.promised())
                         .append(" config ")
                         .append(memory.config().map(String::valueOf).orElse("-")));
-        text.append(write.clear() ? " and clears" : "");
+        text.append(write.clearRows() ? " and clears" : "");
         for (int i = 0; i < write.rows().size(); i++) {
             text.append(" ")
                     .append(name(write.rows().get(i).key()))
@@ -118,6 +118,6 @@ class Witness implements Watcher {
     }
 
     private static String name(Bytes key) {
-        return key.equals(Floor.KEY) ? "floor" : key.toString();
+        return key.equals(PurgeWatermark.KEY) ? "floor" : key.toString();
     }
 }

@@ -30,7 +30,7 @@ final class WorkerNode {
         database.onCommit((write, result) -> {
             cluster.trace().add(() -> this + " commits " + Witness.text(write, result));
             cluster.digest().addCommit(number, write, result);
-            cluster.counters().wipes += write.clear() ? 1 : 0;
+            cluster.counters().wipes += write.clearRows() ? 1 : 0;
             cluster.invariants().committed(number, write, result);
         });
     }

@@ -3,13 +3,12 @@ package io.trivet.simulation;
 import io.trivet.bus.Topics;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Life;
-import io.trivet.register.Testimony;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.simulation.world.NodeTime;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Poll;
@@ -31,7 +30,7 @@ final class WorkerProcess {
     private final NodeTime time;
     private final long session;
     private final List<Lane> lanes = new ArrayList<>();
-    private final Map<UUID, Life> seen = new TreeMap<>();
+    private final Map<UUID, DatabaseLineage> seen = new TreeMap<>();
     private Optional<ClusterMap> map = Optional.empty();
     private long incarnation;
     private long told;
@@ -67,11 +66,11 @@ final class WorkerProcess {
                     return database.life(session);
                 })
                 .onSuccess(this::ask)
-                .onFailure(cause -> time.after(20, this::start));
+                .onFailure(cause -> time.schedule(20, this::start));
     }
 
     /** Nothing is served before a majority of the others has said what it saw of this database. */
-    private void ask(Life own) {
+    private void ask(DatabaseLineage own) {
         if (map.isEmpty() || map.get().workers().size() < 2 || !cluster.rules().asksTestimony()) {
             serve();
             return;
@@ -79,7 +78,7 @@ final class WorkerProcess {
         askRound(new TreeMap<>(), own);
     }
 
-    private void askRound(Map<Integer, Optional<Life>> testimonies, Life own) {
+    private void askRound(Map<Integer, Optional<DatabaseLineage>> testimonies, DatabaseLineage own) {
         if (serving || !time.isAlive()) {
             return;
         }
@@ -93,22 +92,22 @@ final class WorkerProcess {
                             testimonies.putIfAbsent(other.number(), testimony);
                             judge(own, List.copyOf(testimonies.values()), others);
                         }));
-        time.after(60, () -> askRound(testimonies, own));
+        time.schedule(60, () -> askRound(testimonies, own));
     }
 
     /** What is said once it serves is of its own doing. */
-    private void judge(Life own, List<Optional<Life>> testimonies, int others) {
+    private void judge(DatabaseLineage own, List<Optional<DatabaseLineage>> testimonies, int others) {
         if (serving) {
             return;
         }
-        Testimony.Verdict verdict = Testimony.judge(own, testimonies, others);
-        if (verdict instanceof Testimony.Verdict.Serve) {
+        DatabaseLineage.Verdict verdict = DatabaseLineage.checkAtStart(own, testimonies, others);
+        if (verdict instanceof DatabaseLineage.Verdict.Serve) {
             serve();
         } else if (node.database().node().incarnation != own.incarnation()) {
             // Started over while it was asking: the other process is the worker now.
             end();
-        } else if (verdict instanceof Testimony.Verdict.NotThatWorker not && time.isAlive()) {
-            cluster.trace().add(() -> node + " is not that worker: " + not.why());
+        } else if (verdict instanceof DatabaseLineage.Verdict.Mismatch not && time.isAlive()) {
+            cluster.trace().add(() -> node + " is not that worker: " + not.reason());
             time.kill();
             node.startAsNew();
         }
@@ -118,20 +117,20 @@ final class WorkerProcess {
         if (!serving) {
             serving = true;
             lanes.forEach(lane -> lane.connect(Lane::inspect));
-            time.after(1, this::heartbeat);
+            time.schedule(1, this::heartbeat);
         }
     }
 
     // ---------------------------------------------------------------- messages
 
-    Future<Answer> answer(Request request) {
+    Future<ReplicaResponse> answer(ReplicaRequest request) {
         return serving ? lane(request.partition()).answer(request) : Future.failedFuture("not serving");
     }
 
-    Future<Performed> perform(Perform send) {
+    Future<OperationResponse> perform(OperationRequest send) {
         return serving
                 ? lane(send.partition()).perform(send)
-                : Promise.<Performed>promise().future();
+                : Promise.<OperationResponse>promise().future();
     }
 
     Future<Changes> watch(int lane, String asker, Poll poll) {
@@ -141,14 +140,14 @@ final class WorkerProcess {
     }
 
     /** Only once it has read what it remembers: before that it would say that it has seen nothing. */
-    Future<Optional<Life>> testify(UUID identity) {
+    Future<Optional<DatabaseLineage>> testify(UUID identity) {
         return incarnation == 0
-                ? Promise.<Optional<Life>>promise().future()
+                ? Promise.<Optional<DatabaseLineage>>promise().future()
                 : Future.succeededFuture(Optional.ofNullable(seen.get(identity)));
     }
 
-    void heard(Life other) {
-        seen.merge(other.identity(), other, Life::further);
+    void heard(DatabaseLineage other) {
+        seen.merge(other.identity(), other, DatabaseLineage::merge);
     }
 
     void see(ClusterMap newer) {
@@ -160,25 +159,25 @@ final class WorkerProcess {
     }
 
     private void heartbeat() {
-        time.after(HEARTBEAT, this::heartbeat);
+        time.schedule(HEARTBEAT, this::heartbeat);
         lanes.get(0).remember();
         Map<Integer, Ballot> leads = new TreeMap<>();
         lanes.forEach(lane -> leads.putAll(lane.leads()));
-        Life now = life();
+        DatabaseLineage now = life();
         cluster.heartbeat(node, now, leads, map);
     }
 
     /** Told with every answer that somebody counts: this process' own start, and how far the database has lived. */
-    Life life() {
+    DatabaseLineage life() {
         told = Math.max(told, node.database().node().beat);
-        return new Life(node.identity(), incarnation, session, 0, told);
+        return new DatabaseLineage(node.identity(), incarnation, session, 0, told);
     }
 
     /** What a lane finds when it connects again must be the database that this process knows. */
-    void reconnected(Lane lane, Life found) {
-        Life known = new Life(node.identity(), incarnation, session, 0, told);
+    void reconnected(Lane lane, DatabaseLineage found) {
+        DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, 0, told);
         if (cluster.rules().asksTestimony()
-                && Testimony.doubtOnReconnect(known, found).isPresent()) {
+                && DatabaseLineage.checkOnReconnect(known, found).isPresent()) {
             end();
         } else {
             lane.open();
@@ -193,7 +192,7 @@ final class WorkerProcess {
         return lanes;
     }
 
-    Map<UUID, Life> seen() {
+    Map<UUID, DatabaseLineage> seen() {
         return seen;
     }
 

@@ -8,10 +8,10 @@ import io.trivet.console.page.PageFiles;
 import io.trivet.console.page.PagePolicy;
 import io.trivet.console.probe.Crew;
 import io.trivet.console.story.Chronicle;
+import io.trivet.core.Scheduler;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
 import io.trivet.process.Front;
-import io.trivet.register.host.Timing;
 import io.trivet.rest.data.Keys;
 import io.trivet.rest.http.Guard;
 import io.trivet.rest.http.ProblemType;
@@ -36,13 +36,13 @@ public final class Console {
     private final Live live;
     private final Crew crew;
 
-    public Console(Vertx vertx, Front front, Access access, ConsoleSettings settings, Timing timing) {
+    public Console(Vertx vertx, Front front, Access access, ConsoleSettings settings, Scheduler timing) {
         this.settings = settings;
         this.reception = new Reception(new Guard(access));
         this.cluster = front.ports().cluster();
         this.keys = new KeyReplicas(cluster, front.ports().stores());
-        this.chronicle = new Chronicle(timing::wallClock);
-        this.live = new Live(cluster, audience, traffic, timing, () -> chronicle(timing.now()));
+        this.chronicle = new Chronicle(timing::wallClockMillis);
+        this.live = new Live(cluster, audience, traffic, timing, () -> chronicle(timing.nowMillis()));
         this.crew = new Crew(vertx, cluster, front::ownUrl, audience, traffic, timing, access.token());
         front.onOperation(this::passed);
         mount(front.router(), new PageFiles(vertx, new PagePolicy(settings.switchboard())));

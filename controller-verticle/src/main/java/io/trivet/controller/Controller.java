@@ -8,13 +8,13 @@ import io.trivet.bus.Standing;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.plan.Order;
 import io.trivet.console.Console;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.node.VertxTiming;
 import io.trivet.process.Front;
 import io.trivet.process.Membership;
 import io.trivet.process.ProcessEnd;
 import io.trivet.process.Witness;
-import io.trivet.register.Life;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
@@ -25,13 +25,13 @@ import java.util.UUID;
 
 /** One controller's process: a gateway, and perhaps the keeper of the map. It keeps nothing on disk. */
 final class Controller implements Witness {
-    private final Timing timing;
+    private final Scheduler timing;
     private final Membership membership;
     private final Front front;
     private final Seat seat;
     private final Keeper keeper;
     private final Console console;
-    private final Map<UUID, Life> seen = new HashMap<>();
+    private final Map<UUID, DatabaseLineage> seen = new HashMap<>();
 
     Controller(Vertx vertx, ControllerSettings settings, ProcessEnd end) {
         this.timing = VertxTiming.here(vertx);
@@ -40,7 +40,7 @@ final class Controller implements Witness {
                 vertx, settings.process(), membership, Heartbeat.Role.CONTROLLER, this, this::carryOut, this::leave);
         this.seat = new Seat(front.desk(), timing);
         Heard heard = new Heard(membership.roster());
-        Founder founder = new Founder(settings.founding(), heard, timing::now, UUID::randomUUID);
+        Founder founder = new Founder(settings.founding(), heard, timing::nowMillis, UUID::randomUUID);
         this.keeper = new Keeper(
                 membership.maps(),
                 membership.link(),
@@ -89,7 +89,7 @@ final class Controller implements Witness {
                 Duties.NONE,
                 StoreReport.NONE,
                 seat.activeFor(),
-                timing.now());
+                timing.nowMillis());
     }
 
     @Override
@@ -98,12 +98,12 @@ final class Controller implements Witness {
     }
 
     @Override
-    public Future<Optional<Life>> seen(UUID identity) {
+    public Future<Optional<DatabaseLineage>> seen(UUID identity) {
         return Future.succeededFuture(Optional.ofNullable(seen.get(identity)));
     }
 
     @Override
-    public void heard(Life life) {
-        seen.merge(life.identity(), life, Life::further);
+    public void heard(DatabaseLineage life) {
+        seen.merge(life.identity(), life, DatabaseLineage::merge);
     }
 }

@@ -5,10 +5,10 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
+import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.process.MapExchange;
-import io.trivet.register.host.Peers;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Request;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ import java.util.Optional;
  * <p>Once there is a map, an elector is asked only after it has told its number, which it does when the others have
  * vouched for its database: one that was restored has forgotten what it promised.
  */
-final class ElectorPeers implements Peers {
+final class ElectorPeers implements ReplicaClient {
     private static final long LIMIT = 5_000;
 
     private final Desk desk;
@@ -34,7 +34,7 @@ final class ElectorPeers implements Peers {
     }
 
     @Override
-    public Future<Answer> ask(int worker, Request request) {
+    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
         return maps.newest()
                 .or(() -> proposed)
                 .flatMap(map -> map.worker(worker))

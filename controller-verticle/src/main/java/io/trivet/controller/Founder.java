@@ -1,9 +1,9 @@
 package io.trivet.controller;
 
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.BootstrapCheck;
+import io.trivet.core.topology.BootstrapCheck.Verdict;
 import io.trivet.node.cluster.Peer;
-import io.trivet.register.map.FirstStart;
-import io.trivet.register.map.FirstStart.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,13 +37,13 @@ final class Founder {
     /** A first map, if this is the time for one. */
     Optional<ClusterMap> propose() {
         List<Peer> workers = heard.workers();
-        Verdict verdict = FirstStart.judge(founding.electors(), Heard.byName(workers));
-        if (verdict instanceof Verdict.Found found) {
-            return found(workers, found.electors());
+        Verdict verdict = BootstrapCheck.decide(founding.electors(), Heard.byName(workers));
+        if (verdict instanceof Verdict.Bootstrap found) {
+            return found(workers, found.mapVoters());
         }
         completeSince = Optional.empty();
         if (verdict instanceof Verdict.Wait wait) {
-            waitsFor(wait.why());
+            waitsFor(wait.reason());
         } else if (verdict instanceof Verdict.Join join) {
             waitsFor("Waiting for the map of cluster " + join.cluster() + ", which some worker belongs to.");
         }
@@ -62,7 +62,7 @@ final class Founder {
         }
     }
 
-    private Optional<ClusterMap> found(List<Peer> workers, List<FirstStart.Heard> electors) {
+    private Optional<ClusterMap> found(List<Peer> workers, List<BootstrapCheck.DiscoveredWorker> electors) {
         long since = completeSince.orElseGet(clock::getAsLong);
         completeSince = Optional.of(since);
         if (workers.size() < founding.workers() && clock.getAsLong() - since < founding.patience()) {

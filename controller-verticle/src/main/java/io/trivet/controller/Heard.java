@@ -4,11 +4,11 @@ import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Topics;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
 import io.trivet.process.ActiveController;
-import io.trivet.register.Life;
-import io.trivet.register.map.FirstStart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,23 +64,23 @@ final class Heard {
     }
 
     /** Workers by name, as the first start of a cluster judges them. */
-    static Map<String, FirstStart.Heard> byName(List<Peer> workers) {
-        Map<String, FirstStart.Heard> heard = new TreeMap<>();
+    static Map<String, BootstrapCheck.DiscoveredWorker> byName(List<Peer> workers) {
+        Map<String, BootstrapCheck.DiscoveredWorker> heard = new TreeMap<>();
         workers.forEach(peer -> heard.put(
                 peer.name(),
-                new FirstStart.Heard(
+                new BootstrapCheck.DiscoveredWorker(
                         peer.name(), life(peer).identity(), peer.heartbeat().cluster())));
         return heard;
     }
 
     static Newcomer newcomer(Peer worker) {
-        Life life = life(worker);
+        DatabaseLineage life = life(worker);
         Heartbeat.Node node = worker.heartbeat().node();
         return new Newcomer(
-                worker.name(), life.identity(), life.incarnation(), life.beat(), node.httpUrl(), node.zone());
+                worker.name(), life.identity(), life.incarnation(), life.commitCount(), node.httpUrl(), node.zone());
     }
 
-    static Life life(Peer worker) {
+    static DatabaseLineage life(Peer worker) {
         return worker.heartbeat().life().orElseThrow();
     }
 }

@@ -11,15 +11,15 @@ import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Quorum;
 import io.trivet.cluster.plan.Order;
 import io.trivet.cluster.plan.Situation;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.leader.BallotGenerator;
+import io.trivet.core.consensus.leader.ReplicatedClusterMap;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.data.Ballot;
 import io.trivet.node.cluster.Peer;
 import io.trivet.process.Foreman;
 import io.trivet.process.MapExchange;
-import io.trivet.register.Seen;
-import io.trivet.register.host.Host;
-import io.trivet.register.host.Timing;
-import io.trivet.register.host.Watcher;
-import io.trivet.register.map.MapRegister;
-import io.trivet.register.row.Ballot;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -42,13 +42,13 @@ final class Keeper {
     private final MapExchange maps;
     private final Courier courier;
     private final Supplier<Optional<String>> session;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Heard heard;
     private final Founder founder;
     private final Upkeep upkeep;
     private final Seat seat;
-    private final Seen ballots;
-    private Optional<MapRegister> register = Optional.empty();
+    private final BallotGenerator ballots;
+    private Optional<ReplicatedClusterMap> register = Optional.empty();
     private long publishedAt;
     private boolean changing;
     private boolean stopped;
@@ -58,7 +58,7 @@ final class Keeper {
             MapExchange maps,
             Courier courier,
             Supplier<Optional<String>> session,
-            Timing timing,
+            Scheduler timing,
             Heard heard,
             Founder founder,
             Upkeep upkeep,
@@ -71,11 +71,11 @@ final class Keeper {
         this.founder = founder;
         this.upkeep = upkeep;
         this.seat = seat;
-        this.ballots = new Seen(seat.number(), Ballot.NONE);
+        this.ballots = new BallotGenerator(seat.number(), Ballot.NONE);
     }
 
     void start() {
-        maps.onNewer(map -> register.ifPresent(present -> present.adopt(map.electors())));
+        maps.onNewer(map -> register.ifPresent(present -> present.reconfigure(map.electors())));
         tick();
     }
 
@@ -93,8 +93,8 @@ final class Keeper {
         if (stopped) {
             return;
         }
-        timing.after(seat.jittered(TICK), this::tick);
-        register = register.filter(present -> !present.leader().isOver());
+        timing.schedule(seat.jittered(TICK), this::tick);
+        register = register.filter(present -> !present.leader().hasEnded());
         if (!seat.isActive(heard, session.get())) {
             register.ifPresent(present -> present.resign("another controller is active"));
         } else if (register.isEmpty()) {
@@ -117,27 +117,28 @@ final class Keeper {
 
     /** @param first proposed if there turns out to be no map */
     private void prepare(PartitionConfig electors, Optional<ClusterMap> first) {
-        MapRegister attempt = lead(electors, first);
-        attempt.led()
+        ReplicatedClusterMap attempt = lead(electors, first);
+        attempt.elected()
                 .compose(led -> change(attempt, known -> known.isPresent() ? Optional.empty() : first))
                 .onFailure(cause -> LOG.debug("does not keep the map yet: {}", cause.getMessage()));
     }
 
     /** @param proposed the map by which electors are found as long as none is known */
-    private MapRegister lead(PartitionConfig electors, Optional<ClusterMap> proposed) {
-        Host host = seat.host(new ElectorPeers(seat.desk(), heard, maps, proposed), new Watcher() {
-            @Override
-            public void synced(int partition, Ballot ballot) {
-                upkeep.electorsSynced(ballot.epoch());
-            }
-        });
-        MapRegister attempt = MapRegister.prepare(host, electors, ballots);
+    private ReplicatedClusterMap lead(PartitionConfig electors, Optional<ClusterMap> proposed) {
+        ReplicaEnvironment host =
+                seat.host(new ElectorPeers(seat.desk(), heard, maps, proposed), new ConsensusListener() {
+                    @Override
+                    public void onSynced(int partition, Ballot ballot) {
+                        upkeep.electorsSynced(ballot.epoch());
+                    }
+                });
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(host, electors, ballots);
         register = Optional.of(attempt);
         return attempt;
     }
 
-    private Future<Optional<ClusterMap>> change(MapRegister by, UnaryOperator<Optional<ClusterMap>> change) {
-        return by.change(change).onSuccess(chosen -> chosen.ifPresent(this::chosen));
+    private Future<Optional<ClusterMap>> change(ReplicatedClusterMap by, UnaryOperator<Optional<ClusterMap>> change) {
+        return by.update(change).onSuccess(chosen -> chosen.ifPresent(this::chosen));
     }
 
     private void chosen(ClusterMap map) {
@@ -150,7 +151,7 @@ final class Keeper {
                     .ifPresentOrElse(
                             difference -> courier.publish(Topics.MAPS, difference),
                             () -> courier.publish(Topics.MAPS, MapCodec.encode(map)));
-            publishedAt = timing.now();
+            publishedAt = timing.nowMillis();
         }
     }
 
@@ -181,11 +182,11 @@ final class Keeper {
     private boolean isDueToPublish(ClusterMap map) {
         boolean somebodyIsBehind =
                 heard.workers().stream().anyMatch(worker -> worker.heartbeat().mapVersion() < map.version());
-        return somebodyIsBehind && timing.now() - publishedAt > PUBLISH_AGAIN;
+        return somebodyIsBehind && timing.nowMillis() - publishedAt > PUBLISH_AGAIN;
     }
 
     private void publish(ClusterMap map) {
-        publishedAt = timing.now();
+        publishedAt = timing.nowMillis();
         courier.publish(Topics.MAPS, MapCodec.encode(map));
     }
 
@@ -234,9 +235,9 @@ final class Keeper {
         }
         LOG.warn("recovers the map by order: {} of its electors are given up", order.lost());
         register.ifPresent(present -> present.resign("the electors are recovered by order"));
-        MapRegister attempt = lead(proposal.electors(), Optional.of(proposal));
+        ReplicatedClusterMap attempt = lead(proposal.electors(), Optional.of(proposal));
         // By the same situation, or other electors might come out of it than those who are asked.
-        return attempt.led()
+        return attempt.elected()
                 .compose(led -> carryOut(attempt, new OrderAttempt(order), map -> situation))
                 .otherwise(cause -> OrderAttempt.unknown("the survivors could not be asked: " + cause.getMessage()));
     }
@@ -262,7 +263,8 @@ final class Keeper {
                 .or(() -> known);
     }
 
-    private Future<Ordered> carryOut(MapRegister by, OrderAttempt order, Function<ClusterMap, Situation> situation) {
+    private Future<Ordered> carryOut(
+            ReplicatedClusterMap by, OrderAttempt order, Function<ClusterMap, Situation> situation) {
         return change(by, known -> newest(known).flatMap(map -> order.on(map, situation.apply(map))))
                 .map(chosen -> chosen.map(order::done)
                         .orElseGet(() -> Foreman.notTaken("There is no map of the cluster yet.")))

@@ -2,13 +2,13 @@ package io.trivet.controller;
 
 import io.trivet.bus.Desk;
 import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.node.cluster.Peer;
-import io.trivet.register.host.Host;
-import io.trivet.register.host.Peers;
-import io.trivet.register.host.Rules;
-import io.trivet.register.host.Settings;
-import io.trivet.register.host.Timing;
-import io.trivet.register.host.Watcher;
 import java.security.SecureRandom;
 import java.util.Optional;
 
@@ -18,17 +18,17 @@ final class Seat {
     private static final long MISSED = 2_000;
 
     private final Desk desk;
-    private final Timing timing;
+    private final Scheduler timing;
     private final SecureRandom random = new SecureRandom();
     private final int number = WorkerSet.CONTROLLER_BIT | random.nextInt(WorkerSet.CONTROLLER_BIT);
     private long begun;
     private long lookedAt;
     private boolean left;
 
-    Seat(Desk desk, Timing timing) {
+    Seat(Desk desk, Scheduler timing) {
         this.desk = desk;
         this.timing = timing;
-        this.begun = timing.now();
+        this.begun = timing.nowMillis();
         this.lookedAt = begun;
     }
 
@@ -45,11 +45,11 @@ final class Seat {
         if (left) {
             return 0;
         }
-        return hasMissed() ? 1 : Math.max(1, timing.now() - begun);
+        return hasMissed() ? 1 : Math.max(1, timing.nowMillis() - begun);
     }
 
     private boolean hasMissed() {
-        return timing.now() - lookedAt >= MISSED;
+        return timing.nowMillis() - lookedAt >= MISSED;
     }
 
     /** For good: whether or not the process is ended now, it keeps no map any more. */
@@ -66,20 +66,20 @@ final class Seat {
         Optional<String> active = heard.active().map(Peer::session);
         boolean isAnother = active.isPresent() && !active.equals(session);
         if (isAnother || hasMissed()) {
-            begun = timing.now();
+            begun = timing.nowMillis();
         }
-        lookedAt = timing.now();
+        lookedAt = timing.nowMillis();
         return active.isPresent() && !isAnother;
     }
 
-    Host host(Peers electors, Watcher watcher) {
-        return new Host(
+    ReplicaEnvironment host(ReplicaClient electors, ConsensusListener watcher) {
+        return new ReplicaEnvironment(
                 number,
                 random.nextLong() | 1,
                 electors,
                 timing,
                 random::nextLong,
-                Settings.DEFAULT,
+                ConsensusSettings.DEFAULT,
                 new Rules(),
                 watcher);
     }

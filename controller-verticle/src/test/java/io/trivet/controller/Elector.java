@@ -11,17 +11,17 @@ import io.trivet.bus.Sender;
 import io.trivet.bus.Topics;
 import io.trivet.bus.wire.RowCodec;
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.consensus.replica.InMemoryStorage;
+import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.process.MapExchange;
 import io.trivet.process.Neighbour;
 import io.trivet.process.Neighbours;
 import io.trivet.process.Samples;
-import io.trivet.register.Replica;
-import io.trivet.register.host.Host;
-import io.trivet.register.host.Rules;
-import io.trivet.register.host.Settings;
-import io.trivet.register.host.Watcher;
-import io.trivet.register.store.MemoryRows;
-import io.trivet.register.store.MemoryStore;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class Elector {
     final MapExchange maps = new MapExchange();
     final Neighbour at;
     private final int database;
-    private final Replica replica;
+    private final LaneReplicas replica;
     private boolean admitted = true;
     private StoreReport store = StoreReport.NONE;
     List<UUID> excused = List.of();
@@ -42,19 +42,20 @@ final class Elector {
         this.database = database;
         this.at = street.add("w" + database, 1_000_000L * database);
         // As founding numbers them: w1 is worker 0.
-        Host host = new Host(
+        ReplicaEnvironment host = new ReplicaEnvironment(
                 database - 1,
                 database,
                 (worker, request) -> Future.failedFuture("it leads nothing"),
                 at.time(),
                 () -> 0,
-                Settings.DEFAULT,
+                ConsensusSettings.DEFAULT,
                 new Rules(),
-                Watcher.NONE);
-        this.replica = Replica.open(host, new MemoryStore(new MemoryRows(0)), RowCodec.PACKING, partition -> true)
+                ConsensusListener.NONE);
+        this.replica = LaneReplicas.open(
+                        host, new InMemoryStorage(new InMemoryRows(0)), RowCodec.PACKING, partition -> true)
                 .result();
         at.seat("lane0", this::on);
-        maps.onNewer(replica::see);
+        maps.onNewer(replica::applyMap);
         at.pulse(this::heartbeat);
     }
 
@@ -76,7 +77,7 @@ final class Elector {
 
     private Future<Response> on(Sender from, Question question) {
         return question instanceof Question.OfMember member && store.status() == Status.WELL
-                ? replica.answer(member.request()).map(Response.OfMember::new)
+                ? replica.handle(member.request()).map(Response.OfMember::new)
                 : Future.failedFuture("not asked in these tests");
     }
 

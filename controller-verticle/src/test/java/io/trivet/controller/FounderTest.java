@@ -16,7 +16,7 @@ final class FounderTest {
 
     private Founder founder(int workers) {
         Founding founding = new Founding(8, 3, List.of("w2", "w1", "w3"), workers, 30_000);
-        return new Founder(founding, village.heard, village.here.time()::now, () -> Samples.CLUSTER);
+        return new Founder(founding, village.heard, village.here.time()::nowMillis, () -> Samples.CLUSTER);
     }
 
     private static List<String> names(Optional<ClusterMap> map) {

@@ -37,7 +37,7 @@ final class Offices {
             Seat seat = new Seat(at.seat(Topics.DESK, (from, question) -> Future.failedFuture("asks only")), at.time());
             Heard heard = new Heard(at.roster());
             Founding founding = new Founding(4, 3, List.of("w1", "w2", "w3"), 0, 0);
-            Founder founder = new Founder(founding, heard, at.time()::now, () -> new UUID(0, ++drawn));
+            Founder founder = new Founder(founding, heard, at.time()::nowMillis, () -> new UUID(0, ++drawn));
             Attendance attendance =
                     new Attendance(at.roster(), at.time(), new DetectionSettings(2_000, 6_000, REPLACE_AFTER));
             attendance.start(maps);

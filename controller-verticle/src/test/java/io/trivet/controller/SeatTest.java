@@ -39,7 +39,7 @@ final class SeatTest {
                 turns.add(now);
             }
             active = now;
-            at.time().after(250, this::look);
+            at.time().schedule(250, this::look);
         }
     }
 

@@ -6,10 +6,9 @@ import io.trivet.bus.Response;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.process.Directory;
-import io.trivet.register.Life;
-import io.trivet.register.Testimony;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -30,20 +29,20 @@ final class Admission {
     /** Three heartbeats, which name the newest map: by that of an old backup it may have been alone. */
     private static final long HEARD_OF_ALL = 1_500;
 
-    private final Supplier<Life> own;
+    private final Supplier<DatabaseLineage> own;
     private final Desk desk;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Directory directory;
     private final Supplier<ClusterMap> newest;
     private final Predicate<UUID> givenUp;
-    private final Map<Integer, Optional<Life>> testimonies = new TreeMap<>();
+    private final Map<Integer, Optional<DatabaseLineage>> testimonies = new TreeMap<>();
     private final Promise<Void> admitted = Promise.promise();
     private final long begun;
 
     private Admission(
-            Supplier<Life> own,
+            Supplier<DatabaseLineage> own,
             Desk desk,
-            Timing timing,
+            Scheduler timing,
             Directory directory,
             Supplier<ClusterMap> newest,
             Predicate<UUID> givenUp) {
@@ -53,7 +52,7 @@ final class Admission {
         this.directory = directory;
         this.newest = newest;
         this.givenUp = givenUp;
-        this.begun = timing.now();
+        this.begun = timing.nowMillis();
     }
 
     /**
@@ -64,9 +63,9 @@ final class Admission {
      * @param givenUp whether an operator has given up the worker with this database
      */
     static Future<Void> of(
-            Supplier<Life> own,
+            Supplier<DatabaseLineage> own,
             Desk desk,
-            Timing timing,
+            Scheduler timing,
             Directory directory,
             Supplier<ClusterMap> newest,
             Predicate<UUID> givenUp) {
@@ -100,7 +99,7 @@ final class Admission {
                 directory.desk(other.identity()).ifPresent(address -> ask(number, address));
             }
         }
-        timing.after(AGAIN, this::ask);
+        timing.schedule(AGAIN, this::ask);
     }
 
     private void ask(int number, String address) {
@@ -112,18 +111,18 @@ final class Admission {
 
     private void judge() {
         List<Worker> others = others();
-        if (others.isEmpty() && timing.now() - begun < HEARD_OF_ALL) {
+        if (others.isEmpty() && timing.nowMillis() - begun < HEARD_OF_ALL) {
             return;
         }
-        List<Optional<Life>> seen = others.stream()
+        List<Optional<DatabaseLineage>> seen = others.stream()
                 .filter(other -> testimonies.containsKey(other.number()))
                 .map(other -> testimonies.get(other.number()))
                 .toList();
-        Testimony.Verdict verdict = Testimony.judge(own.get(), seen, others.size());
-        if (verdict instanceof Testimony.Verdict.Serve) {
+        DatabaseLineage.Verdict verdict = DatabaseLineage.checkAtStart(own.get(), seen, others.size());
+        if (verdict instanceof DatabaseLineage.Verdict.Serve) {
             admitted.tryComplete();
-        } else if (verdict instanceof Testimony.Verdict.NotThatWorker not) {
-            admitted.tryFail(new NotThatWorker(own.get().identity(), not.why()));
+        } else if (verdict instanceof DatabaseLineage.Verdict.Mismatch not) {
+            admitted.tryFail(new NotThatWorker(own.get().identity(), not.reason()));
         }
     }
 }

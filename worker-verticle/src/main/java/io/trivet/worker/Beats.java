@@ -1,6 +1,6 @@
 package io.trivet.worker;
 
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -9,16 +9,16 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * the sum, which no restored database can show. Written by each lane's event loop, read by all.
  */
 final class Beats {
-    private final Life born;
+    private final DatabaseLineage born;
     private final long retired;
     private final AtomicLongArray lanes;
 
     /** @param lanes the beats of the lanes at birth; what is left of the whole is of lanes that are used no more */
-    Beats(Life born, List<Long> lanes) {
+    Beats(DatabaseLineage born, List<Long> lanes) {
         this.born = born;
         this.lanes =
                 new AtomicLongArray(lanes.stream().mapToLong(Long::longValue).toArray());
-        this.retired = born.beat() - sum();
+        this.retired = born.commitCount() - sum();
     }
 
     /** Only what is durable may be told. */
@@ -26,8 +26,8 @@ final class Beats {
         lanes.set(lane, beat);
     }
 
-    Life life() {
-        return new Life(born.identity(), born.incarnation(), born.nonce(), born.timeline(), retired + sum());
+    DatabaseLineage life() {
+        return new DatabaseLineage(born.identity(), born.incarnation(), born.nonce(), born.timeline(), retired + sum());
     }
 
     private long sum() {

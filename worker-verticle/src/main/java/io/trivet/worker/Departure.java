@@ -3,7 +3,7 @@ package io.trivet.worker;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.cluster.plan.OrderRefused;
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -18,14 +18,14 @@ final class Departure {
     /** Three heartbeats: by then this worker and all others that leave at the same time have heard of one another. */
     static final long HEARD = 1_500;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final Need need;
     private final Consumer<Boolean> leaving;
     private final Supplier<Future<Void>> handOver;
     private Optional<Future<Void>> underWay = Optional.empty();
 
     /** @param leaving tells the others so, or that it stays after all */
-    Departure(Timing timing, Need need, Consumer<Boolean> leaving, Supplier<Future<Void>> handOver) {
+    Departure(Scheduler timing, Need need, Consumer<Boolean> leaving, Supplier<Future<Void>> handOver) {
         this.timing = timing;
         this.need = need;
         this.leaving = leaving;
@@ -43,7 +43,7 @@ final class Departure {
             Promise<Void> decided = Promise.promise();
             underWay = Optional.of(decided.future());
             leaving.accept(true);
-            timing.after(HEARD, () -> decide(self, newest.get(), well).onComplete(decided));
+            timing.schedule(HEARD, () -> decide(self, newest.get(), well).onComplete(decided));
         }
         return underWay.get();
     }

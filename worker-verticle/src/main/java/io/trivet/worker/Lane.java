@@ -3,11 +3,11 @@ package io.trivet.worker;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.wire.RowCodec;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
-import io.trivet.register.Replica;
-import io.trivet.register.host.Host;
-import io.trivet.register.host.Rules;
-import io.trivet.register.store.WatchedStore;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.consensus.replica.MonitoredStorage;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.StoreFailure;
 import io.vertx.core.Future;
@@ -96,25 +96,25 @@ final class Lane {
     private void open(Connection present) {
         int as = number;
         // Giving up leaderships does not help while the other replicas are just as slow.
-        WatchedStore watched = new WatchedStore(
+        MonitoredStorage watched = new MonitoredStorage(
                 present.store,
                 home.access().timing(),
-                () -> Math.max(home.tuning().stall(), peers.patience()),
+                () -> Math.max(home.tuning().stall(), peers.adaptiveTimeoutMillis()),
                 present);
         present.watched = Optional.of(watched);
-        Replica.open(host(as), watched, RowCodec.PACKING, home::owns).onSuccess(replica -> {
+        LaneReplicas.open(host(as), watched, RowCodec.PACKING, home::owns).onSuccess(replica -> {
             if (isPresent(present)) {
                 present.replica = Optional.of(replica);
                 trouble = "";
                 peers.serve(as, replica);
                 home.listener().serves(home.index());
-                map.ifPresent(replica::see);
+                map.ifPresent(replica::applyMap);
             }
         });
     }
 
-    private Host host(int as) {
-        return new Host(
+    private ReplicaEnvironment host(int as) {
+        return new ReplicaEnvironment(
                 as,
                 home.session(),
                 peers,
@@ -144,14 +144,14 @@ final class Lane {
         } else if (!stopped) {
             connecting = true;
             home.listener().away(home.index(), trouble);
-            home.access().timing().after(home.tuning().reconnect(), this::connect);
+            home.access().timing().schedule(home.tuning().reconnect(), this::connect);
         }
     }
 
     // ---------------------------------------------------------------- for those who ask
 
     /** The replica, while it can answer. */
-    Optional<Replica> replica() {
+    Optional<LaneReplicas> replica() {
         return connection.flatMap(present -> present.replica);
     }
 
@@ -166,7 +166,7 @@ final class Lane {
     private boolean isStalled() {
         return connection
                 .flatMap(present -> present.watched)
-                .filter(WatchedStore::isStalled)
+                .filter(MonitoredStorage::isStalled)
                 .isPresent();
     }
 
@@ -196,11 +196,11 @@ final class Lane {
     /** A chosen map. */
     void see(ClusterMap newest) {
         map = Optional.of(newest);
-        replica().ifPresent(replica -> replica.see(newest));
+        replica().ifPresent(replica -> replica.applyMap(newest));
     }
 
     /** Writes down, by the fenced connection, what the process has seen. */
-    void remember(Optional<ClusterMap> newest, Collection<Life> seen) {
+    void remember(Optional<ClusterMap> newest, Collection<DatabaseLineage> seen) {
         connection.ifPresent(present -> present.store.remember(newest, seen).onFailure(cause -> lost(present, cause)));
     }
 
@@ -209,7 +209,7 @@ final class Lane {
         connection.filter(present -> !present.probing).ifPresent(present -> {
             present.probing = true;
             present.store
-                    .fence()
+                    .checkFence()
                     .onFailure(cause -> lost(present, cause))
                     .onComplete(answer -> present.probing = false);
         });
@@ -222,10 +222,10 @@ final class Lane {
     }
 
     /** What there is while the database can be used. */
-    private final class Connection implements WatchedStore.Listener {
+    private final class Connection implements MonitoredStorage.Listener {
         private final PostgresStore store;
-        private Optional<WatchedStore> watched = Optional.empty();
-        private Optional<Replica> replica = Optional.empty();
+        private Optional<MonitoredStorage> watched = Optional.empty();
+        private Optional<LaneReplicas> replica = Optional.empty();
         private boolean probing;
 
         Connection(PostgresStore store) {
@@ -238,12 +238,12 @@ final class Lane {
         }
 
         @Override
-        public void lost(Throwable cause) {
+        public void onLost(Throwable cause) {
             Lane.this.lost(this, cause);
         }
 
         @Override
-        public void stalled() {
+        public void onStalled() {
             if (isPresent(this)) {
                 home.listener().stalls(home.index(), Lane.this.stalled());
                 replica.ifPresent(open -> open.resign("the database does not answer"));
@@ -251,7 +251,7 @@ final class Lane {
         }
 
         @Override
-        public void answers() {
+        public void onRecovered() {
             if (isPresent(this)) {
                 home.listener().answers(home.index());
             }

@@ -5,16 +5,16 @@ import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Sender;
-import io.trivet.register.Life;
-import io.trivet.register.Replica;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.Operation;
 import io.trivet.watch.leader.Lookout;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class LaneDesk implements Answering {
     private final Listings listings;
     private final Lookout lookout;
     private final LargeKeys largeKeys = new LargeKeys();
-    private final Map<UUID, Life> heard = new HashMap<>();
+    private final Map<UUID, DatabaseLineage> heard = new HashMap<>();
 
     LaneDesk(Lane lane, Listings listings, Lookout lookout) {
         this.lane = lane;
@@ -61,68 +61,69 @@ final class LaneDesk implements Answering {
 
     @Override
     public void heard(Sender from) {
-        from.standing().life().ifPresent(life -> heard.merge(life.identity(), life, Life::further));
+        from.standing().life().ifPresent(life -> heard.merge(life.identity(), life, DatabaseLineage::merge));
     }
 
     /** What was heard of other workers' databases since this was asked last. */
-    Map<UUID, Life> takeHeard() {
-        Map<UUID, Life> taken = Map.copyOf(heard);
+    Map<UUID, DatabaseLineage> takeHeard() {
+        Map<UUID, DatabaseLineage> taken = Map.copyOf(heard);
         heard.clear();
         return taken;
     }
 
     /** Nothing is answered for a database that is away: whoever asks must not take silence for a refusal. */
-    private Future<Answer> answer(Request request) {
-        if (request instanceof Request.Accept accept) {
+    private Future<ReplicaResponse> answer(ReplicaRequest request) {
+        if (request instanceof ReplicaRequest.Accept accept) {
             accept.entries()
                     .forEach(entry -> largeKeys.note(
                             entry.key(), entry.row().state().content().length()));
         }
         return lane.replica()
-                .map(replica -> replica.answer(request))
+                .map(replica -> replica.handle(request))
                 .orElseGet(() -> Future.failedFuture(lane.trouble()));
     }
 
-    private Future<Performed> perform(Perform send) {
+    private Future<OperationResponse> perform(OperationRequest send) {
         return lane.replica()
                 .filter(replica -> lane.state() == Status.WELL)
                 .map(replica -> perform(replica, send))
-                .orElseGet(() -> Future.succeededFuture(new Performed(NotTaken.notLeader(NotTaken.NO_HINT), 0)));
+                .orElseGet(
+                        () -> Future.succeededFuture(new OperationResponse(Rejected.notLeader(Rejected.NO_HINT), 0)));
     }
 
-    private Future<Performed> perform(Replica replica, Perform send) {
+    private Future<OperationResponse> perform(LaneReplicas replica, OperationRequest send) {
         Bytes key = send.operation().key();
-        if (send.operation().action() instanceof Action.Put put) {
+        if (send.operation().action() instanceof Operation.Action.Put put) {
             largeKeys.note(key, put.value().length());
         }
-        if (!(send.operation().action() instanceof Action.Get get)) {
-            return replica.perform(send);
+        if (!(send.operation().action() instanceof Operation.Action.Get get)) {
+            return replica.execute(send);
         }
         if (!get.accepts(largeKeys.size(key))
-                && replica.leading(send.partition()).isPresent()) {
-            return Future.succeededFuture(new Performed(new Outcome.TooLarge(largeKeys.size(key)), 0));
+                && replica.activeLeader(send.partition()).isPresent()) {
+            return Future.succeededFuture(new OperationResponse(new OperationOutcome.TooLarge(largeKeys.size(key)), 0));
         }
-        return replica.perform(send).onSuccess(performed -> noteSize(key, performed.outcome()));
+        return replica.execute(send).onSuccess(performed -> noteSize(key, performed.outcome()));
     }
 
-    private void noteSize(Bytes key, Outcome outcome) {
-        if (outcome instanceof Outcome.TooLarge large) {
+    private void noteSize(Bytes key, OperationOutcome outcome) {
+        if (outcome instanceof OperationOutcome.TooLarge large) {
             largeKeys.note(key, large.size());
-        } else if (outcome instanceof Outcome.Found found) {
+        } else if (outcome instanceof OperationOutcome.Found found) {
             largeKeys.note(
                     key, found.row().map(row -> row.state().content().length()).orElse(0));
         }
     }
 
     private Future<Response> lead(int partition) {
-        lane.replica().ifPresent(replica -> replica.lead(partition));
+        lane.replica().ifPresent(replica -> replica.tryToLead(partition));
         return Future.succeededFuture(new Response.Ok());
     }
 
     private Future<Response> handOver(int partition, int to) {
         return lane.replica()
-                .filter(replica -> replica.leading(partition).isPresent())
-                .map(replica -> replica.yield(partition, to))
+                .filter(replica -> replica.activeLeader(partition).isPresent())
+                .map(replica -> replica.transferLeadership(partition, to))
                 .orElseGet(() -> Future.failedFuture("it does not lead partition " + partition))
                 .map(yielded -> new Response.Ok());
     }

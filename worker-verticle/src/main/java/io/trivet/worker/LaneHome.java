@@ -1,8 +1,8 @@
 package io.trivet.worker;
 
 import io.trivet.bus.Topics;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.process.Directory;
-import io.trivet.register.host.Settings;
 import io.trivet.worker.store.Access;
 
 /**
@@ -28,7 +28,7 @@ record LaneHome(
      * @param reconnect between two attempts
      * @param answer how long another worker's answer is waited for
      */
-    record Tuning(long stall, long reconnect, long answer, Settings settings) {}
+    record Tuning(long stall, long reconnect, long answer, ConsensusSettings settings) {}
 
     boolean owns(int partition) {
         return Topics.laneOf(partition, lanes) == index;

@@ -1,16 +1,15 @@
 package io.trivet.worker;
 
-import io.trivet.register.host.Timing;
-import io.trivet.register.leader.Leader;
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Perform;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Row;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +23,9 @@ final class LaneReads {
     private static final long LIMIT = 5_000;
     private static final int NO_GATEWAY = 0;
 
-    private final Timing timing;
+    private final Scheduler timing;
 
-    LaneReads(Timing timing) {
+    LaneReads(Scheduler timing) {
         this.timing = timing;
     }
 
@@ -36,7 +35,7 @@ final class LaneReads {
         List<Future<Void>> reads = new ArrayList<>();
         for (Map.Entry<Bytes, Leader> key : keys.entrySet()) {
             reads.add(key.getValue()
-                    .perform(get(key.getKey()))
+                    .execute(get(key.getKey()))
                     .compose(LaneReads::row)
                     .onSuccess(row -> rows.put(key.getKey(), row))
                     .mapEmpty());
@@ -44,14 +43,14 @@ final class LaneReads {
         return Future.all(reads).map(all -> rows);
     }
 
-    private Perform get(Bytes key) {
-        Operation read =
-                new Operation(OperationId.NONE, key, new Action.Get(), Condition.NONE, 0, NO_GATEWAY, OperationId.NONE);
-        return new Perform(0, read, false, false, timing.now() + LIMIT, 0);
+    private OperationRequest get(Bytes key) {
+        Operation read = new Operation(
+                OperationId.NONE, key, new Operation.Action.Get(), Precondition.NONE, 0, NO_GATEWAY, OperationId.NONE);
+        return new OperationRequest(0, read, false, false, timing.nowMillis() + LIMIT, 0);
     }
 
-    private static Future<Optional<Row>> row(Performed performed) {
-        return performed.outcome() instanceof Outcome.Found found
+    private static Future<Optional<Row>> row(OperationResponse performed) {
+        return performed.outcome() instanceof OperationOutcome.Found found
                 ? Future.succeededFuture(found.row())
                 : Future.failedFuture("a key could not be read: " + performed.outcome());
     }

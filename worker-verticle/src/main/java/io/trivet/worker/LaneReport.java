@@ -1,8 +1,8 @@
 package io.trivet.worker;
 
 import io.trivet.bus.Heartbeat.Status;
-import io.trivet.register.Life;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.StoreFigures;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ record LaneReport(
         int verified,
         int behind,
         Optional<StoreFigures> figures,
-        Map<UUID, Life> heard) {
+        Map<UUID, DatabaseLineage> heard) {
     static final LaneReport NONE =
             new LaneReport(Status.AWAY, "it has not started yet", Map.of(), Map.of(), 0, 0, Optional.empty(), Map.of());
 }

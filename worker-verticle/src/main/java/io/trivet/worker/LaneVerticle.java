@@ -3,13 +3,13 @@ package io.trivet.worker;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Standing;
 import io.trivet.bus.Topics;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.data.Ballot;
 import io.trivet.node.VertxTiming;
 import io.trivet.node.telemetry.Metrics;
 import io.trivet.process.Membership;
 import io.trivet.process.ProcessFigures;
-import io.trivet.register.host.Timing;
-import io.trivet.register.leader.Leader;
-import io.trivet.register.row.Ballot;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -28,7 +28,7 @@ final class LaneVerticle extends VerticleBase {
     private final int index;
     private final Membership membership;
     private final Metrics metrics;
-    private final Function<Timing, LaneHome> home;
+    private final Function<Scheduler, LaneHome> home;
     private final Consumer<LaneReport> reports;
     private final Supplier<Future<Void>> farewell;
     private LaneHome at;
@@ -40,7 +40,7 @@ final class LaneVerticle extends VerticleBase {
             int index,
             Membership membership,
             Metrics metrics,
-            Function<Timing, LaneHome> home,
+            Function<Scheduler, LaneHome> home,
             Consumer<LaneReport> reports,
             Supplier<Future<Void>> farewell) {
         this.index = index;
@@ -53,7 +53,7 @@ final class LaneVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Timing timing = VertxTiming.here(vertx);
+        Scheduler timing = VertxTiming.here(vertx);
         at = home.apply(timing);
         MemberPeers peers = new MemberPeers(at.directory(), timing, at.tuning().answer());
         lane = new Lane(at, peers);
@@ -84,9 +84,9 @@ final class LaneVerticle extends VerticleBase {
 
     private LaneReport report() {
         Map<Integer, Ballot> leads =
-                lane.replica().map(replica -> replica.leads()).orElse(Map.of());
+                lane.replica().map(replica -> replica.leaderBallots()).orElse(Map.of());
         List<Leader> leaders = leads.keySet().stream()
-                .flatMap(partition -> lane.replica().flatMap(replica -> replica.leading(partition)).stream())
+                .flatMap(partition -> lane.replica().flatMap(replica -> replica.activeLeader(partition)).stream())
                 .toList();
         return new LaneReport(
                 lane.state(),
@@ -94,7 +94,7 @@ final class LaneVerticle extends VerticleBase {
                 leads,
                 at.listener().synced(),
                 (int) leaders.stream().filter(Leader::isVerified).count(),
-                leaders.stream().mapToInt(Leader::behindKeys).sum(),
+                leaders.stream().mapToInt(Leader::missedKeyCount).sum(),
                 lane.store().map(store -> store.figures()),
                 answering.takeHeard());
     }

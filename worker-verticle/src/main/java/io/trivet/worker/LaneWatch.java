@@ -1,10 +1,10 @@
 package io.trivet.worker;
 
 import io.trivet.cluster.PartitionConfig;
-import io.trivet.register.host.Watcher;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.watch.leader.Lookout;
 import io.trivet.worker.store.StoreFailure;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes down what happens in a lane: in the log what people want to read, in figures what machines do. */
-final class LaneWatch implements Watcher {
+final class LaneWatch implements ConsensusListener {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
     private final Consumer<StoreFailure> mustStop;
@@ -72,13 +72,13 @@ final class LaneWatch implements Watcher {
     // ---------------------------------------------------------------- leaderships
 
     @Override
-    public void leads(int partition, Ballot ballot, PartitionConfig config) {
+    public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         figures.takeovers().increment();
         LOG.debug("leads partition {} by ballot {}", partition, ballot);
     }
 
     @Override
-    public void leadsNoMore(int partition, Ballot ballot, String why) {
+    public void onLeadershipEnded(int partition, Ballot ballot, String why) {
         figures.ended().increment();
         synced.remove(partition);
         lookout.leadsNoMore(partition);
@@ -86,33 +86,33 @@ final class LaneWatch implements Watcher {
     }
 
     @Override
-    public void synced(int partition, Ballot ballot) {
+    public void onSynced(int partition, Ballot ballot) {
         synced.put(partition, ballot.epoch());
     }
 
     @Override
-    public void chosen(int partition, Ballot ballot, Bytes key, Row row) {
+    public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
         figures.chosen().increment();
         lookout.chosen(partition, key, row);
     }
 
     @Override
-    public void succeeds(int partition, Ballot from, Ballot to, boolean kept) {
+    public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
         lookout.succeeds(partition, to, kept);
     }
 
     @Override
-    public void verified(int partition, Ballot ballot) {
+    public void onVerified(int partition, Ballot ballot) {
         lookout.verified(partition);
     }
 
     @Override
-    public void purges(int partition, Ballot ballot, Bytes key, Row tombstone) {
+    public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
         figures.purged().increment();
     }
 
     @Override
-    public void twin(int partition) {
+    public void onConflictingRows(int partition) {
         figures.twins().increment();
         LOG.error(
                 "partition {} has two rows with one stamp: it answers nothing here but prepares. "
@@ -121,12 +121,12 @@ final class LaneWatch implements Watcher {
     }
 
     @Override
-    public void broken(int partition, Throwable mistake) {
+    public void onInternalError(int partition, Throwable mistake) {
         LOG.error("partition {}: a mistake in this program. Tell the authors.", partition, mistake);
     }
 
     @Override
-    public void roundsRunOut(int partition) {
+    public void onRoundsExhausted(int partition) {
         LOG.warn("partition {} has used all rounds of its epoch: it needs a new one", partition);
     }
 }

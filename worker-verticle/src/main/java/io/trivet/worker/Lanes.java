@@ -1,9 +1,9 @@
 package io.trivet.worker;
 
 import io.trivet.bus.Topics;
+import io.trivet.core.Scheduler;
 import io.trivet.process.Front;
 import io.trivet.process.Membership;
-import io.trivet.register.host.Timing;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.leader.Lookout;
 import io.trivet.worker.store.Access;
@@ -22,7 +22,7 @@ final class Lanes {
     private final WorkerSettings settings;
     private final Membership membership;
     private final Front front;
-    private final Function<Timing, Access> access;
+    private final Function<Scheduler, Access> access;
     private final Consumer<StoreFailure> mustStop;
     private final List<LaneVerticle> all = new ArrayList<>();
 
@@ -31,7 +31,7 @@ final class Lanes {
             WorkerSettings settings,
             Membership membership,
             Front front,
-            Function<Timing, Access> access,
+            Function<Scheduler, Access> access,
             Consumer<StoreFailure> mustStop) {
         this.settings = settings;
         this.membership = membership;
@@ -90,6 +90,6 @@ final class Lanes {
     /** Makes this worker lead a partition. */
     void lead(int partition) {
         all.get(Topics.laneOf(partition, all.size()))
-                .tell(lane -> lane.replica().ifPresent(replica -> replica.lead(partition)));
+                .tell(lane -> lane.replica().ifPresent(replica -> replica.tryToLead(partition)));
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 
 /**
  * Remembers the sizes of large values, so that a leader can tell a size without loading the value from PostgreSQL. A
@@ -14,7 +14,7 @@ final class LargeKeys {
     private long[] slots = {};
 
     void note(Bytes key, int size) {
-        if (size > Content.LARGE) {
+        if (size > KeyState.Content.LARGE_BYTES) {
             slots = slots.length == 0 ? new long[SLOTS] : slots;
             slots[slot(key)] = (long) key.hashCode() << Integer.SIZE | size;
         } else if (size(key) > 0) {

@@ -2,9 +2,9 @@ package io.trivet.worker;
 
 import io.trivet.bus.Response.Item;
 import io.trivet.bus.Response.Listed;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +60,7 @@ final class ListingPage {
 
     private void add(Bytes key, Row row) {
         cut |= bytes >= ENOUGH_BYTES;
-        if (!cut && row.state().content() instanceof Content.Value value) {
+        if (!cut && row.state().content() instanceof KeyState.Content.Value value) {
             items.add(Item.of(key, row.state(), value, values));
             bytes += key.length() + (values ? value.bytes().length() : 0);
         }

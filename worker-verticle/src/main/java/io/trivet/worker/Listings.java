@@ -4,10 +4,10 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.leader.Leader;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Floor;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
 import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class Listings {
 
     /** That nobody else led while the database was asked, and might have written there. */
     private static Future<Void> confirmed(Collection<Leader> leaders) {
-        return Future.all(leaders.stream().map(Leader::confirmed).toList())
+        return Future.all(leaders.stream().map(Leader::confirmLeadership).toList())
                 .compose(confirmed -> leaders.stream().allMatch(Listings::isVerified)
                         ? Future.succeededFuture()
                         : Future.failedFuture("a leadership ended meanwhile"));
@@ -84,7 +84,9 @@ final class Listings {
     }
 
     private Optional<Leader> verifiedLeader(int partition) {
-        return lane.replica().flatMap(replica -> replica.leading(partition)).filter(Listings::isVerified);
+        return lane.replica()
+                .flatMap(replica -> replica.activeLeader(partition))
+                .filter(Listings::isVerified);
     }
 
     private static boolean isVerified(Leader leader) {
@@ -94,8 +96,8 @@ final class Listings {
     private static SortedMap<Bytes, Leader> unwritten(Map<Integer, Leader> leaders, Question.Listing asked) {
         SortedMap<Bytes, Leader> keys = new TreeMap<>();
         leaders.values()
-                .forEach(leader -> leader.keys().unwritten().stream()
-                        .filter(key -> key.compareTo(asked.after()) > 0 && !key.equals(Floor.KEY))
+                .forEach(leader -> leader.cache().dirtyKeys().stream()
+                        .filter(key -> key.compareTo(asked.after()) > 0 && !key.equals(PurgeWatermark.KEY))
                         .filter(key -> startsWith(key, asked.prefix()))
                         .forEach(key -> keys.put(key, leader)));
         return keys;

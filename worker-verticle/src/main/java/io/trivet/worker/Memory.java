@@ -3,8 +3,8 @@ package io.trivet.worker;
 import io.trivet.bus.Heartbeat.Duties;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.register.Life;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.Born;
 import io.trivet.worker.store.Size;
 import io.trivet.worker.store.StoreFigures;
@@ -27,7 +27,7 @@ final class Memory {
 
     private final Born born;
     private final Beats beats;
-    private final Map<UUID, Life> seen;
+    private final Map<UUID, DatabaseLineage> seen;
     private final List<LaneReport> reports;
     private volatile Size size = new Size(0, 0);
     private volatile boolean leaving;
@@ -41,7 +41,7 @@ final class Memory {
     }
 
     /** As of the start. */
-    Life life() {
+    DatabaseLineage life() {
         return born.life();
     }
 
@@ -61,22 +61,22 @@ final class Memory {
     // ---------------------------------------------------------------- others
 
     /** What others say of themselves; of itself a worker knows better. */
-    void heard(Life life) {
+    void heard(DatabaseLineage life) {
         if (!life.identity().equals(identity())) {
-            seen.merge(life.identity(), life, Life::further);
+            seen.merge(life.identity(), life, DatabaseLineage::merge);
         }
     }
 
     /** The same database, or a copy of it, was started again after this process: only one of the two may serve. */
-    boolean isSucceededBy(Life life) {
+    boolean isSucceededBy(DatabaseLineage life) {
         return life.identity().equals(identity()) && life.incarnation() > life().incarnation();
     }
 
-    Optional<Life> seenOf(UUID identity) {
+    Optional<DatabaseLineage> seenOf(UUID identity) {
         return Optional.ofNullable(seen.get(identity));
     }
 
-    Collection<Life> seen() {
+    Collection<DatabaseLineage> seen() {
         return List.copyOf(seen.values());
     }
 

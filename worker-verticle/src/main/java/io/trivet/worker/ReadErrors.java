@@ -1,6 +1,6 @@
 package io.trivet.worker;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.trivet.worker.store.StoreFailure;
 import io.trivet.worker.store.StoreFailure.Kind;
 import java.util.ArrayDeque;
@@ -13,10 +13,10 @@ final class ReadErrors {
     static final int ENOUGH = 10;
     static final long WITHIN = 600_000;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final ArrayDeque<Long> errors = new ArrayDeque<>();
 
-    ReadErrors(Timing timing) {
+    ReadErrors(Scheduler timing) {
         this.timing = timing;
     }
 
@@ -25,8 +25,8 @@ final class ReadErrors {
         if (!(cause instanceof StoreFailure failure) || failure.kind() != Kind.UNREADABLE) {
             return cause;
         }
-        errors.removeIf(at -> timing.now() - at > WITHIN);
-        errors.add(timing.now());
+        errors.removeIf(at -> timing.nowMillis() - at > WITHIN);
+        errors.add(timing.nowMillis());
         return errors.size() < ENOUGH
                 ? cause
                 : new StoreFailure(Kind.DAMAGED, "its database cannot be read any more: " + cause.getMessage(), cause);

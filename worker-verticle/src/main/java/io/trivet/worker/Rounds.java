@@ -3,8 +3,8 @@ package io.trivet.worker;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.Scheduler;
 import io.trivet.process.Membership;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ final class Rounds {
     private static final long EVERY = 500;
 
     private final Membership membership;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Memory own;
     private final IntConsumer lead;
     private final Vacancies vacancies;
@@ -40,7 +40,7 @@ final class Rounds {
     /** It serves as this worker from now on. */
     void serveAs(int number) {
         if (self.isEmpty()) {
-            timing.after(EVERY, this::look);
+            timing.schedule(EVERY, this::look);
         }
         self = Optional.of(number);
     }
@@ -49,7 +49,7 @@ final class Rounds {
         if (stopped) {
             return;
         }
-        timing.after(EVERY, this::look);
+        timing.schedule(EVERY, this::look);
         Optional<ClusterMap> map = membership.maps().newest();
         if (map.isPresent() && own.store().status() == Status.WELL) {
             look(self.orElseThrow(), map.get());
@@ -57,11 +57,11 @@ final class Rounds {
     }
 
     private void look(int number, ClusterMap map) {
-        vacancies.forWorker(number, map, own.leads(), timing.now()).forEach(lead::accept);
-        List<Homecoming.Return> due = homecoming.due(number, map, own.leads(), timing.now());
+        vacancies.forWorker(number, map, own.leads(), timing.nowMillis()).forEach(lead::accept);
+        List<Homecoming.Return> due = homecoming.due(number, map, own.leads(), timing.nowMillis());
         // One that cannot be handed over now is due again the next time.
         due.forEach(back -> handOver.of(back.partition(), back.to())
-                .onSuccess(given -> homecoming.gaveBack(back, timing.now()))
+                .onSuccess(given -> homecoming.gaveBack(back, timing.nowMillis()))
                 .otherwiseEmpty());
     }
 

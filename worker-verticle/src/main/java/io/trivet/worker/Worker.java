@@ -5,14 +5,14 @@ import io.trivet.bus.Standing;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker.State;
 import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.node.VertxTiming;
 import io.trivet.process.Foreman;
 import io.trivet.process.Front;
 import io.trivet.process.Membership;
 import io.trivet.process.ProcessEnd;
 import io.trivet.process.Witness;
-import io.trivet.register.Life;
-import io.trivet.register.host.Timing;
 import io.trivet.worker.store.Access;
 import io.trivet.worker.store.StoreFailure;
 import io.trivet.worker.store.WorkerDatabase;
@@ -51,7 +51,7 @@ final class Worker implements Witness {
 
     private final Vertx vertx;
     private final WorkerSettings settings;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Ending ending;
     private final Membership membership;
     private final Front front;
@@ -93,7 +93,7 @@ final class Worker implements Witness {
         }
     }
 
-    private Access access(Timing ofLoop) {
+    private Access access(Scheduler ofLoop) {
         return new Access(vertx, settings.postgres(), settings.store(), ofLoop);
     }
 
@@ -107,7 +107,7 @@ final class Worker implements Witness {
             notBornWhy = why;
             LOG.warn("cannot use PostgreSQL yet, and tries again every second: {}", why);
         }
-        timing.after(BIRTH_AGAIN, this::beBorn);
+        timing.schedule(BIRTH_AGAIN, this::beBorn);
     }
 
     private void born(WorkerDatabase opened) {
@@ -138,7 +138,7 @@ final class Worker implements Witness {
     private void measure(WorkerDatabase opened, Memory own) {
         if (!stopped) {
             opened.size().onSuccess(own::measured);
-            timing.after(MEASURE_EVERY, () -> measure(opened, own));
+            timing.schedule(MEASURE_EVERY, () -> measure(opened, own));
         }
     }
 
@@ -157,7 +157,7 @@ final class Worker implements Witness {
     private void rememberNowAndThen(Memory own) {
         if (!stopped) {
             remember(own);
-            timing.after(REMEMBER_EVERY, () -> rememberNowAndThen(own));
+            timing.schedule(REMEMBER_EVERY, () -> rememberNowAndThen(own));
         }
     }
 
@@ -198,7 +198,7 @@ final class Worker implements Witness {
     /** Writes down, now and then, what was seen: by the fenced connection of a lane. */
     private void remember(Memory own) {
         Optional<ClusterMap> map = membership.maps().newest();
-        Collection<Life> seen = own.seen();
+        Collection<DatabaseLineage> seen = own.seen();
         lanes.tellFirst(lane -> lane.remember(map, seen));
         // One that writes nothing for long would not notice that its server has vanished.
         lanes.tellOthers(lane -> lane.remember(Optional.empty(), List.of()));
@@ -214,13 +214,13 @@ final class Worker implements Witness {
 
     /** Nothing is said before its database was read: that nothing was seen would be a lie. */
     @Override
-    public Future<Optional<Life>> seen(UUID identity) {
+    public Future<Optional<DatabaseLineage>> seen(UUID identity) {
         return memory.map(own -> Future.succeededFuture(own.seenOf(identity)))
                 .orElseGet(() -> Future.failedFuture("not started yet"));
     }
 
     @Override
-    public void heard(Life life) {
+    public void heard(DatabaseLineage life) {
         memory.ifPresent(own -> own.heard(life));
     }
 
@@ -235,7 +235,7 @@ final class Worker implements Witness {
     }
 
     /** Others vouch only for the database that has lived longest, and only then it tells its number. */
-    private void heard(Life life, Heartbeat beat, Memory own) {
+    private void heard(DatabaseLineage life, Heartbeat beat, Memory own) {
         if (own.isSucceededBy(life) && beat.node().number().isPresent()) {
             ending.disowned("another process serves over it, or over a copy of it");
         }
@@ -258,7 +258,7 @@ final class Worker implements Witness {
                 own.duties(),
                 own.store(),
                 0,
-                timing.now());
+                timing.nowMillis());
     }
 
     // ---------------------------------------------------------------- the end

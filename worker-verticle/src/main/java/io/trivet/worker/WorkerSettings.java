@@ -1,12 +1,12 @@
 package io.trivet.worker;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.node.settings.Configuration;
 import io.trivet.node.settings.Kind;
 import io.trivet.node.settings.Kinds;
 import io.trivet.node.settings.Setting;
 import io.trivet.node.settings.SettingGroup;
 import io.trivet.process.ProcessSettings;
-import io.trivet.register.host.Settings;
 import io.trivet.watch.leader.WatchBounds;
 import io.trivet.worker.store.StoreSettings;
 import io.vertx.pgclient.PgConnectOptions;
@@ -161,33 +161,33 @@ record WorkerSettings(
                 .setPassword(configuration.get(POSTGRES_PASSWORD));
     }
 
-    private static Settings protocol(Configuration configuration) {
+    private static ConsensusSettings protocol(Configuration configuration) {
         long heap = Runtime.getRuntime().maxMemory();
-        Settings.Times times = Settings.Times.DEFAULT;
-        Settings.Horizons horizons = Settings.Horizons.DEFAULT;
-        Settings.Sizes sizes = Settings.Sizes.DEFAULT;
-        return new Settings(
-                new Settings.Times(
-                        times.resend(),
-                        times.resendMost(),
-                        times.hedge(),
-                        times.prepareLimit(),
-                        times.stepLimit(),
-                        times.askLimit(),
-                        times.passes(),
-                        new Settings.Horizons(
-                                horizons.retry(),
-                                horizons.idsAhead(),
+        ConsensusSettings.Times times = ConsensusSettings.Times.DEFAULT;
+        ConsensusSettings.Retention horizons = ConsensusSettings.Retention.DEFAULT;
+        ConsensusSettings.Limits sizes = ConsensusSettings.Limits.DEFAULT;
+        return new ConsensusSettings(
+                new ConsensusSettings.Times(
+                        times.resendMillis(),
+                        times.maxResendMillis(),
+                        times.hedgeMillis(),
+                        times.prepareTimeoutMillis(),
+                        times.quorumTimeoutMillis(),
+                        times.probeTimeoutMillis(),
+                        times.maintenance(),
+                        new ConsensusSettings.Retention(
+                                horizons.retryWindowMillis(),
+                                horizons.maxIdAheadMillis(),
                                 configuration.get(PURGE_AFTER).toMillis())),
-                new Settings.Sizes(
+                new ConsensusSettings.Limits(
                         sizes.recentIds(),
                         configuration.get(PARTITION_CACHE_KEYS),
                         configuration.get(PARTITION_CACHE_SIZE),
                         heap / KNOWN_PART_OF_HEAP / configuration.get(STORAGE_THREADS),
                         Math.min(configuration.get(WORKER_CACHE_SIZE), heap / PACKED_PART_OF_HEAP)
                                 / configuration.get(STORAGE_THREADS),
-                        sizes.waiting(),
-                        sizes.behindKeys(),
-                        sizes.page()));
+                        sizes.pendingOperations(),
+                        sizes.missedKeys(),
+                        sizes.pageSize()));
     }
 }

@@ -12,11 +12,11 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.process.Directory;
 import io.trivet.process.Neighbour;
 import io.trivet.process.Neighbours;
 import io.trivet.process.Samples;
-import io.trivet.register.Life;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -28,17 +28,17 @@ import org.junit.jupiter.api.Test;
 
 /** Worker 0 starts; what the others have seen of it is in the tests. */
 final class AdmissionTest {
-    private static final Life OWN = Samples.life(0, 5, 100);
+    private static final DatabaseLineage OWN = Samples.life(0, 5, 100);
 
     private final Neighbours street = new Neighbours();
     private final Neighbour here = street.add("w0", 0);
     private final Desk desk = here.seat("desk", (from, question) -> Future.failedFuture("asks only"));
     private final Map<UUID, String> known = new HashMap<>();
-    private Life told = OWN;
+    private DatabaseLineage told = OWN;
     private ClusterMap newest = Samples.map(4);
     private Set<UUID> givenUp = Set.of();
 
-    private void other(int number, Optional<Life> seen) {
+    private void other(int number, Optional<DatabaseLineage> seen) {
         Neighbour other = street.add("w" + number, 40_000L * number);
         other.seat("desk", (from, question) -> {
             assertEquals(new Question.Testify(OWN.identity()), question);
@@ -65,12 +65,12 @@ final class AdmissionTest {
     }
 
     /** Of the three in the map, this one included, two make a majority: so one testimony is enough. */
-    private Future<Void> judged(Life seen) {
+    private Future<Void> judged(DatabaseLineage seen) {
         other(1, Optional.of(seen));
         return admission();
     }
 
-    private void refused(Life seen, String why) {
+    private void refused(DatabaseLineage seen, String why) {
         String sentence =
                 assertInstanceOf(NotThatWorker.class, judged(seen).cause()).getMessage();
         assertTrue(sentence.contains(why), sentence);
@@ -95,8 +95,8 @@ final class AdmissionTest {
 
     @Test
     void soItIsAlthoughThisVeryStartWasHeardMeanwhile() {
-        Life before = Samples.life(0, 4, 150);
-        refused(Life.further(before, OWN), "restored from a backup");
+        DatabaseLineage before = Samples.life(0, 4, 150);
+        refused(DatabaseLineage.merge(before, OWN), "restored from a backup");
     }
 
     @Test
@@ -112,12 +112,12 @@ final class AdmissionTest {
 
     @Test
     void theSameStartWithAnotherNonceIsACopy() {
-        refused(new Life(OWN.identity(), 5, OWN.nonce() + 1, 1, 90), "with a copy of its database");
+        refused(new DatabaseLineage(OWN.identity(), 5, OWN.nonce() + 1, 1, 90), "with a copy of its database");
     }
 
     @Test
     void anotherTimelineIsAFailover() {
-        refused(new Life(OWN.identity(), 4, 1, 2, 90), "failed over");
+        refused(new DatabaseLineage(OWN.identity(), 4, 1, 2, 90), "failed over");
     }
 
     /** When the backup was made there were no others. */

@@ -41,7 +41,7 @@ final class DepartureTest {
             this.at = street.add("w" + number, number * 1_000);
             this.departure = new Departure(at.time(), new Need(at.roster()), now -> leaving = now, this::handOver);
             // Each at another moment of the half second.
-            at.time().after(number * 170, () -> at.pulse(this::heartbeat));
+            at.time().schedule(number * 170, () -> at.pulse(this::heartbeat));
         }
 
         private Future<Void> handOver() {

@@ -23,7 +23,7 @@ final class HomecomingTest {
     private Set<Integer> led = Set.of(0, 1, 2, 3, 4, 5);
 
     private List<Integer> due(Set<Integer> led) {
-        return homecoming.due(1, map, led, here.time().now()).stream()
+        return homecoming.due(1, map, led, here.time().nowMillis()).stream()
                 .map(Homecoming.Return::partition)
                 .toList();
     }
@@ -92,7 +92,7 @@ final class HomecomingTest {
     }
 
     private void giveBack() {
-        homecoming.gaveBack(new Homecoming.Return(0, 0), here.time().now());
+        homecoming.gaveBack(new Homecoming.Return(0, 0), here.time().nowMillis());
     }
 
     @Test

@@ -3,11 +3,11 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.node.VertxTiming;
 import io.trivet.node.settings.Configuration;
 import io.trivet.node.telemetry.Metrics;
 import io.trivet.process.Membership;
-import io.trivet.register.Life;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.leader.Lookout;
 import io.trivet.worker.store.Access;
@@ -49,7 +49,7 @@ class LaneFarewellTest {
                             1,
                             1,
                             new Access(vertx, settings.postgres(), settings.store(), timing),
-                            new Beats(new Life(new UUID(0, 1), 1, 1, 1, 0), List.of(0L)),
+                            new Beats(new DatabaseLineage(new UUID(0, 1), 1, 1, 1, 0), List.of(0L)),
                             membership.directory(),
                             settings.tuning(),
                             new LaneWatch(

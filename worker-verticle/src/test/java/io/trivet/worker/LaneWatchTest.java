@@ -8,14 +8,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.leader.Lookout;
 import io.trivet.watch.leader.WatchBounds;
@@ -74,8 +74,8 @@ final class LaneWatchTest {
 
     @Test
     void leadershipsAreCountedAndAreNoNews() {
-        watch.leads(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1)));
-        watch.leadsNoMore(3, BALLOT, "over");
+        watch.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1)));
+        watch.onLeadershipEnded(3, BALLOT, "over");
         assertEquals(1, figures.takeovers().sum());
         assertEquals(1, figures.ended().sum());
         assertEquals(List.of(), lines.list);
@@ -83,9 +83,9 @@ final class LaneWatchTest {
 
     @Test
     void whatIsSyncedEndsWithItsLeadership() {
-        watch.synced(3, BALLOT);
-        watch.synced(5, BALLOT);
-        watch.leadsNoMore(3, BALLOT, "over");
+        watch.onSynced(3, BALLOT);
+        watch.onSynced(5, BALLOT);
+        watch.onLeadershipEnded(3, BALLOT, "over");
         assertEquals(Map.of(5, 4), watch.synced());
     }
 
@@ -97,35 +97,38 @@ final class LaneWatchTest {
     }
 
     /** So nothing is to be done at any time. */
-    private static final class NobodyWatches implements Timing {
+    private static final class NobodyWatches implements Scheduler {
         @Override
-        public long now() {
+        public long nowMillis() {
             throw new AssertionError("it costs something");
         }
 
         @Override
-        public long wallClock() {
+        public long wallClockMillis() {
             throw new AssertionError("it costs something");
         }
 
         @Override
-        public Cancellable after(long millis, Runnable task) {
+        public Cancellable schedule(long millis, Runnable task) {
             throw new AssertionError("it costs something");
         }
 
         @Override
-        public void endOfTurn(Runnable task) {
+        public void runAtEndOfTurn(Runnable task) {
             throw new AssertionError("it costs something");
         }
     }
 
     @Test
     void whatIsChosenCostsNothingWhileNobodyWatches() {
-        watch.leads(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1, 2, 3)));
-        watch.verified(3, BALLOT);
-        watch.chosen(
-                3, BALLOT, Bytes.utf8("k"), new Row(new Stamp(BALLOT, 1), State.absent(Clock.NONE, OperationId.NONE)));
-        watch.leadsNoMore(3, BALLOT, "a test");
+        watch.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1, 2, 3)));
+        watch.onVerified(3, BALLOT);
+        watch.onChosen(
+                3,
+                BALLOT,
+                Bytes.utf8("k"),
+                new Row(new Stamp(BALLOT, 1), KeyState.absent(VectorClock.NONE, OperationId.NONE)));
+        watch.onLeadershipEnded(3, BALLOT, "a test");
         assertEquals(0, lookout.watchedPartitions());
     }
 }

@@ -2,7 +2,7 @@ package io.trivet.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import org.junit.jupiter.api.Test;
 
 class LargeKeysTest {

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Response.Item;
 import io.trivet.bus.Response.Listed;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
 import io.trivet.process.Samples;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +30,14 @@ final class ListingPageTest {
     }
 
     private static Row tombstone() {
-        State state = VALUE.state();
+        KeyState state = VALUE.state();
         return new Row(
                 VALUE.stamp(),
-                new State(
-                        Content.TOMBSTONE,
+                new KeyState(
+                        KeyState.Content.TOMBSTONE,
                         state.etag(),
                         0,
-                        State.NEVER,
+                        KeyState.NEVER,
                         state.writtenAt(),
                         state.clock(),
                         state.recent()));

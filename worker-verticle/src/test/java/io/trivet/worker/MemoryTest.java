@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.bus.Heartbeat.Duties;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.process.Samples;
-import io.trivet.register.Life;
-import io.trivet.register.row.Ballot;
 import io.trivet.worker.store.Born;
 import io.trivet.worker.store.Size;
 import io.trivet.worker.store.StoreFigures;
@@ -21,14 +21,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class MemoryTest {
-    private static final Life OWN = Samples.life(1, 5, 100);
-    private static final Life OTHER = Samples.life(2, 3, 50);
+    private static final DatabaseLineage OWN = Samples.life(1, 5, 100);
+    private static final DatabaseLineage OTHER = Samples.life(2, 3, 50);
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
 
     private final Memory memory =
             new Memory(new Born(OWN, List.of(60L, 40L), Optional.empty(), Map.of(OTHER.identity(), OTHER)));
 
-    private static LaneReport report(Status state, String why, int partition, Map<UUID, Life> heard) {
+    private static LaneReport report(Status state, String why, int partition, Map<UUID, DatabaseLineage> heard) {
         StoreFigures figures = new StoreFigures(1, 1, 1, 10L * partition, 1, 0, 0, 0);
         return new LaneReport(
                 state, why, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, Optional.of(figures), heard);
@@ -42,9 +42,9 @@ final class MemoryTest {
     void whatWasSeenBeforeTheStartCountsAndOnlyTheFurthestIsKept() {
         assertEquals(Optional.of(OTHER), memory.seenOf(OTHER.identity()));
         memory.heard(Samples.life(2, 2, 60));
-        Life furthest = memory.seenOf(OTHER.identity()).orElseThrow();
+        DatabaseLineage furthest = memory.seenOf(OTHER.identity()).orElseThrow();
         assertEquals(3, furthest.incarnation());
-        assertEquals(60, furthest.beat());
+        assertEquals(60, furthest.commitCount());
     }
 
     @Test
@@ -103,7 +103,7 @@ final class MemoryTest {
 
     @Test
     void whatALaneHasHeardIsRemembered() {
-        Life third = Samples.life(3, 1, 1);
+        DatabaseLineage third = Samples.life(3, 1, 1);
         memory.reported(0, report(Status.WELL, "", 0, Map.of(third.identity(), third)));
         assertEquals(Optional.of(third), memory.seenOf(third.identity()));
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.Fakes.HandTiming;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.worker.store.StoreFailure;
 import io.trivet.worker.store.StoreFailure.Kind;
 import org.junit.jupiter.api.Test;
@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 class ReadErrorsTest {
     private static final StoreFailure ERROR = new StoreFailure(Kind.UNREADABLE, "Input/output error");
 
-    private final HandTiming timing = new HandTiming();
+    private final ManualScheduler timing = new ManualScheduler();
     private final ReadErrors errors = new ReadErrors(timing);
 
     private Kind last(int times, long apart) {
         Throwable judged = ERROR;
         for (int i = 0; i < times; i++) {
-            timing.pass(apart);
+            timing.advance(apart);
             judged = errors.judged(ERROR);
             assertTrue(judged.getMessage().contains("Input/output error"));
         }
@@ -28,7 +28,7 @@ class ReadErrorsTest {
     @Test
     void aDiskThatIsAwayForAMomentIsNotDamaged() {
         assertEquals(Kind.UNREADABLE, last(ReadErrors.ENOUGH - 1, 2_500));
-        timing.pass(ReadErrors.WITHIN);
+        timing.advance(ReadErrors.WITHIN);
         assertEquals(Kind.UNREADABLE, last(ReadErrors.ENOUGH - 1, 2_500));
     }
 

@@ -3,10 +3,10 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.data.Ballot;
 import io.trivet.process.Neighbour;
 import io.trivet.process.Neighbours;
 import io.trivet.process.Samples;
-import io.trivet.register.row.Ballot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,7 @@ final class VacanciesTest {
     private final Vacancies vacancies = new Vacancies(here.roster());
 
     private List<Integer> due() {
-        return vacancies.forWorker(1, map, Set.of(), here.time().now());
+        return vacancies.forWorker(1, map, Set.of(), here.time().nowMillis());
     }
 
     private void hear(Neighbour other, int number, Integer... leads) {

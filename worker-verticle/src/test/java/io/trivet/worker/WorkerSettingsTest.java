@@ -40,9 +40,9 @@ final class WorkerSettingsTest {
         WorkerSettings settings = read(json());
         assertEquals(1, settings.lanes());
         assertEquals(300, settings.tuning().stall());
-        assertEquals(500, settings.tuning().settings().sizes().knownKeys());
-        assertEquals(64 << 20, settings.tuning().settings().sizes().packedBytes());
-        assertEquals(600_000, settings.tuning().settings().times().horizons().purgeGrace());
+        assertEquals(500, settings.tuning().settings().limits().cachedKeys());
+        assertEquals(64 << 20, settings.tuning().settings().limits().packedBytes());
+        assertEquals(600_000, settings.tuning().settings().times().retention().purgeGraceMillis());
         assertEquals(Optional.empty(), settings.disowned());
         assertFalse(settings.store().trustsUnsafeServer());
     }

@@ -1,7 +1,7 @@
 package io.trivet.bus.wire;
 
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
 
 /** The conditions of writes. Nearly always there is none: one byte. */
 final class ConditionCodec {
@@ -16,8 +16,8 @@ final class ConditionCodec {
 
     private ConditionCodec() {}
 
-    static void write(WireWriter out, Condition condition) {
-        boolean version = condition.version() != Condition.ANY_VERSION;
+    static void write(WireWriter out, Precondition condition) {
+        boolean version = condition.version() != Precondition.ANY_VERSION;
         out.octet(kind(condition.ifMatch()) | kind(condition.ifNoneMatch()) << IF_NONE_MATCH | (version ? VERSION : 0));
         writeTags(out, condition.ifMatch());
         writeTags(out, condition.ifNoneMatch());
@@ -26,16 +26,16 @@ final class ConditionCodec {
         }
     }
 
-    static Condition read(WireReader in) {
+    static Precondition read(WireReader in) {
         int head = in.octet(VERSION | MATCH << IF_NONE_MATCH | MATCH);
         if (head == 0) {
-            return Condition.NONE;
+            return Precondition.NONE;
         }
         Match ifMatch = match(in, head & MATCH);
         Match ifNoneMatch = match(in, head >>> IF_NONE_MATCH & MATCH);
-        long version = (head & VERSION) != 0 ? in.number() : Condition.ANY_VERSION;
-        WireReader.require((head & VERSION) == 0 || version != Condition.ANY_VERSION, "a version that is none");
-        return new Condition(ifMatch, ifNoneMatch, version);
+        long version = (head & VERSION) != 0 ? in.number() : Precondition.ANY_VERSION;
+        WireReader.require((head & VERSION) == 0 || version != Precondition.ANY_VERSION, "a version that is none");
+        return new Precondition(ifMatch, ifNoneMatch, version);
     }
 
     private static int kind(Match match) {
@@ -53,7 +53,7 @@ final class ConditionCodec {
 
     private static Match match(WireReader in, int kind) {
         return switch (kind) {
-            case NOT_GIVEN -> Match.ABSENT;
+            case NOT_GIVEN -> Match.NOT_GIVEN;
             case ANY -> Match.ANY;
             case TAGS -> new Match.Tags(in.list(LEAST_ETAG_BYTES, WireReader::stamp));
             default -> throw new IllegalArgumentException("malformed: an unknown condition");

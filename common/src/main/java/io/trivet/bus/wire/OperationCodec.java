@@ -1,7 +1,6 @@
 package io.trivet.bus.wire;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Operation;
+import io.trivet.core.data.Operation;
 
 /** Operations and their actions. */
 final class OperationCodec {
@@ -17,7 +16,7 @@ final class OperationCodec {
         out.id(operation.id());
         out.bytes(operation.key());
         write(out, operation.action());
-        ConditionCodec.write(out, operation.condition());
+        ConditionCodec.write(out, operation.precondition());
         out.fixed(operation.fingerprint());
         out.fixed(operation.gateway());
         out.id(operation.answeredBelow());
@@ -28,33 +27,33 @@ final class OperationCodec {
                 in.id(), in.bytes(), action(in), ConditionCodec.read(in), in.fixedInt(), in.fixedInt(), in.id());
     }
 
-    private static void write(WireWriter out, Action action) {
-        if (action instanceof Action.Get get) {
+    private static void write(WireWriter out, Operation.Action action) {
+        if (action instanceof Operation.Action.Get get) {
             out.octet(GET);
             out.number(get.maxBytes());
-        } else if (action instanceof Action.Put put) {
+        } else if (action instanceof Operation.Action.Put put) {
             out.octet(PUT);
             out.bytes(put.value());
-            out.text(put.type());
-            out.number(put.ttl());
-        } else if (action instanceof Action.Delete) {
+            out.text(put.mediaType());
+            out.number(put.ttlMillis());
+        } else if (action instanceof Operation.Action.Delete) {
             out.octet(DELETE);
-        } else if (action instanceof Action.Increment increment) {
+        } else if (action instanceof Operation.Action.Increment increment) {
             out.octet(INCREMENT);
-            out.fixed(increment.by());
-        } else if (action instanceof Action.Touch touch) {
+            out.fixed(increment.delta());
+        } else if (action instanceof Operation.Action.Touch touch) {
             out.octet(TOUCH);
-            out.number(touch.ttl());
+            out.number(touch.ttlMillis());
         }
     }
 
-    private static Action action(WireReader in) {
+    private static Operation.Action action(WireReader in) {
         return switch (in.octet()) {
-            case GET -> new Action.Get(in.number(Integer.MAX_VALUE));
-            case PUT -> new Action.Put(in.bytes(), in.text(), in.number());
-            case DELETE -> new Action.Delete();
-            case INCREMENT -> new Action.Increment(in.fixed());
-            case TOUCH -> new Action.Touch(in.number());
+            case GET -> new Operation.Action.Get(in.number(Integer.MAX_VALUE));
+            case PUT -> new Operation.Action.Put(in.bytes(), in.text(), in.number());
+            case DELETE -> new Operation.Action.Delete();
+            case INCREMENT -> new Operation.Action.Increment(in.fixed());
+            case TOUCH -> new Operation.Action.Touch(in.number());
             default -> throw new IllegalArgumentException("malformed: an unknown action");
         };
     }

@@ -1,10 +1,10 @@
 package io.trivet.bus.wire;
 
-import io.trivet.register.message.Outcome;
-import io.trivet.register.message.Outcome.NotTaken;
-import io.trivet.register.message.Outcome.Reason;
-import io.trivet.register.message.Performed;
-import io.trivet.register.row.Reply;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.WriteReply;
 import java.util.List;
 
 /** What became of operations. */
@@ -20,62 +20,62 @@ public final class OutcomeCodec {
             Reason.NOT_LEADER,
             Reason.STALE_MAP,
             Reason.OVERLOADED,
-            Reason.LATE,
-            Reason.TOO_OLD,
-            Reason.FROM_THE_FUTURE);
+            Reason.DEADLINE_EXCEEDED,
+            Reason.ID_TOO_OLD,
+            Reason.ID_IN_FUTURE);
 
     private OutcomeCodec() {}
 
-    public static void write(WireWriter out, Performed performed) {
-        out.number(performed.newestIdTime());
+    public static void write(WireWriter out, OperationResponse performed) {
+        out.number(performed.newestIdMillis());
         write(out, performed.outcome());
     }
 
-    public static Performed read(WireReader in) {
+    public static OperationResponse read(WireReader in) {
         long newestIdTime = in.number();
-        return new Performed(outcome(in), newestIdTime);
+        return new OperationResponse(outcome(in), newestIdTime);
     }
 
-    private static void write(WireWriter out, Outcome outcome) {
-        if (outcome instanceof Outcome.Done done) {
+    private static void write(WireWriter out, OperationOutcome outcome) {
+        if (outcome instanceof OperationOutcome.Done done) {
             out.octet(DONE);
             write(out, done.reply());
-        } else if (outcome instanceof Outcome.Found found) {
+        } else if (outcome instanceof OperationOutcome.Found found) {
             out.octet(FOUND);
             out.optional(found.row(), RowCodec::write);
-        } else if (outcome instanceof NotTaken why) {
+        } else if (outcome instanceof Rejected why) {
             out.octet(NOT_TAKEN);
             out.octet(REASONS.indexOf(why.reason()));
-            out.number(why.hint() + 1);
-            out.id(why.newest());
-        } else if (outcome instanceof Outcome.Unknown) {
+            out.number(why.leaderHint() + 1);
+            out.id(why.newestId());
+        } else if (outcome instanceof OperationOutcome.Unknown) {
             out.octet(UNKNOWN);
-        } else if (outcome instanceof Outcome.TooLarge large) {
+        } else if (outcome instanceof OperationOutcome.TooLarge large) {
             out.octet(TOO_LARGE);
             out.number(large.size());
         }
     }
 
-    private static Outcome outcome(WireReader in) {
+    private static OperationOutcome outcome(WireReader in) {
         return switch (in.octet()) {
-            case DONE -> new Outcome.Done(reply(in));
-            case FOUND -> new Outcome.Found(in.optional(RowCodec::read));
+            case DONE -> new OperationOutcome.Done(reply(in));
+            case FOUND -> new OperationOutcome.Found(in.optional(RowCodec::read));
             case NOT_TAKEN ->
-                new NotTaken(REASONS.get(in.octet(REASONS.size() - 1)), in.number(Integer.MAX_VALUE) - 1, in.id());
-            case UNKNOWN -> new Outcome.Unknown();
-            case TOO_LARGE -> new Outcome.TooLarge(in.number(Integer.MAX_VALUE));
+                new Rejected(REASONS.get(in.octet(REASONS.size() - 1)), in.number(Integer.MAX_VALUE) - 1, in.id());
+            case UNKNOWN -> new OperationOutcome.Unknown();
+            case TOO_LARGE -> new OperationOutcome.TooLarge(in.number(Integer.MAX_VALUE));
             default -> throw new IllegalArgumentException("malformed: an unknown outcome");
         };
     }
 
-    private static void write(WireWriter out, Reply reply) {
+    private static void write(WireWriter out, WriteReply reply) {
         out.octet(RecentCodec.code(reply.kind()));
         out.stamp(reply.etag());
         out.number(reply.version());
-        out.number(reply.number());
+        out.number(reply.counter());
     }
 
-    private static Reply reply(WireReader in) {
-        return new Reply(RecentCodec.kind(in.octet()), in.stamp(), in.number(), in.number());
+    private static WriteReply reply(WireReader in) {
+        return new WriteReply(RecentCodec.kind(in.octet()), in.stamp(), in.number(), in.number());
     }
 }

@@ -2,11 +2,10 @@ package io.trivet.bus.wire;
 
 import static io.trivet.bus.wire.WireReader.require;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Records;
-import io.trivet.register.row.Reply.Kind;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.WriteReply.Kind;
 import java.util.List;
 
 /**
@@ -41,7 +40,7 @@ public final class RecentCodec {
 
     private RecentCodec() {}
 
-    public static byte[] encode(Recent recent) {
+    public static byte[] encode(RecentOperations recent) {
         WireWriter out = new WireWriter();
         out.octet(FORMAT);
         write(out, recent);
@@ -49,21 +48,21 @@ public final class RecentCodec {
     }
 
     /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
-    public static Recent decode(byte[] bytes) {
+    public static RecentOperations decode(byte[] bytes) {
         WireReader in = new WireReader(bytes);
         require(in.octet() == FORMAT, "recent operations of an unknown format");
-        Recent recent = read(in);
+        RecentOperations recent = read(in);
         in.end();
         return recent;
     }
 
-    static void write(WireWriter out, Recent recent) {
-        boolean dropped = !recent.dropped().equals(OperationId.NONE);
+    static void write(WireWriter out, RecentOperations recent) {
+        boolean dropped = !recent.newestDroppedId().equals(OperationId.NONE);
         out.flag(dropped);
         if (dropped) {
-            out.id(recent.dropped());
+            out.id(recent.newestDroppedId());
         }
-        Records operations = recent.operations();
+        RecentOperations.PackedList operations = recent.operations();
         out.number(operations.size());
         long ballot = Ballot.NONE.bits();
         int gateway = 0;
@@ -74,15 +73,15 @@ public final class RecentCodec {
         }
     }
 
-    static Recent read(WireReader in) {
+    static RecentOperations read(WireReader in) {
         boolean some = in.flag();
         OperationId dropped = some ? in.id() : OperationId.NONE;
         require(some != dropped.equals(OperationId.NONE), "an id that is none");
         int count = in.count(LEAST_ENTRY_BYTES);
         if (count == 0) {
-            return some ? Recent.droppedUpTo(dropped) : Recent.NONE;
+            return some ? RecentOperations.droppedUpTo(dropped) : RecentOperations.NONE;
         }
-        Records.Builder operations = new Records.Builder(count);
+        RecentOperations.PackedList.Builder operations = new RecentOperations.PackedList.Builder(count);
         long ballot = Ballot.NONE.bits();
         int gateway = 0;
         for (int i = 0; i < count; i++) {
@@ -95,7 +94,7 @@ public final class RecentCodec {
                     .source(fingerprint, gateway)
                     .reply(kind(head & KIND), ballot, in.number(), in.number(), number(in, head));
         }
-        return new Recent(operations.build(), dropped);
+        return new RecentOperations(operations.build(), dropped);
     }
 
     static int code(Kind kind) {
@@ -107,10 +106,11 @@ public final class RecentCodec {
         return KINDS.get(code);
     }
 
-    private static void write(WireWriter out, Records operations, int at, long ballotBefore, int gatewayBefore) {
+    private static void write(
+            WireWriter out, RecentOperations.PackedList operations, int at, long ballotBefore, int gatewayBefore) {
         boolean sameBallot = operations.ballot(at) == ballotBefore;
         boolean sameGateway = operations.gateway(at) == gatewayBefore;
-        boolean number = operations.number(at) != 0;
+        boolean number = operations.counter(at) != 0;
         out.octet(code(operations.kind(at))
                 | (sameBallot ? SAME_BALLOT : 0)
                 | (sameGateway ? SAME_GATEWAY : 0)
@@ -127,7 +127,7 @@ public final class RecentCodec {
         out.number(operations.step(at));
         out.number(operations.version(at));
         if (number) {
-            out.number(operations.number(at));
+            out.number(operations.counter(at));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.trivet.bus.wire;
 
-import io.trivet.register.message.Request;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import java.util.List;
 
 /** What leaders ask of members. */
@@ -18,25 +18,25 @@ public final class RequestCodec {
 
     private RequestCodec() {}
 
-    public static void write(WireWriter out, Request request) {
-        if (request instanceof Request.Accept accept) {
+    public static void write(WireWriter out, ReplicaRequest request) {
+        if (request instanceof ReplicaRequest.Accept accept) {
             out.octet(ACCEPT);
             out.partition(accept.partition());
             out.ballot(accept.ballot());
             out.list(accept.entries(), RowCodec::writeEntry);
-        } else if (request instanceof Request.Confirm confirm) {
+        } else if (request instanceof ReplicaRequest.Confirm confirm) {
             out.octet(CONFIRM);
             out.list(confirm.ballots(), RequestCodec::writeHeld);
-        } else if (request instanceof Request.Read read) {
+        } else if (request instanceof ReplicaRequest.Read read) {
             out.octet(READ);
             out.partition(read.partition());
             out.ballot(read.ballot());
             out.list(read.keys(), WireWriter::bytes);
-        } else if (request instanceof Request.Leading leading) {
+        } else if (request instanceof ReplicaRequest.ProbeLeader leading) {
             out.octet(LEADING);
             out.partition(leading.partition());
-            out.flag(leading.proven());
-        } else if (request instanceof Request.Prepare prepare) {
+            out.flag(leading.needsQuorum());
+        } else if (request instanceof ReplicaRequest.Prepare prepare) {
             out.octet(PREPARE);
             out.partition(prepare.partition());
             out.ballot(prepare.ballot());
@@ -47,19 +47,19 @@ public final class RequestCodec {
         }
     }
 
-    private static void writeBackground(WireWriter out, Request request) {
-        if (request instanceof Request.Fetch fetch) {
+    private static void writeBackground(WireWriter out, ReplicaRequest request) {
+        if (request instanceof ReplicaRequest.ListKeys fetch) {
             out.octet(FETCH);
             out.partition(fetch.partition());
             out.ballot(fetch.ballot());
             out.number(fetch.bucket() + 1);
             out.bytes(fetch.after());
             out.number(fetch.limit());
-        } else if (request instanceof Request.Digest digest) {
+        } else if (request instanceof ReplicaRequest.Digest digest) {
             out.octet(DIGEST);
             out.partition(digest.partition());
             out.ballot(digest.ballot());
-        } else if (request instanceof Request.Purge purge) {
+        } else if (request instanceof ReplicaRequest.Purge purge) {
             out.octet(PURGE);
             out.partition(purge.partition());
             out.ballot(purge.ballot());
@@ -68,43 +68,44 @@ public final class RequestCodec {
         }
     }
 
-    public static Request read(WireReader in) {
+    public static ReplicaRequest read(WireReader in) {
         int kind = in.octet();
         if (kind == CONFIRM) {
             return confirm(in);
         }
         int partition = in.partition();
         return switch (kind) {
-            case PREPARE -> new Request.Prepare(partition, in.ballot(), in.fixed(), ConfigCodec.read(in));
+            case PREPARE -> new ReplicaRequest.Prepare(partition, in.ballot(), in.fixed(), ConfigCodec.read(in));
             case ACCEPT ->
-                new Request.Accept(partition, in.ballot(), in.list(1 + RowCodec.LEAST_BYTES, RowCodec::readEntry));
-            case READ -> new Request.Read(partition, in.ballot(), in.list(1, WireReader::bytes));
-            case PURGE -> new Request.Purge(partition, in.ballot(), in.bytes(), in.stamp());
-            case DIGEST -> new Request.Digest(partition, in.ballot());
+                new ReplicaRequest.Accept(
+                        partition, in.ballot(), in.list(1 + RowCodec.LEAST_BYTES, RowCodec::readEntry));
+            case READ -> new ReplicaRequest.Read(partition, in.ballot(), in.list(1, WireReader::bytes));
+            case PURGE -> new ReplicaRequest.Purge(partition, in.ballot(), in.bytes(), in.stamp());
+            case DIGEST -> new ReplicaRequest.Digest(partition, in.ballot());
             case FETCH ->
-                new Request.Fetch(
+                new ReplicaRequest.ListKeys(
                         partition,
                         in.ballot(),
                         in.number(Integer.MAX_VALUE) - 1,
                         in.bytes(),
                         in.number(Integer.MAX_VALUE));
-            case LEADING -> new Request.Leading(partition, in.flag());
+            case LEADING -> new ReplicaRequest.ProbeLeader(partition, in.flag());
             default -> throw new IllegalArgumentException("malformed: an unknown request");
         };
     }
 
-    static void writeHeld(WireWriter out, Request.Held held) {
+    static void writeHeld(WireWriter out, ReplicaRequest.PartitionBallot held) {
         out.partition(held.partition());
         out.ballot(held.ballot());
     }
 
-    private static Request confirm(WireReader in) {
-        List<Request.Held> ballots = held(in);
+    private static ReplicaRequest confirm(WireReader in) {
+        List<ReplicaRequest.PartitionBallot> ballots = held(in);
         WireReader.require(!ballots.isEmpty(), "a confirmation of nothing");
-        return new Request.Confirm(ballots);
+        return new ReplicaRequest.Confirm(ballots);
     }
 
-    static List<Request.Held> held(WireReader in) {
-        return in.list(LEAST_HELD_BYTES, held -> new Request.Held(held.partition(), held.ballot()));
+    static List<ReplicaRequest.PartitionBallot> held(WireReader in) {
+        return in.list(LEAST_HELD_BYTES, held -> new ReplicaRequest.PartitionBallot(held.partition(), held.ballot()));
     }
 }

@@ -2,14 +2,12 @@ package io.trivet.bus.wire;
 
 import static io.trivet.bus.wire.WireReader.require;
 
-import io.trivet.register.host.RowPacking;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.codec.RowPacking;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,17 +39,17 @@ public final class RowCodec {
 
     private RowCodec() {}
 
-    static void writeEntry(WireWriter out, Entry entry) {
+    static void writeEntry(WireWriter out, Row.Entry entry) {
         out.bytes(entry.key());
         write(out, entry.row());
     }
 
-    static Entry readEntry(WireReader in) {
-        return new Entry(in.bytes(), read(in));
+    static Row.Entry readEntry(WireReader in) {
+        return new Row.Entry(in.bytes(), read(in));
     }
 
     public static void write(WireWriter out, Row row) {
-        State state = row.state();
+        KeyState state = row.state();
         boolean etagIsStamp = state.etag().equals(row.stamp());
         int clock = clockKind(state.clock());
         out.octet((state.isPresent() ? VALUE : 0) | (etagIsStamp ? ETAG_IS_STAMP : 0) | clock);
@@ -64,8 +62,8 @@ public final class RowCodec {
         out.number(state.writtenAt());
         write(out, state.clock(), clock);
         RecentCodec.write(out, state.recent());
-        if (state.content() instanceof Content.Value value) {
-            out.text(value.type());
+        if (state.content() instanceof KeyState.Content.Value value) {
+            out.text(value.mediaType());
             out.bytes(value.bytes());
         }
     }
@@ -77,10 +75,10 @@ public final class RowCodec {
         long version = in.number();
         long expiresAt = in.time();
         long writtenAt = in.number();
-        Clock clock = clock(in, head & (LOCAL_CLOCK | OTHER_CLOCK));
+        VectorClock clock = clock(in, head & (LOCAL_CLOCK | OTHER_CLOCK));
         var recent = RecentCodec.read(in);
-        Content content = (head & VALUE) != 0 ? value(in) : Content.TOMBSTONE;
-        return new Row(stamp, new State(content, etag, version, expiresAt, writtenAt, clock, recent));
+        KeyState.Content content = (head & VALUE) != 0 ? value(in) : KeyState.Content.TOMBSTONE;
+        return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent));
     }
 
     private static Stamp etag(WireReader in, Stamp stamp) {
@@ -89,23 +87,23 @@ public final class RowCodec {
         return etag;
     }
 
-    private static Content value(WireReader in) {
+    private static KeyState.Content value(WireReader in) {
         String type = in.text();
         Bytes bytes = in.bytes();
-        return new Content.Value(bytes, type);
+        return new KeyState.Content.Value(bytes, type);
     }
 
-    private static int clockKind(Clock clock) {
+    private static int clockKind(VectorClock clock) {
         Map<String, Long> counts = clock.counts();
         if (counts.isEmpty()) {
             return 0;
         }
-        return counts.size() == 1 && counts.containsKey(Clock.LOCAL) ? LOCAL_CLOCK : OTHER_CLOCK;
+        return counts.size() == 1 && counts.containsKey(VectorClock.LOCAL) ? LOCAL_CLOCK : OTHER_CLOCK;
     }
 
-    private static void write(WireWriter out, Clock clock, int kind) {
+    private static void write(WireWriter out, VectorClock clock, int kind) {
         if (kind == LOCAL_CLOCK) {
-            out.number(clock.at(Clock.LOCAL));
+            out.number(clock.count(VectorClock.LOCAL));
         } else if (kind == OTHER_CLOCK) {
             out.list(new TreeMap<>(clock.counts()).entrySet(), (to, count) -> {
                 to.text(count.getKey());
@@ -114,16 +112,16 @@ public final class RowCodec {
         }
     }
 
-    private static Clock clock(WireReader in, int kind) {
+    private static VectorClock clock(WireReader in, int kind) {
         return switch (kind) {
-            case 0 -> Clock.NONE;
-            case LOCAL_CLOCK -> new Clock(Map.of(Clock.LOCAL, in.number()));
+            case 0 -> VectorClock.NONE;
+            case LOCAL_CLOCK -> new VectorClock(Map.of(VectorClock.LOCAL, in.number()));
             case OTHER_CLOCK -> otherClock(in);
             default -> throw new IllegalArgumentException("malformed: two clocks");
         };
     }
 
-    private static Clock otherClock(WireReader in) {
+    private static VectorClock otherClock(WireReader in) {
         TreeMap<String, Long> counts = new TreeMap<>();
         int sites = in.count(2);
         for (int i = 0; i < sites; i++) {
@@ -131,7 +129,7 @@ public final class RowCodec {
             require(counts.isEmpty() || counts.lastKey().compareTo(site) < 0, "sites out of order");
             counts.put(site, in.number());
         }
-        Clock clock = new Clock(Collections.unmodifiableMap(counts));
+        VectorClock clock = new VectorClock(Collections.unmodifiableMap(counts));
         require(clockKind(clock) == OTHER_CLOCK, "a clock that has a shorter form");
         return clock;
     }

@@ -1,9 +1,9 @@
 package io.trivet.bus.wire;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Stamp;
 import io.vertx.core.buffer.Buffer;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -2,7 +2,7 @@ package io.trivet.node.cluster;
 
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.HeartbeatCodec;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
@@ -159,8 +159,8 @@ public final class Roster {
     }
 
     private static boolean isEarlierStart(Peer peer, Peer newcomer) {
-        Optional<Life> before = peer.heartbeat().life();
-        Optional<Life> after = newcomer.heartbeat().life();
+        Optional<DatabaseLineage> before = peer.heartbeat().life();
+        Optional<DatabaseLineage> after = newcomer.heartbeat().life();
         return before.isPresent()
                 && after.isPresent()
                 && before.get().identity().equals(after.get().identity())

@@ -1,6 +1,6 @@
 package io.trivet.node.cluster;
 
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ public final class RosterView {
 
     /** Two processes that say they are one worker: the one whose database was started later is the real one. */
     private static final Comparator<Peer> LATER_BORN = Comparator.comparing((Peer peer) ->
-                    peer.heartbeat().life().map(Life::incarnation).orElse(0L))
+                    peer.heartbeat().life().map(DatabaseLineage::incarnation).orElse(0L))
             .thenComparing(Peer::since);
 
     private final List<Peer> peers;

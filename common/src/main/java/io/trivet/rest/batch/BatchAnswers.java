@@ -1,7 +1,7 @@
 package io.trivet.rest.batch;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Reply;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.WriteReply;
 import io.trivet.rest.data.Etags;
 import io.trivet.rest.data.Fields;
 import io.trivet.rest.data.Seen;
@@ -59,8 +59,8 @@ final class BatchAnswers {
     }
 
     JsonObject written(Written written) {
-        Reply reply = written.reply();
-        int status = reply.kind() == Reply.Kind.DELETED ? 204 : written.created() ? 201 : 200;
+        WriteReply reply = written.reply();
+        int status = reply.kind() == WriteReply.Kind.DELETED ? 204 : written.created() ? 201 : 200;
         JsonObject answer = new JsonObject()
                 .put(STATUS, status)
                 .put("operation", written.id().toString())
@@ -85,7 +85,7 @@ final class BatchAnswers {
                 .put("replica", seen.replica())
                 .put("etag", Etags.text(seen.state().etag()))
                 .put("version", seen.state().version())
-                .put("type", seen.content().type())
+                .put("type", seen.content().mediaType())
                 .put("value", ValueJson.tagged(seen.content().bytes()));
         seen.id().ifPresent(id -> answer.put("operation", id.toString()));
         seen.expiry().ifPresent(instant -> answer.put("expires_at", instant));

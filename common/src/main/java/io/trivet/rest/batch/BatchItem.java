@@ -1,14 +1,14 @@
 package io.trivet.rest.batch;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import java.util.Optional;
 
 /** One operation of a batch. */
-record BatchItem(Bytes key, Action action, Condition condition, Optional<OperationId> id) {
+record BatchItem(Bytes key, Operation.Action action, Precondition condition, Optional<OperationId> id) {
     boolean isRead() {
-        return action instanceof Action.Get;
+        return action instanceof Operation.Action.Get;
     }
 }

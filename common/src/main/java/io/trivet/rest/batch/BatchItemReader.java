@@ -1,8 +1,8 @@
 package io.trivet.rest.batch;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
 import io.trivet.rest.data.Conditions;
 import io.trivet.rest.data.Durations;
 import io.trivet.rest.data.Keys;
@@ -86,23 +86,23 @@ final class BatchItemReader {
         }
     }
 
-    private Action action() {
+    private Operation.Action action() {
         boolean stores = value.isPresent() || type.isPresent() || ttl.isPresent();
         boolean writes = stores || ifMatch.isPresent() || ifNoneMatch.isPresent() || id.isPresent();
         return switch (op) {
             case "put" ->
-                new Action.Put(
+                new Operation.Action.Put(
                         value.orElseThrow(() -> JsonInput.refusal("A put has a value: {\"text\"} or {\"base64\"}.")),
                         type.orElse(typeOfValue),
-                        ttl.orElse(Action.FOREVER));
+                        ttl.orElse(Operation.Action.NO_TTL));
             case "delete" ->
-                only(!stores, "A delete has a key, and may have conditions and an id.", new Action.Delete());
-            case "get" -> only(!writes, "A get has a key and nothing else.", new Action.Get());
+                only(!stores, "A delete has a key, and may have conditions and an id.", new Operation.Action.Delete());
+            case "get" -> only(!writes, "A get has a key and nothing else.", new Operation.Action.Get());
             default -> throw JsonInput.refusal("'op' is get, put or delete.");
         };
     }
 
-    private static Action only(boolean right, String otherwise, Action action) {
+    private static Operation.Action only(boolean right, String otherwise, Operation.Action action) {
         if (!right) {
             throw JsonInput.refusal(otherwise);
         }

@@ -1,7 +1,7 @@
 package io.trivet.rest.batch;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.DataPlane.Terms;
 import io.trivet.rest.http.Admission;
@@ -75,7 +75,8 @@ final class BatchRun {
     private void startNext(Iterator<Integer> operationsOfKey) {
         int index = operationsOfKey.next();
         BatchItem item = items.get(index);
-        int bytes = item.action() instanceof Action.Put put ? put.value().length() : 0;
+        int bytes =
+                item.action() instanceof Operation.Action.Put put ? put.value().length() : 0;
         long millis = pace.millisLeft();
         underWay++;
         bytesUnderWay += bytes;

@@ -1,8 +1,8 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.http.EntityTags;
 import io.trivet.rest.http.ProblemType;
@@ -22,8 +22,8 @@ public final class Conditions {
     private Conditions() {}
 
     /** What must hold when the call takes effect; checked by the key's leader, in one step with the write. */
-    public static Condition of(Call call) {
-        Condition condition = of(call.list(HttpHeaders.IF_MATCH), call.list(HttpHeaders.IF_NONE_MATCH));
+    public static Precondition of(Call call) {
+        Precondition condition = of(call.list(HttpHeaders.IF_MATCH), call.list(HttpHeaders.IF_NONE_MATCH));
         // The field is to be ignored beside If-Match. Alone it is a condition, and ignoring that would lose a write.
         if (condition.ifMatch() instanceof Match.NotGiven
                 && call.list(IF_UNMODIFIED_SINCE).isPresent()) {
@@ -35,11 +35,11 @@ public final class Conditions {
     }
 
     /** Of the values of the two fields. */
-    public static Condition of(Optional<String> ifMatch, Optional<String> ifNoneMatch) {
-        return new Condition(
-                ifMatch.map(field -> match("If-Match", field, false)).orElse(Match.ABSENT),
-                ifNoneMatch.map(field -> match("If-None-Match", field, true)).orElse(Match.ABSENT),
-                Condition.ANY_VERSION);
+    public static Precondition of(Optional<String> ifMatch, Optional<String> ifNoneMatch) {
+        return new Precondition(
+                ifMatch.map(field -> match("If-Match", field, false)).orElse(Match.NOT_GIVEN),
+                ifNoneMatch.map(field -> match("If-None-Match", field, true)).orElse(Match.NOT_GIVEN),
+                Precondition.ANY_VERSION);
     }
 
     /** A single ETag, as in {@code Trivet-Seen}. */

@@ -1,10 +1,10 @@
 package io.trivet.rest.data;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.gateway.Submission;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.port.Listing;
 import io.trivet.rest.port.Page;
@@ -32,8 +32,8 @@ public final class DataPlane {
     }
 
     /** How a write is to be made. */
-    public record Terms(Condition condition, long timeoutMillis, Optional<OperationId> id) {
-        public Terms provided(Condition other) {
+    public record Terms(Precondition condition, long timeoutMillis, Optional<OperationId> id) {
+        public Terms provided(Precondition other) {
             return new Terms(other, timeoutMillis, id);
         }
     }
@@ -70,12 +70,12 @@ public final class DataPlane {
         return Durations.timeout(call.query(), settings.times().timeout());
     }
 
-    public Future<Written> write(Bytes key, Action action, Call call) {
+    public Future<Written> write(Bytes key, Operation.Action action, Call call) {
         return write(key, action, terms(call));
     }
 
     /** Fails with a refusal unless the write was made. */
-    public Future<Written> write(Bytes key, Action action, Terms terms) {
+    public Future<Written> write(Bytes key, Operation.Action action, Terms terms) {
         Submission submission = new Submission(
                 key,
                 action,

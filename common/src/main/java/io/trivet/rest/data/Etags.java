@@ -1,7 +1,7 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Stamp;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Optional;

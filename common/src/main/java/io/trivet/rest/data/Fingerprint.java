@@ -1,11 +1,11 @@
 package io.trivet.rest.data;
 
 import io.trivet.cluster.KeyHash;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -20,16 +20,16 @@ final class Fingerprint {
         this.hash = seed;
     }
 
-    static int of(Bytes key, Action action, Condition condition) {
+    static int of(Bytes key, Operation.Action action, Precondition condition) {
         Fingerprint print = new Fingerprint(0).add(key);
-        if (action instanceof Action.Put put) {
-            print.add(1).add(put.value()).add(Bytes.utf8(put.type())).add(put.ttl());
-        } else if (action instanceof Action.Delete) {
+        if (action instanceof Operation.Action.Put put) {
+            print.add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
+        } else if (action instanceof Operation.Action.Delete) {
             print.add(2);
-        } else if (action instanceof Action.Increment increment) {
-            print.add(3).add(increment.by());
-        } else if (action instanceof Action.Touch touch) {
-            print.add(4).add(touch.ttl());
+        } else if (action instanceof Operation.Action.Increment increment) {
+            print.add(3).add(increment.delta());
+        } else if (action instanceof Operation.Action.Touch touch) {
+            print.add(4).add(touch.ttlMillis());
         }
         print.add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
         return (int) (print.hash ^ print.hash >>> 32);

@@ -1,15 +1,14 @@
 package io.trivet.rest.data;
 
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
 import io.trivet.rest.http.Admission;
-import io.trivet.rest.http.Query;
 import io.trivet.rest.port.Listing;
 import io.trivet.rest.port.Operations;
 import io.trivet.rest.port.Page;
@@ -35,16 +34,16 @@ public final class LargeValues implements Operations, Listing, Stores {
 
     private static final long RETRY_MILLIS = 200;
     private static final int PAGE_WITH_VALUES = 1 << 20;
-    private static final Action GET_SMALL = new Action.Get(Content.LARGE);
+    private static final Operation.Action GET_SMALL = new Operation.Action.Get(KeyState.Content.LARGE_BYTES);
 
     private final Ports ports;
     private final Admission admission;
-    private final Timing timing;
+    private final Scheduler timing;
     private final TransferQueue writes;
     private final TransferQueue reads;
     private final TransferQueue pages;
 
-    private LargeValues(Ports ports, Admission admission, Timing timing, long window) {
+    private LargeValues(Ports ports, Admission admission, Scheduler timing, long window) {
         this.ports = ports;
         this.admission = admission;
         this.timing = timing;
@@ -53,7 +52,7 @@ public final class LargeValues implements Operations, Listing, Stores {
         this.pages = new TransferQueue(timing, 2 * window, admission::overloaded);
     }
 
-    public static Ports around(Ports ports, Admission admission, Timing timing, MemoryBudget memory) {
+    public static Ports around(Ports ports, Admission admission, Scheduler timing, MemoryBudget memory) {
         LargeValues queued =
                 new LargeValues(ports, admission, timing, Math.min(MAX_WINDOW, memory.limit() / WINDOW_PART_OF_BUDGET));
         return new Ports(
@@ -70,7 +69,7 @@ public final class LargeValues implements Operations, Listing, Stores {
     @Override
     public Future<Result> submit(Submission submission) {
         if (submission.isRead()) {
-            long deadline = timing.now() + submission.timeoutMillis();
+            long deadline = timing.nowMillis() + submission.timeoutMillis();
             return ports.operations()
                     .submit(submission.doing(GET_SMALL))
                     .compose(result -> complete(submission, result, deadline));
@@ -90,11 +89,11 @@ public final class LargeValues implements Operations, Listing, Stores {
             return Future.succeededFuture(result);
         }
 
-        Submission again = read.doing(new Action.Get(large.size() + large.size() / 4));
+        Submission again = read.doing(new Operation.Action.Get(large.size() + large.size() / 4));
         return fetch(
                         reads,
                         large.size(),
-                        deadline - timing.now(),
+                        deadline - timing.nowMillis(),
                         left -> ports.operations().submit(again.within(left)))
                 .compose(next -> complete(read, next, deadline));
     }
@@ -124,15 +123,15 @@ public final class LargeValues implements Operations, Listing, Stores {
         if (!admission.ticket().hasRoomForAnswer(bytes)) {
             return Future.failedFuture(admission.overloaded());
         }
-        return queue.run(bytes, timeoutMillis, left -> withRoom(bytes, timing.now() + left, fetch));
+        return queue.run(bytes, timeoutMillis, left -> withRoom(bytes, timing.nowMillis() + left, fetch));
     }
 
     /** Reserves memory for an answer before it is fetched. Earlier answers free memory as their clients read them. */
     private <T> Future<T> withRoom(int bytes, long deadline, LongFunction<Future<T>> fetch) {
         Admission.Ticket ticket = admission.ticket();
-        long left = Math.max(1, deadline - timing.now());
+        long left = Math.max(1, deadline - timing.nowMillis());
         if (!ticket.hasRoomForAnswer(bytes) && left > RETRY_MILLIS) {
-            return timing.rest(RETRY_MILLIS).compose(rested -> withRoom(bytes, deadline, fetch));
+            return timing.delay(RETRY_MILLIS).compose(rested -> withRoom(bytes, deadline, fetch));
         }
         ticket.reserveAnswer(bytes);
         return Future.succeededFuture(left).compose(fetch::apply).andThen(done -> ticket.release());

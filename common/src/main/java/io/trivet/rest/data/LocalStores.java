@@ -1,7 +1,7 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Query;
 import io.trivet.rest.http.Refusal;

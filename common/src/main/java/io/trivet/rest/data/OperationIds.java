@@ -1,6 +1,6 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.OperationId;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import java.util.UUID;

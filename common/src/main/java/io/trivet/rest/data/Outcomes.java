@@ -1,10 +1,10 @@
 package io.trivet.rest.data;
 
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.WriteReply;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Result.DidNotHappen;
 import io.trivet.gateway.Result.Happened;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import io.vertx.core.http.HttpHeaders;
@@ -59,7 +59,7 @@ public final class Outcomes {
         return refusal.with(Fields.OPERATION, id.toString());
     }
 
-    private static Refusal declined(Reply reply) {
+    private static Refusal declined(WriteReply reply) {
         return switch (reply.kind()) {
             case ABSENT -> new Refusal(ProblemType.NO_SUCH_KEY, "There is no such key, so nothing was changed.");
             case PRECONDITION_FAILED ->
@@ -89,7 +89,7 @@ public final class Outcomes {
         };
     }
 
-    private static Refusal current(ProblemType type, String detail, Reply reply) {
+    private static Refusal current(ProblemType type, String detail, WriteReply reply) {
         Refusal refusal = new Refusal(type, detail).saying("version", reply.version());
         if (reply.version() == 0) {
             return refusal;

@@ -1,12 +1,12 @@
 package io.trivet.rest.data;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Row;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Row;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
@@ -56,7 +56,7 @@ final class Reading {
     }
 
     private Future<Seen> leader(Bytes key, Terms terms) {
-        Submission submission = Submission.of(key, new Action.Get()).within(terms.timeoutMillis());
+        Submission submission = Submission.of(key, new Operation.Action.Get()).within(terms.timeoutMillis());
         return operations.submit(submission).map(result -> {
             Result.Found found = outcomes.found(result);
             return seen(found.row(), names.of(found.worker()), terms.consistency(), Optional.of(found.id()));
@@ -70,7 +70,7 @@ final class Reading {
     }
 
     private static Seen seen(Optional<Row> row, String replica, Consistency consistency, Optional<OperationId> id) {
-        if (row.isPresent() && row.get().state().content() instanceof Content.Value value) {
+        if (row.isPresent() && row.get().state().content() instanceof KeyState.Content.Value value) {
             return new Seen(row.get().state(), value, replica, consistency, id);
         }
         Refusal absent = new Refusal(ProblemType.NO_SUCH_KEY, "There is no such key.")

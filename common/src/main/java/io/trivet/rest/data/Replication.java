@@ -2,8 +2,8 @@ package io.trivet.rest.data;
 
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Stamp;
 import io.trivet.rest.port.Ports;
 import io.vertx.core.Future;
 import java.util.Optional;

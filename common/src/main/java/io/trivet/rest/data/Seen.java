@@ -1,10 +1,9 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.State;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.VectorClock;
 import io.trivet.rest.http.HttpDate;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
@@ -23,18 +22,26 @@ import java.util.TreeMap;
  * @param id of the operation, where one was needed
  */
 public record Seen(
-        State state, Content.Value content, String replica, Consistency consistency, Optional<OperationId> id) {
+        KeyState state,
+        KeyState.Content.Value content,
+        String replica,
+        Consistency consistency,
+        Optional<OperationId> id) {
 
     /**
      * The value as it was stored, under a condition. If-Match is looked at first (RFC 9110, section 13.2.2); only
      * If-None-Match makes a 304 of it.
      */
-    public Response answer(Condition condition, long wallClock) {
-        if (condition.refusal(state).isEmpty()) {
-            return tag(Response.of(200).content(content.type(), content.bytes().array()), wallClock);
+    public Response answer(Precondition condition, long wallClock) {
+        if (condition.check(state).isEmpty()) {
+            return tag(
+                    Response.of(200)
+                            .content(content.mediaType(), content.bytes().array()),
+                    wallClock);
         }
-        Condition first = new Condition(condition.ifMatch(), Condition.Match.ABSENT, Condition.ANY_VERSION);
-        if (first.refusal(state).isEmpty()) {
+        Precondition first =
+                new Precondition(condition.ifMatch(), Precondition.Match.NOT_GIVEN, Precondition.ANY_VERSION);
+        if (first.check(state).isEmpty()) {
             return tag(Response.of(304), wallClock);
         }
         throw outdated();
@@ -72,16 +79,16 @@ public record Seen(
 
     /** When it will be gone, if ever. */
     public Optional<String> expiry() {
-        return state.expiresAt() == State.NEVER
+        return state.expiresAt() == KeyState.NEVER
                 ? Optional.empty()
                 : Optional.of(Instant.ofEpochMilli(state.expiresAt()).toString());
     }
 
     /** As long as there is one site only, the JSON is not worth the way through a generator. */
     private String clockText() {
-        Clock clock = state.clock();
-        boolean local = clock.counts().size() == 1 && clock.at(Clock.LOCAL) > 0;
-        return local ? "{\"" + Clock.LOCAL + "\":" + clock.at(Clock.LOCAL) + "}" : clock().encode();
+        VectorClock clock = state.clock();
+        boolean local = clock.counts().size() == 1 && clock.count(VectorClock.LOCAL) > 0;
+        return local ? "{\"" + VectorClock.LOCAL + "\":" + clock.count(VectorClock.LOCAL) + "}" : clock().encode();
     }
 
     public JsonObject clock() {

@@ -1,7 +1,7 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.host.Timing;
-import io.trivet.register.host.Timing.Cancellable;
+import io.trivet.core.Scheduler;
+import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.rest.http.Refusal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,7 +24,7 @@ final class TransferQueue {
 
     private static final long REFUSE_WITHIN_MILLIS = 750;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final long window;
     private final Supplier<Refusal> overloaded;
     private final ArrayDeque<Transfer> waiting = new ArrayDeque<>();
@@ -39,7 +39,7 @@ final class TransferQueue {
     private record Transfer(long since, long latestStart, Promise<Void> turn) {}
 
     /** @param window no transfer starts while this many bytes are under way */
-    TransferQueue(Timing timing, long window, Supplier<Refusal> overloaded) {
+    TransferQueue(Scheduler timing, long window, Supplier<Refusal> overloaded) {
         this.timing = timing;
         this.window = window;
         this.overloaded = overloaded;
@@ -51,14 +51,14 @@ final class TransferQueue {
      * @param work gets the milliseconds that are left
      */
     <T> Future<T> run(long bytes, long timeoutMillis, LongFunction<Future<T>> work) {
-        long now = timing.now();
+        long now = timing.nowMillis();
         // A write that starts just before its deadline would end with an unknown outcome.
         long mayWait = timeoutMillis - Math.max(timeoutMillis / 5, Math.min(timeoutMillis / 2, 2 * usualMillis));
         if (mayWait <= 0) {
             return Future.failedFuture(overloaded.get());
         }
         Transfer transfer = new Transfer(now, now + mayWait, Promise.promise());
-        Cancellable expiry = timing.after(mayWait, () -> refuse(transfer));
+        Cancellable expiry = timing.schedule(mayWait, () -> refuse(transfer));
         transfer.turn.future().onComplete(left -> {
             expiry.cancel();
             queued -= bytes;
@@ -67,7 +67,7 @@ final class TransferQueue {
         Future<T> result = transfer.turn
                 .future()
                 .compose(turn -> occupy(
-                        bytes, now + timeoutMillis, work.apply(Math.max(1, now + timeoutMillis - timing.now()))));
+                        bytes, now + timeoutMillis, work.apply(Math.max(1, now + timeoutMillis - timing.nowMillis()))));
         waiting.add(transfer);
         startNext();
         return result;
@@ -75,10 +75,10 @@ final class TransferQueue {
 
     private <T> Future<T> occupy(long bytes, long deadline, Future<T> work) {
         underWay += bytes;
-        long begun = timing.now();
+        long begun = timing.nowMillis();
         Promise<Void> left = Promise.promise();
         Cancellable stuck =
-                timing.after(Math.max(MIN_STUCK_MILLIS, STUCK_TIMES_USUAL * usualMillis), left::tryComplete);
+                timing.schedule(Math.max(MIN_STUCK_MILLIS, STUCK_TIMES_USUAL * usualMillis), left::tryComplete);
         left.future().onSuccess(free -> {
             stuck.cancel();
 
@@ -86,7 +86,7 @@ final class TransferQueue {
             startNext();
         });
         return work.andThen(done -> {
-            long took = timing.now() - begun;
+            long took = timing.nowMillis() - begun;
             // A transfer that ran into its deadline says nothing about the speed of the others.
             usualMillis +=
                     took < (deadline - begun) * 9 / 10 ? (Math.min(took, 2 * MIN_STUCK_MILLIS) - usualMillis) / 4 : 0;
@@ -100,8 +100,8 @@ final class TransferQueue {
 
     /** The waiting time is only an estimate. A transfer that has waited a while keeps its chance. */
     private boolean shouldRefuse(Transfer last) {
-        long expectedStart = timing.now() + usualMillis * queued / Math.max(window(), underWay);
-        return expectedStart > last.latestStart && timing.now() - last.since < REFUSE_WITHIN_MILLIS;
+        long expectedStart = timing.nowMillis() + usualMillis * queued / Math.max(window(), underWay);
+        return expectedStart > last.latestStart && timing.nowMillis() - last.since < REFUSE_WITHIN_MILLIS;
     }
 
     private void refuse(Transfer transfer) {

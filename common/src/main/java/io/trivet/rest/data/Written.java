@@ -1,7 +1,7 @@
 package io.trivet.rest.data;
 
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.WriteReply;
 import io.trivet.rest.http.Response;
 import io.vertx.core.http.HttpHeaders;
 
@@ -11,9 +11,9 @@ import io.vertx.core.http.HttpHeaders;
  * @param worker that answered for it, by number
  * @param replica the same worker's name
  */
-public record Written(OperationId id, int worker, String replica, Reply reply) {
+public record Written(OperationId id, int worker, String replica, WriteReply reply) {
     public boolean created() {
-        return reply.kind() == Reply.Kind.CREATED;
+        return reply.kind() == WriteReply.Kind.CREATED;
     }
 
     /** With the ETag of what was stored: for faces that store content as it comes (RFC 9110, section 9.3.4). */

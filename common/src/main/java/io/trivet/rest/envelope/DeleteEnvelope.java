@@ -1,7 +1,7 @@
 package io.trivet.rest.envelope;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Keys;
 import io.trivet.rest.http.Call;
@@ -32,7 +32,7 @@ public final class DeleteEnvelope implements Endpoint {
     @Override
     public Future<Response> serve(Call call) {
         Bytes gone = key.apply(call);
-        return data.write(gone, new Action.Delete(), call).map(written -> {
+        return data.write(gone, new Operation.Action.Delete(), call).map(written -> {
             JsonObject answer = new JsonObject()
                     .put("key", gone.text())
                     .put("deleted", true)

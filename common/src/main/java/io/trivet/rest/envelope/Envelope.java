@@ -1,7 +1,7 @@
 package io.trivet.rest.envelope;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Precondition;
 import io.trivet.rest.data.Keys;
 import io.trivet.rest.data.MediaType;
 import io.trivet.rest.http.ProblemType;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * What a PUT of the envelope face holds: a string is stored as its text, any other JSON as it was written.
  *
- * @param version that the write is to become, {@link Condition#ANY_VERSION} for any
+ * @param version that the write is to become, {@link Precondition#ANY_VERSION} for any
  */
 record Envelope(Optional<Bytes> key, Bytes value, String type, long version) {
     private static final String KNOWN = "key, value and version";
@@ -30,7 +30,7 @@ record Envelope(Optional<Bytes> key, Bytes value, String type, long version) {
         private Optional<Bytes> key = Optional.empty();
         private Optional<Bytes> value = Optional.empty();
         private String type = MediaType.JSON;
-        private long version = Condition.ANY_VERSION;
+        private long version = Precondition.ANY_VERSION;
 
         Reader(JsonInput input, int mostValueBytes) {
             this.input = input;

@@ -1,6 +1,6 @@
 package io.trivet.rest.envelope;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Etags;
 import io.trivet.rest.data.Keys;
@@ -44,13 +44,13 @@ public final class GetEnvelope implements Endpoint {
     private static Response content(Bytes key, Seen seen) {
         JsonObject head = new JsonObject().put("key", key.text());
         JsonObject tail = new JsonObject()
-                .put("type", seen.content().type())
+                .put("type", seen.content().mediaType())
                 .put("version", seen.state().version())
                 .put("clock", seen.clock())
                 .put("etag", Etags.text(seen.state().etag()))
                 .put("source", seen.replica());
         seen.expiry().ifPresent(instant -> tail.put("expires_at", instant));
-        byte[] value = ValueJson.plain(seen.content().bytes(), seen.content().type());
+        byte[] value = ValueJson.plain(seen.content().bytes(), seen.content().mediaType());
         return Response.of(200).content(Response.JSON, JsonSplice.between(head, "value", value, tail));
     }
 }

@@ -1,8 +1,8 @@
 package io.trivet.rest.envelope;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.DataPlane.Terms;
 import io.trivet.rest.data.Etags;
@@ -52,9 +52,9 @@ public final class PutEnvelope implements Endpoint {
         call.ticket().reserveAnswer(envelope.value().length());
         Bytes key = key(call, envelope);
         Terms terms = data.terms(call);
-        Condition fields = terms.condition();
-        Condition condition = new Condition(fields.ifMatch(), fields.ifNoneMatch(), envelope.version());
-        Action put = new Action.Put(envelope.value(), envelope.type(), Action.FOREVER);
+        Precondition fields = terms.condition();
+        Precondition condition = new Precondition(fields.ifMatch(), fields.ifNoneMatch(), envelope.version());
+        Operation.Action put = new Operation.Action.Put(envelope.value(), envelope.type(), Operation.Action.NO_TTL);
         return data.write(key, put, terms.provided(condition)).compose(written -> told(key, envelope, written));
     }
 

@@ -1,8 +1,8 @@
 package io.trivet.rest.http;
 
+import io.trivet.core.data.KeyState;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.register.row.Content;
 import io.trivet.rest.port.RestSettings.Load;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -122,7 +122,7 @@ public final class Admission {
 
         private boolean fits(long more, Priority ofLarge) {
             int part = ofLarge == Priority.ANSWER ? PART_FOR_SMALL : PART_FOR_ANSWERS;
-            return held + more <= Content.LARGE
+            return held + more <= KeyState.Content.LARGE_BYTES
                     ? memory.hasRoom(more, Priority.SMALL)
                     : memory.hasRoom(more, ofLarge)
                             && clients.used() + more <= clients.limit() - clients.limit() / part;

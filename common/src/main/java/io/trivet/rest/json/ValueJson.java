@@ -2,7 +2,7 @@ package io.trivet.rest.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.http.Utf8;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.DataPlane.Terms;
 import io.trivet.rest.data.Fields;
@@ -39,7 +39,7 @@ public final class AllReplicas {
         }
     }
 
-    Future<Done> write(Bytes key, Action action, Call call) {
+    Future<Done> write(Bytes key, Operation.Action action, Call call) {
         boolean all = isAsked(call.query());
         Terms terms = data.terms(call);
         long begun = System.nanoTime();

@@ -1,7 +1,7 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
@@ -19,10 +19,10 @@ public final class Counting {
 
     /** @param by one, if nothing is given */
     Future<Response> count(Bytes key, Optional<String> by, Call call) {
-        Action increment = new Action.Increment(
+        Operation.Action increment = new Operation.Action.Increment(
                 by.filter(text -> !text.isEmpty()).map(Counting::number).orElse(1L));
         return allReplicas.write(key, increment, call).map(done -> {
-            String value = Long.toString(done.written().reply().number());
+            String value = Long.toString(done.written().reply().counter());
             return done.mark(Response.text(done.written().created() ? 201 : 200, value));
         });
     }

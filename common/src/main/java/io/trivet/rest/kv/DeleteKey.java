@@ -1,6 +1,6 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.Action;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Keys;
 import io.trivet.rest.http.Call;
@@ -18,7 +18,7 @@ public final class DeleteKey implements Endpoint {
 
     @Override
     public Future<Response> serve(Call call) {
-        return data.write(Keys.ofPath(call.variable()), new Action.Delete(), call)
+        return data.write(Keys.ofPath(call.variable()), new Operation.Action.Delete(), call)
                 .map(written -> written.tag(Response.of(204)));
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Precondition;
 import io.trivet.rest.data.Conditions;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Keys;
@@ -19,7 +19,7 @@ public final class GetKey implements Endpoint {
 
     @Override
     public Future<Response> serve(Call call) {
-        Condition condition = Conditions.of(call);
+        Precondition condition = Conditions.of(call);
         return data.read(Keys.ofPath(call.variable()), call).map(seen -> seen.answer(condition, data.wallClock()));
     }
 }

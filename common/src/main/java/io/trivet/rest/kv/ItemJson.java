@@ -1,6 +1,6 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.State;
+import io.trivet.core.data.KeyState;
 import io.trivet.rest.data.Etags;
 import io.trivet.rest.json.ValueJson;
 import io.trivet.rest.port.Item;
@@ -19,7 +19,7 @@ final class ItemJson {
                 .put("size", item.size())
                 .put("type", item.type())
                 .put("modified_at", instant(item.writtenAt()));
-        if (item.expiresAt() != State.NEVER) {
+        if (item.expiresAt() != KeyState.NEVER) {
             json.put("expires_at", instant(item.expiresAt()));
         }
         item.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));

@@ -1,6 +1,6 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.Action;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Durations;
 import io.trivet.rest.data.Keys;
@@ -56,7 +56,7 @@ public final class PostKey implements Endpoint {
         long ttl = Durations.ttl(call.query())
                 .orElseThrow(() -> new Refusal(
                         ProblemType.MALFORMED_PARAMETER, "'touch' goes with the new time to live: ?touch&ttl=60s."));
-        return data.write(Keys.ofPath(call.variable()), new Action.Touch(ttl), call)
+        return data.write(Keys.ofPath(call.variable()), new Operation.Action.Touch(ttl), call)
                 .map(written -> written.tag(Response.of(200)));
     }
 }

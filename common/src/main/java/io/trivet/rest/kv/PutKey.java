@@ -1,7 +1,7 @@
 package io.trivet.rest.kv;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.Durations;
 import io.trivet.rest.data.Keys;
@@ -24,8 +24,8 @@ public final class PutKey implements Endpoint {
     @Override
     public Future<Response> serve(Call call) {
         Bytes key = Keys.ofPath(call.variable());
-        long ttl = Durations.ttl(call.query()).orElse(Action.FOREVER);
-        Action put = new Action.Put(Bytes.of(call.content()), MediaType.of(call), ttl);
+        long ttl = Durations.ttl(call.query()).orElse(Operation.Action.NO_TTL);
+        Operation.Action put = new Operation.Action.Put(Bytes.of(call.content()), MediaType.of(call), ttl);
         return allReplicas
                 .write(key, put, call)
                 .map(done -> done.mark(Response.of(done.written().created() ? 201 : 200)));

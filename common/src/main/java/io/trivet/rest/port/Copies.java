@@ -1,8 +1,8 @@
 package io.trivet.rest.port;
 
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Stamp;
 import io.vertx.core.Future;
 
 /** Who has a write already. */

@@ -1,16 +1,16 @@
 package io.trivet.rest.port;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import java.util.Optional;
 
 /**
  * A key in a list.
  *
  * @param size of the value in bytes
- * @param expiresAt wall-clock milliseconds, {@link io.trivet.register.row.State#NEVER} for none
+ * @param expiresAt wall-clock milliseconds, {@link io.trivet.core.data.KeyState#NEVER} for none
  * @param value when values were asked for
  */
 public record Item(
@@ -25,14 +25,14 @@ public record Item(
 
     /** Of a row that holds a value; empty for a tombstone. */
     public static Optional<Item> of(Bytes key, Row row, boolean values) {
-        if (!(row.state().content() instanceof Content.Value value)) {
+        if (!(row.state().content() instanceof KeyState.Content.Value value)) {
             return Optional.empty();
         }
         return Optional.of(new Item(
                 key,
                 row.state().etag(),
                 row.state().version(),
-                value.type(),
+                value.mediaType(),
                 value.bytes().length(),
                 row.state().expiresAt(),
                 row.state().writtenAt(),

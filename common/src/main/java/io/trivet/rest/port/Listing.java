@@ -1,6 +1,6 @@
 package io.trivet.rest.port;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 
 /** Lists keys of the whole cluster, each as its partition's verified leader has it. */

@@ -1,7 +1,7 @@
 package io.trivet.rest.port;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.trivet.rest.text;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.ListTerms;
 import io.trivet.rest.data.LocalStores.Part;

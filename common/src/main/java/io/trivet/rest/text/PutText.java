@@ -1,7 +1,7 @@
 package io.trivet.rest.text;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.rest.data.DataPlane;
 import io.trivet.rest.data.MediaType;
 import io.trivet.rest.data.Replication;
@@ -38,7 +38,8 @@ public final class PutText implements Endpoint {
                     ProblemType.MALFORMED_CONTENT,
                     "This is no text in UTF-8: PUT bytes to /v1/kv/" + call.variable() + ".");
         }
-        Action put = new Action.Put(Bytes.of(call.content()), MediaType.TEXT, Action.FOREVER);
+        Operation.Action put =
+                new Operation.Action.Put(Bytes.of(call.content()), MediaType.TEXT, Operation.Action.NO_TTL);
         return data.write(key, put, call)
                 .compose(written -> replication
                         .majority(key, written, MOST_MILLIS_TO_ASK)

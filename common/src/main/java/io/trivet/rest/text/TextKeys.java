@@ -1,6 +1,6 @@
 package io.trivet.rest.text;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.data.Keys;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;

@@ -3,7 +3,7 @@ package io.trivet.rest.view;
 import io.trivet.cluster.Assignment;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.data.Keys;
 import io.trivet.rest.data.WorkerNames;
 import io.trivet.rest.http.Call;

@@ -1,8 +1,8 @@
 package io.trivet.rest.watch;
 
+import io.trivet.core.Scheduler;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.register.host.Timing;
 import io.vertx.core.buffer.Buffer;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +24,7 @@ final class EventStreams {
     private static final long MAX_REST = 200;
     private static final long SLICE_MILLIS = 5;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final MemoryBudget memory;
 
     /** Many streams wait for the same text, which takes memory only once. */
@@ -34,7 +34,7 @@ final class EventStreams {
     private final Set<EventStream> due = new LinkedHashSet<>();
     private boolean roundPlanned;
 
-    EventStreams(Timing timing, MemoryBudget clients) {
+    EventStreams(Scheduler timing, MemoryBudget clients) {
         this.timing = timing;
         this.memory = clients.part(clients.limit() / PART_OF_CLIENT_MEMORY);
     }
@@ -80,7 +80,7 @@ final class EventStreams {
         due.add(stream);
         if (!roundPlanned) {
             roundPlanned = true;
-            timing.endOfTurn(this::startRound);
+            timing.runAtEndOfTurn(this::startRound);
         }
     }
 
@@ -95,16 +95,16 @@ final class EventStreams {
 
     /** A round gives way to other work every few milliseconds, and rests at its end. */
     private void continueRound(List<EventStream> round, int from) {
-        long until = timing.now() + SLICE_MILLIS;
+        long until = timing.nowMillis() + SLICE_MILLIS;
         int at = from;
-        while (at < round.size() && timing.now() <= until) {
+        while (at < round.size() && timing.nowMillis() <= until) {
             round.get(at++).write();
         }
         int next = at;
         if (next < round.size()) {
-            timing.after(1, () -> continueRound(round, next));
+            timing.schedule(1, () -> continueRound(round, next));
         } else {
-            timing.after(Math.min(MAX_REST, round.size() / STREAMS_PER_MILLI_OF_REST), this::startRound);
+            timing.schedule(Math.min(MAX_REST, round.size() / STREAMS_PER_MILLI_OF_REST), this::startRound);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.rest.watch;
 
-import io.trivet.register.row.State;
+import io.trivet.core.data.KeyState;
 import io.trivet.rest.data.Etags;
 import io.trivet.rest.json.ValueJson;
 import io.trivet.watch.Change;
@@ -80,7 +80,7 @@ final class EventText {
                     .put("type", facts.type());
         }
         json.put("modified_at", instant(facts.writtenAt()));
-        if (facts.expiresAt() != State.NEVER) {
+        if (facts.expiresAt() != KeyState.NEVER) {
             json.put("expires_at", instant(facts.expiresAt()));
         }
         change.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));

@@ -1,6 +1,6 @@
 package io.trivet.rest.watch;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.rest.data.Fields;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;

@@ -1,8 +1,8 @@
 package io.trivet.rest.watch;
 
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Bytes;
 import io.trivet.rest.data.ListTerms;
 import io.trivet.rest.http.Call;
 import io.trivet.rest.http.Endpoint;
@@ -26,7 +26,7 @@ public final class WatchChanges implements Endpoint {
     private final EventText texts = new EventText();
     private final EventStreams streams;
 
-    public WatchChanges(Watching watching, Cluster cluster, Timing timing, MemoryBudget memory) {
+    public WatchChanges(Watching watching, Cluster cluster, Scheduler timing, MemoryBudget memory) {
         this.cluster = cluster;
         this.streams = new EventStreams(timing, memory);
         this.watching = watching;

@@ -1,6 +1,6 @@
 package io.trivet.watch.hub;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.trivet.watch.Changes.Part;
 import io.trivet.watch.Poll;
 import io.trivet.watch.Poll.Place;
@@ -29,14 +29,14 @@ final class CatchingUp {
     private final Leaders leaders;
     private final Feeds feeds;
     private final WatchRules rules;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Set<Member> waiting = new LinkedHashSet<>();
     /** Partitions of which nothing could be told. Nobody asks for them again before the hub goes on. */
     private final Set<Integer> silent = new HashSet<>();
 
     private int asking;
 
-    CatchingUp(Leaders leaders, Feeds feeds, WatchRules rules, Timing timing) {
+    CatchingUp(Leaders leaders, Feeds feeds, WatchRules rules, Scheduler timing) {
         this.leaders = leaders;
         this.feeds = feeds;
         this.rules = rules;
@@ -104,6 +104,6 @@ final class CatchingUp {
             waiting.add(member);
         }
         // Not from here: an answer may be there as soon as it is asked for, and the next one within it.
-        timing.endOfTurn(this::next);
+        timing.runAtEndOfTurn(this::next);
     }
 }

@@ -1,8 +1,8 @@
 package io.trivet.watch.hub;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.watch.Changes.Part;
 import io.trivet.watch.Position;
 import io.trivet.watch.WatchRules;
@@ -25,7 +25,7 @@ public final class Hub {
     private static final long LINGER = 30_000;
 
     private final Leaders leaders;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Bounds bounds;
     private final Feeds feeds;
     private final CatchingUp catchingUp;
@@ -47,7 +47,7 @@ public final class Hub {
      */
     public record Bounds(int watchers, long heartbeat) {}
 
-    public Hub(Leaders leaders, Timing timing, WatchRules rules, Bounds bounds) {
+    public Hub(Leaders leaders, Scheduler timing, WatchRules rules, Bounds bounds) {
         this.leaders = leaders;
         this.timing = timing;
         this.bounds = bounds;
@@ -129,7 +129,7 @@ public final class Hub {
             wantValues();
         }
         count--;
-        idleSince = timing.now();
+        idleSince = timing.nowMillis();
         coverings.removeIf(covering -> covering.member == member);
     }
 
@@ -139,31 +139,31 @@ public final class Hub {
         if (!running) {
             running = true;
             recoveredIn = map.recoveredIn();
-            markAt = timing.now() + MARK_EVERY;
-            aliveAt = timing.now() + bounds.heartbeat();
+            markAt = timing.nowMillis() + MARK_EVERY;
+            aliveAt = timing.nowMillis() + bounds.heartbeat();
             // In a turn of its own: nobody is told anything before he knows that he watches.
-            timing.after(1, this::turn);
+            timing.schedule(1, this::turn);
         }
     }
 
     private void turn() {
-        if (closed || count == 0 && timing.now() - idleSince > LINGER) {
+        if (closed || count == 0 && timing.nowMillis() - idleSince > LINGER) {
             running = false;
             feeds.stop();
             return;
         }
-        timing.after(Feeds.LOOK_EVERY, this::turn);
+        timing.schedule(Feeds.LOOK_EVERY, this::turn);
         lookForLosses();
         feeds.look();
         catchingUp.goOn(all());
         cover();
         beReady();
-        if (timing.now() >= markAt) {
-            markAt = timing.now() + MARK_EVERY;
+        if (timing.nowMillis() >= markAt) {
+            markAt = timing.nowMillis() + MARK_EVERY;
             mark();
         }
-        if (timing.now() >= aliveAt) {
-            aliveAt = timing.now() + bounds.heartbeat();
+        if (timing.nowMillis() >= aliveAt) {
+            aliveAt = timing.nowMillis() + bounds.heartbeat();
             tellAll(new Told.Alive());
         }
     }

@@ -1,6 +1,6 @@
 package io.trivet.watch.hub;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 
 /** Somebody who watches, until it is ended. */

@@ -1,6 +1,6 @@
 package io.trivet.watch.hub;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.trivet.watch.Change;
 import java.util.Arrays;
 import java.util.List;

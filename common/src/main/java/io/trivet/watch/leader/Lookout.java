@@ -1,12 +1,12 @@
 package io.trivet.watch.leader;
 
-import io.trivet.register.Replica;
-import io.trivet.register.host.Timing;
-import io.trivet.register.leader.Leader;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Floor;
-import io.trivet.register.row.Row;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
 import io.trivet.watch.Change;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Poll;
@@ -32,16 +32,16 @@ public final class Lookout {
 
     private static final int MOST_ASKERS = 1_024;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final WatchBounds bounds;
     private final WatchRules rules;
     private final Map<Integer, Watched> watched = new TreeMap<>();
     private final Map<String, Waiting> waiting = new TreeMap<>();
-    private Supplier<Optional<Replica>> replica = Optional::empty;
+    private Supplier<Optional<LaneReplicas>> replica = Optional::empty;
     private long number = 1;
     private boolean stirred;
 
-    public Lookout(Timing timing, WatchBounds bounds, WatchRules rules) {
+    public Lookout(Scheduler timing, WatchBounds bounds, WatchRules rules) {
         this.timing = timing;
         this.bounds = bounds;
         this.rules = rules;
@@ -62,7 +62,7 @@ public final class Lookout {
     private record Waiting(Poll poll, Promise<Changes> answer) {}
 
     /** Whose leaders these are, while there is one. */
-    public void over(Supplier<Optional<Replica>> present) {
+    public void over(Supplier<Optional<LaneReplicas>> present) {
         replica = present;
     }
 
@@ -76,10 +76,10 @@ public final class Lookout {
 
     private void note(int partition, Bytes key, Row row) {
         Watched one = watched.get(partition);
-        if (one == null || key.equals(Floor.KEY)) {
+        if (one == null || key.equals(PurgeWatermark.KEY)) {
             return;
         }
-        if (timing.now() - one.askedAt > KEEP) {
+        if (timing.nowMillis() - one.askedAt > KEEP) {
             watched.remove(partition);
             return;
         }
@@ -122,7 +122,7 @@ public final class Lookout {
         Waiting mine = new Waiting(poll, Promise.promise());
         Optional.ofNullable(waiting.put(asker, mine)).ifPresent(former -> former.answer.tryComplete(Changes.NONE));
         if (!tell(mine)) {
-            timing.after(poll.waitMillis(), () -> mine.answer.tryComplete(Changes.NONE));
+            timing.schedule(poll.waitMillis(), () -> mine.answer.tryComplete(Changes.NONE));
         }
         return mine.answer.future().onComplete(told -> waiting.remove(asker, mine));
     }
@@ -138,7 +138,7 @@ public final class Lookout {
     private void stir() {
         if (!stirred && !waiting.isEmpty()) {
             stirred = true;
-            timing.after(GATHER, () -> {
+            timing.schedule(GATHER, () -> {
                 stirred = false;
                 List.copyOf(waiting.values()).forEach(this::tell);
             });
@@ -155,7 +155,7 @@ public final class Lookout {
     private Changes collect(Poll poll, List<Future<Void>> searches) {
         Answer answer = new Answer(poll);
         for (Poll.Place place : poll.places()) {
-            Optional<Leader> leader = replica.get().flatMap(present -> present.leading(place.partition()));
+            Optional<Leader> leader = replica.get().flatMap(present -> present.activeLeader(place.partition()));
             if (leader.isEmpty()) {
                 answer.notHere(place);
             } else if (!answer.isFull()) {
@@ -167,7 +167,7 @@ public final class Lookout {
 
     private void collect(Poll.Place place, Leader leader, Answer answer, List<Future<Void>> searches) {
         int partition = place.partition();
-        if (leader.isHolding() && !watched.containsKey(partition)) {
+        if (leader.isPaused() && !watched.containsKey(partition)) {
             // A place under a ballot that nobody may ever promise would be no place. It is asked again soon.
             answer.notHere(place);
             return;
@@ -175,7 +175,7 @@ public final class Lookout {
         // With a number of its own: what was chosen since a former ring went was not counted.
         Watched one = watched.computeIfAbsent(
                 partition, first -> new Watched(new Ring(bounds, rules, leader.ballot(), ++number)));
-        one.askedAt = timing.now();
+        one.askedAt = timing.nowMillis();
         Ring.Reach reach = one.ring.since(place.position(), answer.room());
         if (reach instanceof Ring.Reach.Told told) {
             answer.told(place, told);

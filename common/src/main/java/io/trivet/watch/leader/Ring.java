@@ -1,7 +1,7 @@
 package io.trivet.watch.leader;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.watch.Change;
 import io.trivet.watch.Position;
 import io.trivet.watch.WatchRules;

@@ -1,14 +1,14 @@
 package io.trivet.watch.leader;
 
-import io.trivet.register.Replica;
-import io.trivet.register.leader.Leader;
-import io.trivet.register.message.Answer;
-import io.trivet.register.message.Answer.Stamped;
-import io.trivet.register.message.Request;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Floor;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
 import io.trivet.watch.Change;
 import io.trivet.watch.WatchRules;
 import io.vertx.core.Future;
@@ -28,7 +28,7 @@ final class Search {
     /** Keys that are read at a time: each may have a large value. */
     private static final int STRIDE = 32;
 
-    private final Replica replica;
+    private final LaneReplicas replica;
     private final int partition;
     private final Leader leader;
     private final Ballot since;
@@ -36,7 +36,7 @@ final class Search {
     private final WatchRules rules;
     private final Map<Bytes, Change> found = new TreeMap<>();
 
-    Search(Replica replica, int partition, Leader leader, Ballot since, WatchBounds bounds, WatchRules rules) {
+    Search(LaneReplicas replica, int partition, Leader leader, Ballot since, WatchBounds bounds, WatchRules rules) {
         this.replica = replica;
         this.partition = partition;
         this.leader = leader;
@@ -48,33 +48,35 @@ final class Search {
     /** Nothing when there is too much, or something was purged; fails when the leadership did not last. */
     Future<Optional<List<Change>>> run() {
         // Noted before anything is read: what is written meanwhile would be found in neither.
-        List<Bytes> unwritten = leader.keys().unwritten();
+        List<Bytes> unwritten = leader.cache().dirtyKeys();
         return look(unwritten)
                 .compose(looked -> page(Bytes.EMPTY))
-                .compose(read -> leader.rewrite(Floor.KEY, floor -> Optional.empty()))
-                .map(floor -> isTooMuch() || rules.isMissing(Floor.of(floor).purged(), since)
-                        ? Optional.empty()
-                        : Optional.of(List.copyOf(found.values())));
+                .compose(read -> leader.rewrite(PurgeWatermark.KEY, floor -> Optional.empty()))
+                .map(floor ->
+                        isTooMuch() || rules.isMissing(PurgeWatermark.of(floor).highestStamp(), since)
+                                ? Optional.empty()
+                                : Optional.of(List.copyOf(found.values())));
     }
 
     private Future<Void> page(Bytes after) {
         if (isTooMuch()) {
             return Future.succeededFuture();
         }
-        return replica.answer(new Request.Fetch(partition, leader.ballot(), Request.Fetch.ALL_BUCKETS, after, PAGE))
-                .compose(answer -> answer instanceof Answer.Page page
-                        ? look(page).compose(looked -> page.more() ? page(last(page)) : Future.succeededFuture())
+        return replica.handle(new ReplicaRequest.ListKeys(
+                        partition, leader.ballot(), ReplicaRequest.ListKeys.ALL_BUCKETS, after, PAGE))
+                .compose(answer -> answer instanceof ReplicaResponse.KeyPage page
+                        ? look(page).compose(looked -> page.hasMore() ? page(last(page)) : Future.succeededFuture())
                         : Future.failedFuture("the leadership is over"));
     }
 
-    private static Bytes last(Answer.Page page) {
+    private static Bytes last(ReplicaResponse.KeyPage page) {
         return page.keys().get(page.keys().size() - 1).key();
     }
 
-    private Future<Void> look(Answer.Page page) {
+    private Future<Void> look(ReplicaResponse.KeyPage page) {
         return look(page.keys().stream()
                 .filter(stored -> rules.mayBeNews(stored.stamp().ballot(), since))
-                .map(Stamped::key)
+                .map(RowSummary::key)
                 .toList());
     }
 
@@ -89,7 +91,7 @@ final class Search {
     private Future<Void> read(List<Bytes> keys) {
         List<Future<Void>> known = new ArrayList<>();
         for (Bytes key : keys) {
-            if (!key.equals(Floor.KEY)) {
+            if (!key.equals(PurgeWatermark.KEY)) {
                 known.add(leader.rewrite(key, row -> Optional.empty())
                         .onSuccess(row -> row.ifPresent(present -> keep(key, present)))
                         .mapEmpty());

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.cluster.KeyHash;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Recorded;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -21,15 +20,15 @@ class RecentCodecTest {
     void whatIsEncodedIsDecoded() {
         Samples samples = new Samples(1);
         for (int i = 0; i < 5_000; i++) {
-            Recent recent = samples.recent();
+            RecentOperations recent = samples.recent();
             assertEquals(recent, RecentCodec.decode(RecentCodec.encode(recent)));
         }
     }
 
     @Test
     void nothingRememberedTakesThreeBytes() {
-        assertEquals(3, RecentCodec.encode(Recent.NONE).length);
-        assertEquals(Recent.NONE, RecentCodec.decode(RecentCodec.encode(Recent.NONE)));
+        assertEquals(3, RecentCodec.encode(RecentOperations.NONE).length);
+        assertEquals(RecentOperations.NONE, RecentCodec.decode(RecentCodec.encode(RecentOperations.NONE)));
     }
 
     @Test
@@ -69,14 +68,14 @@ class RecentCodecTest {
         }
     }
 
-    private static Recent hot(int operations) {
-        List<Recorded> recorded = IntStream.range(0, operations)
-                .mapToObj(i -> new Recorded(
+    private static RecentOperations hot(int operations) {
+        List<RecentOperations.Entry> recorded = IntStream.range(0, operations)
+                .mapToObj(i -> new RecentOperations.Entry(
                         OperationId.of(1_700_000_000_000L + i, 7, 8),
                         i * 0x9E3779B9,
                         77,
-                        new Reply(Reply.Kind.REPLACED, new Stamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0)))
+                        new WriteReply(WriteReply.Kind.REPLACED, new Stamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0)))
                 .toList();
-        return new Recent(recorded, OperationId.of(1_600_000_000_000L, 5, 6));
+        return new RecentOperations(recorded, OperationId.of(1_600_000_000_000L, 5, 6));
     }
 }

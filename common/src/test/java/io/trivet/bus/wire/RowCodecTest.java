@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -28,9 +27,10 @@ class RowCodecTest {
     @Test
     void aPlainRowTakesLittleMoreThanItsValue() {
         Stamp stamp = new Stamp(Ballot.of(3, 2, 1), 100);
-        Content value = new Content.Value(Bytes.of(new byte[100]), "");
-        Clock clock = Clock.NONE.tick(Clock.LOCAL);
-        State state = new State(value, stamp, 5, State.NEVER, 1_700_000_000_000L, clock, Recent.NONE);
+        KeyState.Content value = new KeyState.Content.Value(Bytes.of(new byte[100]), "");
+        VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL);
+        KeyState state =
+                new KeyState(value, stamp, 5, KeyState.NEVER, 1_700_000_000_000L, clock, RecentOperations.NONE);
 
         int length = encode(new Row(stamp, state)).length;
 

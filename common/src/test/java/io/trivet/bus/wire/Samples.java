@@ -2,23 +2,19 @@ package io.trivet.bus.wire;
 
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Life;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Operation;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Recorded;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,8 +95,8 @@ public class Samples {
         return new Stamp(ballot(), number());
     }
 
-    public Life life() {
-        return new Life(uuid(), number(), random.nextLong(), number(), number());
+    public DatabaseLineage life() {
+        return new DatabaseLineage(uuid(), number(), random.nextLong(), number(), number());
     }
 
     public PartitionConfig config() {
@@ -113,59 +109,62 @@ public class Samples {
                 .toArray());
     }
 
-    public Reply reply() {
-        Reply.Kind[] kinds = Reply.Kind.values();
-        return new Reply(kinds[random.nextInt(kinds.length)], stamp(), number(), random.nextInt(3) == 0 ? number() : 0);
+    public WriteReply reply() {
+        WriteReply.Kind[] kinds = WriteReply.Kind.values();
+        return new WriteReply(
+                kinds[random.nextInt(kinds.length)], stamp(), number(), random.nextInt(3) == 0 ? number() : 0);
     }
 
-    public Recent recent() {
-        return new Recent(some(random.nextInt(10), this::recorded), id());
+    public RecentOperations recent() {
+        return new RecentOperations(some(random.nextInt(10), this::recorded), id());
     }
 
-    private Recorded recorded() {
-        return new Recorded(id(), random.nextInt(), random.nextInt(3), reply());
+    private RecentOperations.Entry recorded() {
+        return new RecentOperations.Entry(id(), random.nextInt(), random.nextInt(3), reply());
     }
 
-    public Clock clock() {
+    public VectorClock clock() {
         return switch (random.nextInt(5)) {
-            case 0 -> Clock.NONE;
-            case 1 -> new Clock(Map.of("elsewhere", number()));
-            case 2 -> new Clock(new TreeMap<>(Map.of(Clock.LOCAL, number(), "a", number(), "zo\u00eb", number())));
-            default -> new Clock(Map.of(Clock.LOCAL, number()));
+            case 0 -> VectorClock.NONE;
+            case 1 -> new VectorClock(Map.of("elsewhere", number()));
+            case 2 ->
+                new VectorClock(
+                        new TreeMap<>(Map.of(VectorClock.LOCAL, number(), "a", number(), "zo\u00eb", number())));
+            default -> new VectorClock(Map.of(VectorClock.LOCAL, number()));
         };
     }
 
-    public Content content() {
-        return random.nextInt(4) == 0 ? Content.TOMBSTONE : new Content.Value(bytes(), text());
+    public KeyState.Content content() {
+        return random.nextInt(4) == 0 ? KeyState.Content.TOMBSTONE : new KeyState.Content.Value(bytes(), text());
     }
 
     public Row row() {
         Stamp stamp = stamp();
         Stamp etag = random.nextBoolean() ? stamp : stamp();
-        return new Row(stamp, new State(content(), etag, number(), number(), number(), clock(), recent()));
+        return new Row(stamp, new KeyState(content(), etag, number(), number(), number(), clock(), recent()));
     }
 
-    public Entry entry() {
-        return new Entry(bytes(), row());
+    public Row.Entry entry() {
+        return new Row.Entry(bytes(), row());
     }
 
-    public List<Supplier<? extends Action>> actions() {
+    public List<Supplier<? extends Operation.Action>> actions() {
         return List.of(
-                Action.Get::new,
-                () -> new Action.Put(bytes(), text(), number()),
-                Action.Delete::new,
-                () -> new Action.Increment(number()),
-                () -> new Action.Touch(number()));
+                Operation.Action.Get::new,
+                () -> new Operation.Action.Put(bytes(), text(), number()),
+                Operation.Action.Delete::new,
+                () -> new Operation.Action.Increment(number()),
+                () -> new Operation.Action.Touch(number()));
     }
 
     public List<Supplier<? extends Match>> matches() {
-        return List.of(() -> Match.ABSENT, () -> Match.ANY, () -> new Match.Tags(some(3, this::stamp)));
+        return List.of(() -> Match.NOT_GIVEN, () -> Match.ANY, () -> new Match.Tags(some(3, this::stamp)));
     }
 
-    public Condition condition() {
+    public Precondition condition() {
         return random.nextBoolean()
-                ? Condition.NONE
-                : new Condition(oneOf(matches()), oneOf(matches()), random.nextInt(3) == 0 ? number() : 0);
+                ? Precondition.NONE
+                : new Precondition(oneOf(matches()), oneOf(matches()), random.nextInt(3) == 0 ? number() : 0);
     }
 
     public Operation operation() {

@@ -10,7 +10,7 @@ import io.trivet.bus.Heartbeat.Node;
 import io.trivet.bus.Heartbeat.Role;
 import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.bus.HeartbeatCodec;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class RosterTest implements RosterListener {
         told.add("-" + peer.session());
     }
 
-    private static Heartbeat worker(String name, String session, int number, Optional<Life> life) {
+    private static Heartbeat worker(String name, String session, int number, Optional<DatabaseLineage> life) {
         Node node = new Node(Role.WORKER, name, session, OptionalInt.of(number), 2, "http://w", "zone", "1");
         return new Heartbeat(node, Optional.empty(), life, 0, Duties.NONE, StoreReport.NONE, 0, 0);
     }
@@ -55,8 +55,8 @@ final class RosterTest implements RosterListener {
         return new Heartbeat(node, Optional.empty(), Optional.empty(), 0, Duties.NONE, StoreReport.NONE, 0, 0);
     }
 
-    private static Optional<Life> life(long incarnation) {
-        return Optional.of(new Life(new UUID(1, 1), incarnation, 7, 1, 0));
+    private static Optional<DatabaseLineage> life(long incarnation) {
+        return Optional.of(new DatabaseLineage(new UUID(1, 1), incarnation, 7, 1, 0));
     }
 
     @Test

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -61,28 +61,30 @@ class EtagTest {
     void requestsThatDifferHaveFingerprintsThatDiffer() {
         List<Integer> prints = new ArrayList<>();
         for (String key : new String[] {"a", "b"}) {
-            for (Action action : new Action[] {
+            for (Operation.Action action : new Operation.Action[] {
                 put("x", "t", 0),
                 put("y", "t", 0),
                 put("x", "u", 0),
                 put("x", "t", 1),
                 put("", "xt", 0),
-                new Action.Delete(),
-                new Action.Increment(1),
-                new Action.Increment(-1),
-                new Action.Touch(1),
-                new Action.Touch(2)
+                new Operation.Action.Delete(),
+                new Operation.Action.Increment(1),
+                new Operation.Action.Increment(-1),
+                new Operation.Action.Touch(1),
+                new Operation.Action.Touch(2)
             }) {
-                for (Condition condition : new Condition[] {
-                    Condition.NONE,
-                    Condition.ifAbsent(),
-                    Condition.ifPresent(),
-                    Condition.ifMatch(STAMP),
-                    Condition.ifMatch(new Stamp(STAMP.ballot(), 1)),
-                    new Condition(
-                            Condition.Match.ABSENT, Condition.ifMatch(STAMP).ifMatch(), 0),
-                    new Condition(new Condition.Match.Tags(List.of()), Condition.Match.ABSENT, 0),
-                    Condition.becomes(1)
+                for (Precondition condition : new Precondition[] {
+                    Precondition.NONE,
+                    Precondition.ifAbsent(),
+                    Precondition.ifPresent(),
+                    Precondition.ifMatch(STAMP),
+                    Precondition.ifMatch(new Stamp(STAMP.ballot(), 1)),
+                    new Precondition(
+                            Precondition.Match.NOT_GIVEN,
+                            Precondition.ifMatch(STAMP).ifMatch(),
+                            0),
+                    new Precondition(new Precondition.Match.Tags(List.of()), Precondition.Match.NOT_GIVEN, 0),
+                    Precondition.ifNextVersion(1)
                 }) {
                     prints.add(Fingerprint.of(Bytes.utf8(key), action, condition));
                 }
@@ -93,12 +95,12 @@ class EtagTest {
 
     @Test
     void theSameRequestHasTheSameFingerprint() {
-        int first = Fingerprint.of(Bytes.utf8("a"), put("x", "t", 5), Condition.ifMatch(STAMP));
-        assertEquals(first, Fingerprint.of(Bytes.utf8("a"), put("x", "t", 5), Condition.ifMatch(STAMP)));
+        int first = Fingerprint.of(Bytes.utf8("a"), put("x", "t", 5), Precondition.ifMatch(STAMP));
+        assertEquals(first, Fingerprint.of(Bytes.utf8("a"), put("x", "t", 5), Precondition.ifMatch(STAMP)));
         assertNotEquals(0, first);
     }
 
-    private static Action put(String value, String type, long ttl) {
-        return new Action.Put(Bytes.utf8(value), type, ttl);
+    private static Operation.Action put(String value, String type, long ttl) {
+        return new Operation.Action.Put(Bytes.utf8(value), type, ttl);
     }
 }

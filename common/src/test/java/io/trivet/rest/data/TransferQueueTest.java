@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trivet.register.Fakes.HandTiming;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.rest.http.ProblemType;
 import io.trivet.rest.http.Refusal;
 import io.vertx.core.Future;
@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TransferQueueTest {
-    private final HandTiming timing = new HandTiming();
+    private final ManualScheduler timing = new ManualScheduler();
     private final TransferQueue queue =
             new TransferQueue(timing, 100, () -> new Refusal(ProblemType.OVERLOADED, "overloaded"));
     private final List<Promise<Long>> started = new ArrayList<>();
@@ -32,7 +32,7 @@ class TransferQueueTest {
         transfer(60, 5_000);
         transfer(60, 5_000);
         Future<Long> third = transfer(60, 5_000);
-        timing.pass(300);
+        timing.advance(300);
         assertEquals(2, started.size());
         started.get(0).fail("a failure makes room too");
         started.get(2).complete();
@@ -43,7 +43,7 @@ class TransferQueueTest {
     void aStuckTransferGivesUpItsPlace() {
         transfer(100, 30_000);
         transfer(100, 30_000);
-        timing.pass(5_000);
+        timing.advance(5_000);
         assertEquals(2, started.size());
     }
 
@@ -51,7 +51,7 @@ class TransferQueueTest {
     void aTransferThatWaitedTooLongNeverStarts() {
         transfer(100, 5_000);
         Future<Long> late = transfer(100, 500);
-        timing.pass(450);
+        timing.advance(450);
         assertInstanceOf(Refusal.class, late.cause());
         started.get(0).complete();
         assertEquals(1, started.size());
@@ -62,7 +62,7 @@ class TransferQueueTest {
         transfer(100, 5_000);
         transfer(100, 5_000);
         transfer(100, 5_000);
-        timing.pass(1_500);
+        timing.advance(1_500);
         started.get(0).complete();
         assertInstanceOf(Refusal.class, transfer(100, 500).cause());
         assertFalse(transfer(100, 30_000).isComplete());
@@ -72,7 +72,7 @@ class TransferQueueTest {
     void transfersThatTimeOutDoNotSlowTheQueue() {
         for (int i = 0; i < 10; i++) {
             transfer(60, 5_000);
-            timing.pass(5_000);
+            timing.advance(5_000);
             started.get(i).complete();
         }
         transfer(60, 5_000);

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.register.Fakes.HandTiming;
 import io.trivet.watch.hub.Told;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerResponse;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class EventStreamTest {
     private static final Told LONG = new Told.Mark("x".repeat(100_000));
 
-    private final HandTiming timing = new HandTiming();
+    private final ManualScheduler timing = new ManualScheduler();
     private final MemoryBudget memory = new MemoryBudget(4 << 20);
     private final EventStreams streams = new EventStreams(timing, memory);
     private final EventText texts = new EventText();
@@ -108,7 +108,7 @@ class EventStreamTest {
             clients.forEach(client -> client.stream.told(told));
         }
         assertTrue(memory.used() < 20_000, "bytes: " + memory.used());
-        timing.pass(1_000);
+        timing.advance(1_000);
         clients.forEach(client -> assertEquals(2, client.writes));
         assertEquals(0, memory.used());
     }

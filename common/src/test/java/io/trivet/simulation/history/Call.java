@@ -1,9 +1,9 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 
 /**
  * One operation as its client saw it, with whatever retries were made under its id. One call came before another only
@@ -13,7 +13,13 @@ import io.trivet.register.row.OperationId;
  * @param returned when it was answered, {@link #NEVER} when nobody knows
  */
 public record Call(
-        Bytes key, OperationId id, Action action, Condition condition, long invoked, long returned, Result result) {
+        Bytes key,
+        OperationId id,
+        Operation.Action action,
+        Precondition condition,
+        long invoked,
+        long returned,
+        Result result) {
     public static final long NEVER = Long.MAX_VALUE;
 
     public Call {
@@ -23,7 +29,7 @@ public record Call(
     }
 
     public boolean isRead() {
-        return action instanceof Action.Get;
+        return action instanceof Operation.Action.Get;
     }
 
     public boolean isUnknown() {
@@ -37,7 +43,7 @@ public record Call(
     @Override
     public String toString() {
         return "[" + invoked + ".." + (returned == NEVER ? "" : returned) + "] " + CallText.action(action)
-                + (condition.equals(Condition.NONE) ? "" : " if " + CallText.condition(condition)) + " -> " + result
+                + (condition.equals(Precondition.NONE) ? "" : " if " + CallText.condition(condition)) + " -> " + result
                 + "  (" + id + ")";
     }
 }

@@ -1,13 +1,13 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;
@@ -49,43 +49,44 @@ final class CallText {
                 parseResult(words[6].split(":")));
     }
 
-    static String action(Action action) {
-        if (action instanceof Action.Put put) {
-            return "put:" + escape(put.value()) + ":" + escape(Bytes.utf8(put.type())) + ":" + put.ttl();
+    static String action(Operation.Action action) {
+        if (action instanceof Operation.Action.Put put) {
+            return "put:" + escape(put.value()) + ":" + escape(Bytes.utf8(put.mediaType())) + ":" + put.ttlMillis();
         }
-        if (action instanceof Action.Increment increment) {
-            return "increment:" + increment.by();
+        if (action instanceof Operation.Action.Increment increment) {
+            return "increment:" + increment.delta();
         }
-        if (action instanceof Action.Touch touch) {
-            return "touch:" + touch.ttl();
+        if (action instanceof Operation.Action.Touch touch) {
+            return "touch:" + touch.ttlMillis();
         }
-        return action instanceof Action.Delete ? "delete" : "get";
+        return action instanceof Operation.Action.Delete ? "delete" : "get";
     }
 
-    private static Action parseAction(String[] words) {
+    private static Operation.Action parseAction(String[] words) {
         return switch (words[0]) {
-            case "get" -> new Action.Get();
-            case "delete" -> new Action.Delete();
-            case "put" -> new Action.Put(unescape(words[1]), unescape(words[2]).text(), Long.parseLong(words[3]));
-            case "increment" -> new Action.Increment(Long.parseLong(words[1]));
-            case "touch" -> new Action.Touch(Long.parseLong(words[1]));
+            case "get" -> new Operation.Action.Get();
+            case "delete" -> new Operation.Action.Delete();
+            case "put" ->
+                new Operation.Action.Put(unescape(words[1]), unescape(words[2]).text(), Long.parseLong(words[3]));
+            case "increment" -> new Operation.Action.Increment(Long.parseLong(words[1]));
+            case "touch" -> new Operation.Action.Touch(Long.parseLong(words[1]));
             default -> throw new IllegalArgumentException("no such action: " + words[0]);
         };
     }
 
     /** If-Match, If-None-Match and the version, between semicolons; {@code -} for none of them. */
-    static String condition(Condition condition) {
-        return condition.equals(Condition.NONE)
+    static String condition(Precondition condition) {
+        return condition.equals(Precondition.NONE)
                 ? NOTHING
                 : match(condition.ifMatch()) + ";" + match(condition.ifNoneMatch()) + ";" + condition.version();
     }
 
-    private static Condition parseCondition(String word) {
+    private static Precondition parseCondition(String word) {
         if (word.equals(NOTHING)) {
-            return Condition.NONE;
+            return Precondition.NONE;
         }
         String[] parts = word.split(";");
-        return new Condition(parseMatch(parts[0]), parseMatch(parts[1]), Long.parseLong(parts[2]));
+        return new Precondition(parseMatch(parts[0]), parseMatch(parts[1]), Long.parseLong(parts[2]));
     }
 
     private static String match(Match match) {
@@ -102,7 +103,7 @@ final class CallText {
                     : Arrays.asList(word.substring(1).split(","));
             return new Match.Tags(tags.stream().map(CallText::parseStamp).toList());
         }
-        return word.equals("*") ? Match.ANY : Match.ABSENT;
+        return word.equals("*") ? Match.ANY : Match.NOT_GIVEN;
     }
 
     private static String result(Result result) {
@@ -112,8 +113,8 @@ final class CallText {
                     .orElse("absent");
         }
         if (result instanceof Result.Wrote wrote) {
-            Reply reply = wrote.reply();
-            return reply.kind() + ":" + stamp(reply.etag()) + ":" + reply.version() + ":" + reply.number();
+            WriteReply reply = wrote.reply();
+            return reply.kind() + ":" + stamp(reply.etag()) + ":" + reply.version() + ":" + reply.counter();
         }
         return result instanceof Result.Failed ? "failed" : "unknown";
     }
@@ -126,7 +127,7 @@ final class CallText {
             case "seen" -> Result.seen(unescape(words[1]), parseStamp(words[2]), Long.parseLong(words[3]));
             default ->
                 Result.wrote(
-                        Reply.Kind.valueOf(words[0]),
+                        WriteReply.Kind.valueOf(words[0]),
                         parseStamp(words[1]),
                         Long.parseLong(words[2]),
                         Long.parseLong(words[3]));

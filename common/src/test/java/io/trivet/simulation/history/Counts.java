@@ -1,6 +1,6 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
+import io.trivet.core.data.Operation;
 import java.util.Collection;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -16,9 +16,9 @@ final class Counts {
 
     Counts(Collection<Call> calls) {
         for (Call call : calls) {
-            if (call.action() instanceof Action.Increment increment) {
-                up += Math.min(LARGE, Math.max(0, increment.by()));
-                down += Math.max(-LARGE, Math.min(0, increment.by()));
+            if (call.action() instanceof Operation.Action.Increment increment) {
+                up += Math.min(LARGE, Math.max(0, increment.delta()));
+                down += Math.max(-LARGE, Math.min(0, increment.delta()));
                 up = Math.min(LARGE, up);
                 down = Math.max(-LARGE, down);
             }
@@ -30,8 +30,8 @@ final class Counts {
         if (call.result() instanceof Result.Read read && read.seen().isPresent()) {
             return Values.parse(read.seen().get().value());
         }
-        boolean counted = call.action() instanceof Action.Increment && call.result() instanceof Result.Wrote;
-        return counted ? OptionalLong.of(((Result.Wrote) call.result()).reply().number()) : OptionalLong.empty();
+        boolean counted = call.action() instanceof Operation.Action.Increment && call.result() instanceof Result.Wrote;
+        return counted ? OptionalLong.of(((Result.Wrote) call.result()).reply().counter()) : OptionalLong.empty();
     }
 
     /** Whether a number, or what it may be counted up or down to, is among those that were shown. */

@@ -1,8 +1,8 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -51,10 +51,10 @@ record Damage(Random random) {
                     .orElse(random.nextBoolean() && other instanceof Result.Read ? other : said);
         }
         if (said instanceof Result.Wrote wrote) {
-            Reply reply = wrote.reply();
-            Reply.Kind[] kinds = Reply.Kind.values();
-            Reply.Kind kind = random.nextInt(3) == 0 ? kinds[random.nextInt(kinds.length)] : reply.kind();
-            long number = reply.number() == 0 ? 0 : reply.number() + random.nextInt(2);
+            WriteReply reply = wrote.reply();
+            WriteReply.Kind[] kinds = WriteReply.Kind.values();
+            WriteReply.Kind kind = random.nextInt(3) == 0 ? kinds[random.nextInt(kinds.length)] : reply.kind();
+            long number = reply.counter() == 0 ? 0 : reply.counter() + random.nextInt(2);
             return Result.wrote(kind, etag, reply.version() + plus, number);
         }
         return said;

@@ -1,9 +1,9 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +52,8 @@ final class Etags {
     /** Whether this call is the one that made the ETag that it shows. */
     static boolean makes(Result result) {
         return result instanceof Result.Wrote wrote
-                && (wrote.reply().kind() == Reply.Kind.CREATED || wrote.reply().kind() == Reply.Kind.REPLACED);
+                && (wrote.reply().kind() == WriteReply.Kind.CREATED
+                        || wrote.reply().kind() == WriteReply.Kind.REPLACED);
     }
 
     int size() {

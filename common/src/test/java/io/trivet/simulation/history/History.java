@@ -1,9 +1,9 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,8 @@ public final class History {
     private final List<Call> calls = new ArrayList<>();
 
     /** Until it is finished, the call counts as one of unknown outcome. The number is for {@link #finish}. */
-    public synchronized int begin(Bytes key, OperationId id, Action action, Condition condition, long now) {
+    public synchronized int begin(
+            Bytes key, OperationId id, Operation.Action action, Precondition condition, long now) {
         calls.add(new Call(key, id, action, condition, now, Call.NEVER, Result.UNKNOWN));
         return calls.size() - 1;
     }

@@ -3,11 +3,11 @@ package io.trivet.simulation.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
 import io.trivet.simulation.history.RandomHistory.Mixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryTest {
     private final History history = new History();
 
-    private int begin(Bytes key, Action action, long now) {
-        return history.begin(key, OperationId.of(now, 1, 2), action, Condition.NONE, now);
+    private int begin(Bytes key, Operation.Action action, long now) {
+        return history.begin(key, OperationId.of(now, 1, 2), action, Precondition.NONE, now);
     }
 
     @Test
     void whatDoesNotEndIsUnknown() {
-        int read = begin(Bytes.utf8("a"), new Action.Get(), 1);
-        begin(Bytes.utf8("a"), new Action.Delete(), 2);
+        int read = begin(Bytes.utf8("a"), new Operation.Action.Get(), 1);
+        begin(Bytes.utf8("a"), new Operation.Action.Delete(), 2);
         history.finish(read, Result.ABSENT, 3);
         List<Call> calls = history.calls();
         assertEquals(
@@ -43,7 +43,8 @@ class HistoryTest {
             int number = history.begin(call.key(), call.id(), call.action(), call.condition(), call.invoked());
             history.finish(number, call.result(), call.returned());
         }
-        Action odd = new Action.Put(Bytes.of(new byte[] {0, ' ', ':', '%', ';', '#', -1}), "text/plain; x", 7);
+        Operation.Action odd =
+                new Operation.Action.Put(Bytes.of(new byte[] {0, ' ', ':', '%', ';', '#', -1}), "text/plain; x", 7);
         history.finish(begin(Bytes.utf8("# ä"), odd, 1), Result.seen(Bytes.EMPTY, Stamp.NONE, 0), 9);
         history.save(file);
         assertEquals(history.calls(), History.load(file));

@@ -1,7 +1,7 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class Moves {
     private boolean omitted;
 
     /** A write that nobody saw: two such are the same if they did the same and could do the same later. */
-    private record Unseen(Object action, Condition condition, Model next) {}
+    private record Unseen(Object action, Precondition condition, Model next) {}
 
     /** Leaves out what would make a longer row of writes that nobody saw than there is patience for. */
     Moves(Position position, int patience) {
@@ -182,7 +182,7 @@ final class Moves {
                 }
             }
         }
-        Object action = op.call().action() instanceof Action.Increment increment
+        Object action = op.call().action() instanceof Operation.Action.Increment increment
                 ? increment
                 : op.call().action().getClass();
         if ((!op.writesValue() || isSpare(op, left))

@@ -1,7 +1,7 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
 
 /**
  * A call made ready for the search.
@@ -29,28 +29,28 @@ record Op(int number, Call call, int value, int etag, int needs, long before, lo
     }
 
     boolean isDelete() {
-        return call.action() instanceof Action.Delete;
+        return call.action() instanceof Operation.Action.Delete;
     }
 
     /** A delete without conditions. */
     boolean isPlainDelete() {
-        return isDelete() && call.condition().equals(Condition.NONE);
+        return isDelete() && call.condition().equals(Precondition.NONE);
     }
 
     /** It may have given the key a new value, and so a new ETag. */
     boolean writesValue() {
-        return call.action() instanceof Action.Put || call.action() instanceof Action.Increment;
+        return call.action() instanceof Operation.Action.Put || call.action() instanceof Operation.Action.Increment;
     }
 
     /** How dear it is where any change of the version would do: what is good for little else is cheap. */
     int cost() {
-        int cost = call.action() instanceof Action.Touch
+        int cost = call.action() instanceof Operation.Action.Touch
                 ? 2
                 : switch (value) {
                     case Values.UNSEEN -> 4;
                     case Values.UNSEEN_NUMBER -> 5;
                     default -> 6;
                 };
-        return call.condition().equals(Condition.NONE) ? cost : cost - 1;
+        return call.condition().equals(Precondition.NONE) ? cost : cost - 1;
     }
 }

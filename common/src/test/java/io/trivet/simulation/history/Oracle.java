@@ -1,11 +1,11 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.Reply.Kind;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -81,12 +81,13 @@ final class Oracle {
         } else {
             tags.add(Etags.shown(call.result()));
         }
-        boolean writes = !(call.action() instanceof Action.Touch || call.action() instanceof Action.Delete);
+        boolean writes =
+                !(call.action() instanceof Operation.Action.Touch || call.action() instanceof Operation.Action.Delete);
         for (Stamp tag : tags) {
             At next = after(at, call, tag);
             Set<Stamp> nowUsed = new HashSet<>(used);
             boolean unique = !writes || !tag.equals(Stamp.NONE) && nowUsed.add(tag);
-            boolean counted = call.action() instanceof Action.Increment;
+            boolean counted = call.action() instanceof Operation.Action.Increment;
             long number = counted ? Long.parseLong(next.value().text()) : 0;
             Result right = Result.wrote(kind, next.etag(), next.version(), number);
             if (unique && (call.isUnknown() || call.result().equals(right)) && search(next, rest, nowUsed, when)) {
@@ -97,36 +98,38 @@ final class Oracle {
     }
 
     private At after(At at, Call call, Stamp tag) {
-        if (call.action() instanceof Action.Put put) {
-            return new At(put.value(), tag, at.version() + 1, earliest(call, put.ttl()), latest(call, put.ttl()));
+        if (call.action() instanceof Operation.Action.Put put) {
+            return new At(
+                    put.value(), tag, at.version() + 1, earliest(call, put.ttlMillis()), latest(call, put.ttlMillis()));
         }
-        if (call.action() instanceof Action.Touch touch) {
+        if (call.action() instanceof Operation.Action.Touch touch) {
             long version = at.version() + 1;
-            return new At(at.value(), at.etag(), version, earliest(call, touch.ttl()), latest(call, touch.ttl()));
+            return new At(
+                    at.value(), at.etag(), version, earliest(call, touch.ttlMillis()), latest(call, touch.ttlMillis()));
         }
-        if (call.action() instanceof Action.Increment increment) {
+        if (call.action() instanceof Operation.Action.Increment increment) {
             long old = at.version() == 0 ? 0 : Long.parseLong(at.value().text());
-            Bytes sum = Bytes.utf8("" + (old + increment.by()));
+            Bytes sum = Bytes.utf8("" + (old + increment.delta()));
             return new At(sum, tag, at.version() + 1, at.earliest(), at.latest());
         }
         return At.ABSENT;
     }
 
     private long earliest(Call call, long ttl) {
-        return ttl == Action.FOREVER ? Call.NEVER : call.invoked() + Math.max(0, ttl - limits.skew());
+        return ttl == Operation.Action.NO_TTL ? Call.NEVER : call.invoked() + Math.max(0, ttl - limits.skew());
     }
 
     private long latest(Call call, long ttl) {
-        return ttl == Action.FOREVER || call.isUnknown() ? Call.NEVER : call.returned() + ttl + limits.skew();
+        return ttl == Operation.Action.NO_TTL || call.isUnknown() ? Call.NEVER : call.returned() + ttl + limits.skew();
     }
 
     /** A kind that is no decline if the conditions hold. */
-    static Kind refusal(Condition condition, long version, Stamp etag) {
+    static Kind refusal(Precondition condition, long version, Stamp etag) {
         boolean matched = version > 0 && names(condition.ifMatch(), etag);
-        if (condition.ifMatch() != Match.ABSENT && !matched || version > 0 && names(condition.ifNoneMatch(), etag)) {
+        if (condition.ifMatch() != Match.NOT_GIVEN && !matched || version > 0 && names(condition.ifNoneMatch(), etag)) {
             return Kind.PRECONDITION_FAILED;
         }
-        boolean wrong = condition.version() != Condition.ANY_VERSION && condition.version() != version + 1;
+        boolean wrong = condition.version() != Precondition.ANY_VERSION && condition.version() != version + 1;
         return wrong ? Kind.VERSION_CONFLICT : Kind.REPLACED;
     }
 
@@ -135,17 +138,17 @@ final class Oracle {
                 || match instanceof Match.Tags tags && tags.etags().contains(etag);
     }
 
-    static Kind kind(Action action, long version, Bytes value) {
-        if (action instanceof Action.Delete) {
+    static Kind kind(Operation.Action action, long version, Bytes value) {
+        if (action instanceof Operation.Action.Delete) {
             return version == 0 ? Kind.ABSENT : Kind.DELETED;
         }
-        if (action instanceof Action.Touch) {
+        if (action instanceof Operation.Action.Touch) {
             return version == 0 ? Kind.ABSENT : Kind.TOUCHED;
         }
         if (version == 0) {
             return Kind.CREATED;
         }
         boolean number = value.text().matches("[0-9]+");
-        return action instanceof Action.Increment && !number ? Kind.NOT_A_NUMBER : Kind.REPLACED;
+        return action instanceof Operation.Action.Increment && !number ? Kind.NOT_A_NUMBER : Kind.REPLACED;
     }
 }

@@ -1,9 +1,9 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -82,17 +82,17 @@ final class Plausible {
     }
 
     private static Bytes written(Call writer) {
-        return writer.action() instanceof Action.Put put
+        return writer.action() instanceof Operation.Action.Put put
                 ? put.value()
                 : Bytes.utf8(
-                        Long.toString(((Result.Wrote) writer.result()).reply().number()));
+                        Long.toString(((Result.Wrote) writer.result()).reply().counter()));
     }
 
     private static boolean mayHaveMade(Call write, Call seer) {
         boolean read = seer.isRead();
-        boolean may = write.action() instanceof Action.Put put
+        boolean may = write.action() instanceof Operation.Action.Put put
                 ? !read || put.value().equals(seen(seer))
-                : write.action() instanceof Action.Increment
+                : write.action() instanceof Operation.Action.Increment
                         && (!read || Values.parse(seen(seer)).isPresent());
         return may && write.invoked() <= seer.returned();
     }
@@ -102,7 +102,7 @@ final class Plausible {
         List<Call> culprits = new ArrayList<>();
         for (Call call : calls) {
             if (call.result() instanceof Result.Failed
-                    && call.action() instanceof Action.Put put
+                    && call.action() instanceof Operation.Action.Put put
                     && seer.isRead()
                     && put.value().equals(seen(seer))) {
                 culprits.add(call);
@@ -122,24 +122,25 @@ final class Plausible {
         return !(call.result() instanceof Result.Wrote wrote) || isPossible(call.action(), wrote.reply());
     }
 
-    private static boolean isPossible(Action action, Reply reply) {
+    private static boolean isPossible(Operation.Action action, WriteReply reply) {
         boolean absent = reply.version() == 0 && reply.etag().equals(Stamp.NONE);
         boolean present = reply.version() > 0 && !reply.etag().equals(Stamp.NONE);
         boolean kind = switch (reply.kind()) {
             case CREATED -> present && reply.version() == 1 && writesValue(action);
             case REPLACED -> present && reply.version() > 1 && writesValue(action);
-            case TOUCHED -> present && reply.version() > 1 && action instanceof Action.Touch;
-            case DELETED -> absent && action instanceof Action.Delete;
-            case ABSENT -> absent && (action instanceof Action.Delete || action instanceof Action.Touch);
-            case PRECONDITION_FAILED, VERSION_CONFLICT -> !(action instanceof Action.Get);
-            case NOT_A_NUMBER -> present && action instanceof Action.Increment;
+            case TOUCHED -> present && reply.version() > 1 && action instanceof Operation.Action.Touch;
+            case DELETED -> absent && action instanceof Operation.Action.Delete;
+            case ABSENT ->
+                absent && (action instanceof Operation.Action.Delete || action instanceof Operation.Action.Touch);
+            case PRECONDITION_FAILED, VERSION_CONFLICT -> !(action instanceof Operation.Action.Get);
+            case NOT_A_NUMBER -> present && action instanceof Operation.Action.Increment;
             case ANOTHER_REQUEST -> false;
         };
-        return kind && (absent || present) && (reply.number() == 0 || action instanceof Action.Increment);
+        return kind && (absent || present) && (reply.counter() == 0 || action instanceof Operation.Action.Increment);
     }
 
-    private static boolean writesValue(Action action) {
-        return action instanceof Action.Put || action instanceof Action.Increment;
+    private static boolean writesValue(Operation.Action action) {
+        return action instanceof Operation.Action.Put || action instanceof Operation.Action.Increment;
     }
 
     private Optional<Violation> violation(String explanation, Call... around) {

@@ -1,12 +1,12 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply.Kind;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ final class RandomHistory {
         static final Mixture USUAL = new Mixture(8, 20, 3, 2, 40, 8, 0, 0);
     }
 
-    private record Planned(long invoked, long effect, long returned, Action action) {}
+    private record Planned(long invoked, long effect, long returned, Operation.Action action) {}
 
     RandomHistory(long seed, Mixture mixture) {
         random = new Random(seed);
@@ -68,7 +68,7 @@ final class RandomHistory {
                     new Planned(delayed.invoked(), planned.effect(), planned.returned(), delayed.action()),
                     condition());
         }
-        Condition condition = condition();
+        Precondition condition = condition();
         Result result;
         long returned = planned.returned();
         if (chance(mixture.unknown())) {
@@ -76,7 +76,7 @@ final class RandomHistory {
             returned = Call.NEVER;
             if (chance(50)) {
                 perform(planned, condition);
-            } else if (chance(50) && condition.equals(Condition.NONE)) {
+            } else if (chance(50) && condition.equals(Precondition.NONE)) {
                 late.add(planned);
             }
         } else {
@@ -87,58 +87,59 @@ final class RandomHistory {
             etags.add(shown);
         }
         OperationId id = OperationId.of(planned.invoked(), random.nextLong(), random.nextLong());
-        boolean read = planned.action() instanceof Action.Get;
+        boolean read = planned.action() instanceof Operation.Action.Get;
         calls.add(new Call(
-                KEY, id, planned.action(), read ? Condition.NONE : condition, planned.invoked(), returned, result));
+                KEY, id, planned.action(), read ? Precondition.NONE : condition, planned.invoked(), returned, result));
     }
 
     private boolean chance(int percent) {
         return random.nextInt(100) < percent;
     }
 
-    private Action action() {
+    private Operation.Action action() {
         if (chance(mixture.reads())) {
-            return new Action.Get();
+            return new Operation.Action.Get();
         }
         if (chance(mixture.deletes())) {
-            return new Action.Delete();
+            return new Operation.Action.Delete();
         }
         if (chance(15)) {
-            return new Action.Increment(1 + random.nextInt(2));
+            return new Operation.Action.Increment(1 + random.nextInt(2));
         }
         if (chance(10)) {
-            return new Action.Touch(life());
+            return new Operation.Action.Touch(life());
         }
         String text = mixture.values() > 0 ? "" + random.nextInt(mixture.values()) : "x" + ++written;
-        return new Action.Put(Bytes.utf8(chance(70) ? text : chance(50) ? "v" + text : "" + text.length()), "", life());
+        return new Operation.Action.Put(
+                Bytes.utf8(chance(70) ? text : chance(50) ? "v" + text : "" + text.length()), "", life());
     }
 
     private long life() {
-        return chance(mixture.lives()) ? 1 + random.nextInt(60) : Action.FOREVER;
+        return chance(mixture.lives()) ? 1 + random.nextInt(60) : Operation.Action.NO_TTL;
     }
 
-    private Condition condition() {
+    private Precondition condition() {
         int dice = random.nextInt(20);
         if (dice < 2) {
             int last = etags.size() - 1;
-            return Condition.ifMatch(etags.get(chance(80) ? last : random.nextInt(etags.size())));
+            return Precondition.ifMatch(etags.get(chance(80) ? last : random.nextInt(etags.size())));
         }
         if (dice == 2) {
-            Condition.Match tags = new Condition.Match.Tags(List.of(etags.get(0), etags.get(etags.size() - 1)));
-            return new Condition(chance(50) ? tags : Condition.Match.ABSENT, tags, Condition.ANY_VERSION);
+            Precondition.Match tags = new Precondition.Match.Tags(List.of(etags.get(0), etags.get(etags.size() - 1)));
+            return new Precondition(chance(50) ? tags : Precondition.Match.NOT_GIVEN, tags, Precondition.ANY_VERSION);
         }
         if (dice == 3) {
-            return Condition.becomes(version + random.nextInt(2));
+            return Precondition.ifNextVersion(version + random.nextInt(2));
         }
-        return dice == 4 ? Condition.ifAbsent() : dice == 5 ? Condition.ifPresent() : Condition.NONE;
+        return dice == 4 ? Precondition.ifAbsent() : dice == 5 ? Precondition.ifPresent() : Precondition.NONE;
     }
 
-    private Result perform(Planned planned, Condition condition) {
+    private Result perform(Planned planned, Precondition condition) {
         if (expiresAt <= planned.effect()) {
             clear();
         }
-        Action action = planned.action();
-        if (action instanceof Action.Get) {
+        Operation.Action action = planned.action();
+        if (action instanceof Operation.Action.Get) {
             return version == 0 ? Result.ABSENT : Result.seen(value, etag, version);
         }
         Kind refusal = Oracle.refusal(condition, version, etag);
@@ -151,28 +152,28 @@ final class RandomHistory {
         } else if (!kind.isDecline()) {
             write(planned, action);
         }
-        boolean counted = action instanceof Action.Increment && !kind.isDecline();
+        boolean counted = action instanceof Operation.Action.Increment && !kind.isDecline();
         return Result.wrote(kind, etag, version, counted ? Long.parseLong(value.text()) : 0);
     }
 
-    private void write(Planned planned, Action action) {
-        if (action instanceof Action.Put put) {
+    private void write(Planned planned, Operation.Action action) {
+        if (action instanceof Operation.Action.Put put) {
             value = put.value();
-            expire(planned, put.ttl());
-        } else if (action instanceof Action.Increment increment) {
-            value = Bytes.utf8("" + ((version == 0 ? 0 : Long.parseLong(value.text())) + increment.by()));
-        } else if (action instanceof Action.Touch touch) {
-            expire(planned, touch.ttl());
+            expire(planned, put.ttlMillis());
+        } else if (action instanceof Operation.Action.Increment increment) {
+            value = Bytes.utf8("" + ((version == 0 ? 0 : Long.parseLong(value.text())) + increment.delta()));
+        } else if (action instanceof Operation.Action.Touch touch) {
+            expire(planned, touch.ttlMillis());
         }
         version++;
-        if (!(action instanceof Action.Touch)) {
+        if (!(action instanceof Operation.Action.Touch)) {
             step++;
             etag = new Stamp(Ballot.of(0, 1 + step / 10, 1), step);
         }
     }
 
     private void expire(Planned planned, long ttl) {
-        expiresAt = ttl == Action.FOREVER ? Long.MAX_VALUE : planned.effect() + ttl;
+        expiresAt = ttl == Operation.Action.NO_TTL ? Long.MAX_VALUE : planned.effect() + ttl;
     }
 
     private void clear() {

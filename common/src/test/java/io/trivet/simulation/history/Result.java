@@ -1,10 +1,10 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
 /** How a call ended for its client. */
@@ -17,14 +17,14 @@ public sealed interface Result {
         return new Read(Optional.of(new Seen(value, etag, version)));
     }
 
-    static Result wrote(Reply.Kind kind, Stamp etag, long version, long number) {
-        return new Wrote(new Reply(kind, etag, version, number));
+    static Result wrote(WriteReply.Kind kind, Stamp etag, long version, long number) {
+        return new Wrote(new WriteReply(kind, etag, version, number));
     }
 
     /** What a read found, from the row that it was given. */
     static Result found(Optional<Row> row) {
         return new Read(row.map(found -> new Seen(
-                ((Content.Value) found.state().content()).bytes(),
+                ((KeyState.Content.Value) found.state().content()).bytes(),
                 found.state().etag(),
                 found.state().version())));
     }
@@ -46,11 +46,11 @@ public sealed interface Result {
     }
 
     /** A write was answered: it was made, or declined for good. */
-    record Wrote(Reply reply) implements Result {
+    record Wrote(WriteReply reply) implements Result {
         @Override
         public String toString() {
             return reply.kind() + " v" + reply.version() + " " + reply.etag()
-                    + (reply.number() == 0 ? "" : " number " + reply.number());
+                    + (reply.counter() == 0 ? "" : " number " + reply.counter());
         }
     }
 

@@ -1,21 +1,20 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Reply.Kind;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.WriteReply.Kind;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What an operation does to a key, and what must be answered. */
 record Semantics(Values values, Etags etags) {
-    private static final Content SOMETHING = new Content.Value(Bytes.EMPTY, "");
+    private static final KeyState.Content SOMETHING = new KeyState.Content.Value(Bytes.EMPTY, "");
 
     /** The state after an answered call, if the answer is the one that this state calls for. */
     Optional<Model> answered(Model state, Op op) {
@@ -28,17 +27,17 @@ record Semantics(Values values, Etags etags) {
         return op.value() == state.value() ? Optional.of(state) : Optional.empty();
     }
 
-    private Optional<Model> wrote(Model state, Op op, Reply reply) {
+    private Optional<Model> wrote(Model state, Op op, WriteReply reply) {
         Kind kind = kind(state, op);
         if (kind != reply.kind()) {
             return Optional.empty();
         }
         Model next = kind.isDecline() ? state : after(state, op, op.etag());
-        boolean counted = !kind.isDecline() && op.call().action() instanceof Action.Increment;
+        boolean counted = !kind.isDecline() && op.call().action() instanceof Operation.Action.Increment;
         boolean fits = next.version() == reply.version()
                 && next.etag() == op.etag()
                 && (counted ? values.decimal(next.value()) : OptionalLong.of(0))
-                        .equals(OptionalLong.of(reply.number()));
+                        .equals(OptionalLong.of(reply.counter()));
         return fits ? Optional.of(next) : Optional.empty();
     }
 
@@ -55,33 +54,34 @@ record Semantics(Values values, Etags etags) {
     }
 
     private Kind kind(Model state, Op op) {
-        Condition condition = op.call().condition();
+        Precondition condition = op.call().condition();
         Optional<Kind> refusal =
-                condition.equals(Condition.NONE) ? Optional.empty() : condition.refusal(asState(state));
+                condition.equals(Precondition.NONE) ? Optional.empty() : condition.check(asState(state));
         return refusal.orElseGet(() -> unconditionally(state, op.call().action()));
     }
 
-    private Kind unconditionally(Model state, Action action) {
+    private Kind unconditionally(Model state, Operation.Action action) {
         boolean present = state.isPresent();
-        if (action instanceof Action.Delete) {
+        if (action instanceof Operation.Action.Delete) {
             return present ? Kind.DELETED : Kind.ABSENT;
         }
-        if (action instanceof Action.Touch) {
+        if (action instanceof Operation.Action.Touch) {
             return present ? Kind.TOUCHED : Kind.ABSENT;
         }
-        boolean possible = !(action instanceof Action.Increment increment) || sum(state, increment.by()) != Values.NONE;
+        boolean possible = !(action instanceof Operation.Action.Increment increment)
+                || sum(state, increment.delta()) != Values.NONE;
         return !possible ? Kind.NOT_A_NUMBER : present ? Kind.REPLACED : Kind.CREATED;
     }
 
     private Model after(Model state, Op op, int etag) {
-        Action action = op.call().action();
-        if (action instanceof Action.Put) {
+        Operation.Action action = op.call().action();
+        if (action instanceof Operation.Action.Put) {
             return state.put(op.value(), etag, op.earliest(), op.latest());
         }
-        if (action instanceof Action.Increment increment) {
-            return state.incremented(sum(state, increment.by()), etag);
+        if (action instanceof Operation.Action.Increment increment) {
+            return state.incremented(sum(state, increment.delta()), etag);
         }
-        return action instanceof Action.Touch ? state.touched(op.earliest(), op.latest()) : Model.ABSENT;
+        return action instanceof Operation.Action.Touch ? state.touched(op.earliest(), op.latest()) : Model.ABSENT;
     }
 
     /** The value that it is counted up to, if it can be counted. */
@@ -97,11 +97,17 @@ record Semantics(Values values, Etags etags) {
         }
     }
 
-    private State asState(Model state) {
+    private KeyState asState(Model state) {
         if (!state.isPresent()) {
-            return State.absent(Clock.NONE, OperationId.NONE);
+            return KeyState.absent(VectorClock.NONE, OperationId.NONE);
         }
-        return new State(
-                SOMETHING, etags.stamp(state.etag()), state.version(), State.NEVER, 0, Clock.NONE, Recent.NONE);
+        return new KeyState(
+                SOMETHING,
+                etags.stamp(state.etag()),
+                state.version(),
+                KeyState.NEVER,
+                0,
+                VectorClock.NONE,
+                RecentOperations.NONE);
     }
 }

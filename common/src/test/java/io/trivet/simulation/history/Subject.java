@@ -1,10 +1,10 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.Reply;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -43,9 +43,9 @@ final class Subject {
     Subject(Collection<Call> calls, Limits limits) {
         this.limits = limits;
         etags = new Etags(calls);
-        hasTouches = calls.stream().anyMatch(call -> call.action() instanceof Action.Touch);
-        hasLives = calls.stream().anyMatch(call -> life(call.action()) != Action.FOREVER);
-        hasIncrements = calls.stream().anyMatch(call -> call.action() instanceof Action.Increment);
+        hasTouches = calls.stream().anyMatch(call -> call.action() instanceof Operation.Action.Touch);
+        hasLives = calls.stream().anyMatch(call -> life(call.action()) != Operation.Action.NO_TTL);
+        hasIncrements = calls.stream().anyMatch(call -> call.action() instanceof Operation.Action.Increment);
         counts = new Counts(calls);
         List<Call> sorted = new ArrayList<>(calls);
         sorted.sort(Comparator.comparingLong(Call::invoked));
@@ -68,7 +68,7 @@ final class Subject {
         }
         hasConditionalUnknownDeletes = groups.stream()
                 .map(group -> group.get(0))
-                .anyMatch(op -> op.isDelete() && !op.call().condition().equals(Condition.NONE));
+                .anyMatch(op -> op.isDelete() && !op.call().condition().equals(Precondition.NONE));
     }
 
     private List<List<Op>> group(List<Call> sorted) {
@@ -100,13 +100,15 @@ final class Subject {
                         + (state.etag() < 0 ? "an ETag nobody saw" : etags.stamp(state.etag()));
     }
 
-    private static long life(Action action) {
-        return action instanceof Action.Put put ? put.ttl() : action instanceof Action.Touch touch ? touch.ttl() : 0;
+    private static long life(Operation.Action action) {
+        return action instanceof Operation.Action.Put put
+                ? put.ttlMillis()
+                : action instanceof Operation.Action.Touch touch ? touch.ttlMillis() : 0;
     }
 
     private static Effect effect(Op op) {
-        Action action = op.call().action();
-        Object what = action instanceof Action.Put ? Action.Put.class : action;
+        Operation.Action action = op.call().action();
+        Object what = action instanceof Operation.Action.Put ? Operation.Action.Put.class : action;
         return new Effect(what, op.call().condition(), op.value(), op.earliest());
     }
 
@@ -118,14 +120,14 @@ final class Subject {
             long version = read.seen().map(Result.Seen::version).orElse(0L);
             return new Op(number, call, value, etag, etag, version, Call.NEVER, Call.NEVER);
         }
-        Reply reply = ((Result.Wrote) call.result()).reply();
-        int value = call.action() instanceof Action.Put put ? values.number(put.value()) : Values.NONE;
+        WriteReply reply = ((Result.Wrote) call.result()).reply();
+        int value = call.action() instanceof Operation.Action.Put put ? values.number(put.value()) : Values.NONE;
         return new Op(number, call, value, etag, needs(call, reply), before(call, reply), earliest(call), latest(call));
     }
 
     private Op unknown(Call call, int number) {
         int value = Values.NONE;
-        if (call.action() instanceof Action.Put put) {
+        if (call.action() instanceof Operation.Action.Put put) {
             value = seen.contains(put.value()) ? values.number(put.value()) : unseen(put.value());
         }
         return new Op(number, call, value, Etags.NONE, Etags.ANY, Op.ANY_PRESENT, earliest(call), Call.NEVER);
@@ -140,8 +142,8 @@ final class Subject {
         return counts.mayBecomeSeen(decimal.getAsLong()) ? values.number(value) : Values.UNSEEN_NUMBER;
     }
 
-    private int needs(Call call, Reply reply) {
-        if (reply.isDecline() || reply.kind() == Reply.Kind.TOUCHED) {
+    private int needs(Call call, WriteReply reply) {
+        if (reply.isDecline() || reply.kind() == WriteReply.Kind.TOUCHED) {
             return etags.number(reply.etag());
         }
         return call.condition().ifMatch() instanceof Match.Tags tags
@@ -150,9 +152,9 @@ final class Subject {
                 : Etags.ANY;
     }
 
-    private static long before(Call call, Reply reply) {
+    private static long before(Call call, WriteReply reply) {
         long asked = call.condition().version();
-        if (asked != Condition.ANY_VERSION && !reply.isDecline()) {
+        if (asked != Precondition.ANY_VERSION && !reply.isDecline()) {
             return asked - 1;
         }
         return switch (reply.kind()) {
@@ -165,11 +167,13 @@ final class Subject {
 
     private long earliest(Call call) {
         long life = life(call.action());
-        return life == Action.FOREVER ? Call.NEVER : limits.earliestEnd(call.invoked(), life);
+        return life == Operation.Action.NO_TTL ? Call.NEVER : limits.earliestEnd(call.invoked(), life);
     }
 
     private long latest(Call call) {
         long life = life(call.action());
-        return life == Action.FOREVER || call.isUnknown() ? Call.NEVER : limits.latestEnd(call.returned(), life);
+        return life == Operation.Action.NO_TTL || call.isUnknown()
+                ? Call.NEVER
+                : limits.latestEnd(call.returned(), life);
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.simulation.history;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.trivet.simulation.world;
 
-import io.trivet.register.host.Store;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.vertx.core.Promise;
 import java.util.function.Function;
 
@@ -43,20 +43,20 @@ class Call<T> {
     }
 
     /** To wipe or to purge never shares a statement with writes of rows. */
-    static final class Commit extends Call<Store.Committed> {
-        private final Store.Write write;
+    static final class Commit extends Call<ReplicaStorage.CommitResult> {
+        private final ReplicaStorage.Write write;
 
         /** @param overwrites whether it stores its rows whatever is there already: a mutant's */
-        Commit(Store.Write write, boolean overwrites) {
+        Commit(ReplicaStorage.Write write, boolean overwrites) {
             super(
                     database -> overwrites ? database.overwrite(write) : database.commit(write),
-                    write.clear() || write.removal().isPresent());
+                    write.clearRows() || write.removal().isPresent());
             this.write = write;
         }
 
         @Override
         void settle(SimDatabase database) {
-            database.rows().settle(write, result());
+            database.rows().markSuperseded(write, result());
         }
     }
 }

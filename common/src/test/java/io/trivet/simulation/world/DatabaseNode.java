@@ -1,7 +1,7 @@
 package io.trivet.simulation.world;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +16,7 @@ public final class DatabaseNode {
 
     public long nonce;
     /** The furthest life seen of each identity. */
-    public final Map<UUID, Life> seen = new TreeMap<>();
+    public final Map<UUID, DatabaseLineage> seen = new TreeMap<>();
     /** The newest chosen map that was seen. */
     public Optional<ClusterMap> map = Optional.empty();
 

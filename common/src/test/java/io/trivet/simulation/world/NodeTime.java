@@ -1,6 +1,6 @@
 package io.trivet.simulation.world;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.ArrayDeque;
 
 /**
@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
  * delivery, or the end of a turn. A frozen process takes no turns: what was due meanwhile waits and is run in the order
  * in which it was due, one event each, once the process is thawed. A killed one never takes a turn again.
  */
-public final class NodeTime implements Timing {
+public final class NodeTime implements Scheduler {
     private final VirtualTime world;
     private final long monotonicOffset;
     private final WallClock wallClock;
@@ -30,17 +30,17 @@ public final class NodeTime implements Timing {
     }
 
     @Override
-    public long now() {
+    public long nowMillis() {
         return monotonicOffset + world.now();
     }
 
     @Override
-    public long wallClock() {
+    public long wallClockMillis() {
         return wallClock.at(world.now());
     }
 
     @Override
-    public VirtualTime.Event after(long millis, Runnable task) {
+    public VirtualTime.Event schedule(long millis, Runnable task) {
         Turn turn = new Turn(task);
         world.enqueue(millis, turn);
         return turn;
@@ -48,14 +48,14 @@ public final class NodeTime implements Timing {
 
     /** Behind everything queued for this very moment, so that what is delivered at one moment travels on together. */
     @Override
-    public void endOfTurn(Runnable task) {
-        after(0, task);
+    public void runAtEndOfTurn(Runnable task) {
+        schedule(0, task);
     }
 
     /** Something arrives at this very moment: a turn of its own, now or after the thaw. */
     public void deliver(Runnable task) {
         if (inTurn) {
-            after(0, task);
+            schedule(0, task);
         } else if (mustWait()) {
             backlog.add(task);
         } else if (!killed) {

@@ -17,20 +17,20 @@ class NodeTimeTest {
     @Test
     void aNodeHasClocksOfItsOwn() {
         world.runUntil(10_000);
-        assertEquals(1_010_000, node.now());
-        assertEquals(WallClock.START - 5_000 + 10_010, node.wallClock());
+        assertEquals(1_010_000, node.nowMillis());
+        assertEquals(WallClock.START - 5_000 + 10_010, node.wallClockMillis());
         wallClock.jump(-3_600_000);
-        assertEquals(WallClock.START - 3_605_000 + 10_010, node.wallClock());
-        assertEquals(1_010_000, node.now());
+        assertEquals(WallClock.START - 3_605_000 + 10_010, node.wallClockMillis());
+        assertEquals(1_010_000, node.nowMillis());
     }
 
     @Test
     void theEndOfATurnIsBehindAllThatHappensAtThisMoment() {
-        node.after(1, () -> {
-            node.endOfTurn(note("end"));
+        node.schedule(1, () -> {
+            node.runAtEndOfTurn(note("end"));
             ran.add("turn");
         });
-        node.after(1, note("same moment"));
+        node.schedule(1, note("same moment"));
         world.schedule(1, () -> node.deliver(note("message")));
         world.runUntil(1);
         assertEquals(List.of("turn", "same moment", "message", "end"), ran);
@@ -38,7 +38,7 @@ class NodeTimeTest {
 
     @Test
     void whatANodeDeliversToItselfComesAfterItsTurn() {
-        node.after(1, () -> {
+        node.schedule(1, () -> {
             node.deliver(note("delivered"));
             ran.add("turn");
         });
@@ -48,10 +48,10 @@ class NodeTimeTest {
 
     @Test
     void aFrozenNodeDoesAllThatWasDueInOrderAfterTheThaw() {
-        node.after(2, note("timer"));
+        node.schedule(2, note("timer"));
         world.schedule(1, () -> node.deliver(note("message")));
         world.schedule(10, () -> node.deliver(note("later")));
-        node.after(10, note("and timer"));
+        node.schedule(10, note("and timer"));
         node.pause(10);
         world.runUntil(9);
         assertTrue(node.isFrozen());
@@ -64,7 +64,7 @@ class NodeTimeTest {
     @Test
     void theEndOfATurnAfterTheThawIsBehindTheBacklog() {
         node.pause(10);
-        world.schedule(1, () -> node.deliver(() -> node.endOfTurn(note("end"))));
+        world.schedule(1, () -> node.deliver(() -> node.runAtEndOfTurn(note("end"))));
         world.schedule(2, () -> node.deliver(note("second")));
         world.runUntil(10);
         assertEquals(List.of("second", "end"), ran);
@@ -73,11 +73,11 @@ class NodeTimeTest {
     @Test
     void aNodeCanFreezeAgainWhileItCatchesUp() {
         node.pause(10);
-        node.after(1, () -> {
+        node.schedule(1, () -> {
             ran.add("first");
             node.pause(20);
         });
-        node.after(2, note("second"));
+        node.schedule(2, note("second"));
         world.runUntil(19);
         assertEquals(List.of("first"), ran);
         world.runUntil(20);
@@ -86,7 +86,7 @@ class NodeTimeTest {
 
     @Test
     void aPauseCanBeProlongedAndEndedEarly() {
-        node.after(1, note("timer"));
+        node.schedule(1, note("timer"));
         node.pause(10);
         node.pause(30);
         node.pause(5);
@@ -95,14 +95,14 @@ class NodeTimeTest {
         node.thaw();
         world.runUntil(20);
         assertEquals(List.of("timer"), ran);
-        node.after(1, note("next"));
+        node.schedule(1, note("next"));
         world.runUntil(40);
         assertEquals(List.of("timer", "next"), ran);
     }
 
     @Test
     void whatIsCancelledWhileItWaitsDoesNotRun() {
-        VirtualTime.Event timer = node.after(1, note("timer"));
+        VirtualTime.Event timer = node.schedule(1, note("timer"));
         node.pause(10);
         world.runUntil(5);
         timer.cancel();
@@ -112,13 +112,13 @@ class NodeTimeTest {
 
     @Test
     void aKilledNodeDoesNothingAnyMore() {
-        node.after(1, note("timer"));
+        node.schedule(1, note("timer"));
         node.pause(2);
         world.runUntil(1);
-        node.after(5, note("another"));
+        node.schedule(5, note("another"));
         node.kill();
         node.deliver(note("message"));
-        node.endOfTurn(note("end"));
+        node.runAtEndOfTurn(note("end"));
         node.pause(3);
         world.runUntil(10);
         assertEquals(List.of(), ran);

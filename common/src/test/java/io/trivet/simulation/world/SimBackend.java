@@ -106,7 +106,7 @@ final class SimBackend {
         if (!severed) {
             long now = database.time().now();
             answeredAt = Math.max(answeredAt, now + latency.next());
-            client.after(answeredAt - now, statement);
+            client.schedule(answeredAt - now, statement);
         }
     }
 }

@@ -40,7 +40,7 @@ final class SimConnection {
         waiting.add(call);
         if (!flushing && sent.size() < inFlight) {
             flushing = true;
-            time.endOfTurn(this::flush);
+            time.runAtEndOfTurn(this::flush);
         }
         return call.promise().future();
     }

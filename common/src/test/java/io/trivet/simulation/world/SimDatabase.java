@@ -1,9 +1,9 @@
 package io.trivet.simulation.world;
 
-import io.trivet.register.Life;
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Entry;
-import io.trivet.register.store.MemoryRows;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.Row;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -11,20 +11,20 @@ import java.util.function.BiConsumer;
 /** The database of one simulated worker: all that survives its processes. */
 public final class SimDatabase {
     private final VirtualTime time;
-    private MemoryRows rows = new MemoryRows(0);
+    private InMemoryRows rows = new InMemoryRows(0);
     private long[] fences = new long[1];
     private DatabaseNode node;
     private long stalledUntil;
     private long refusesUntil;
     private int era;
-    private BiConsumer<Store.Write, Store.Committed> onCommit = (write, committed) -> {};
+    private BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> onCommit = (write, committed) -> {};
 
     public SimDatabase(VirtualTime time, UUID identity) {
         this.time = time;
         this.node = new DatabaseNode(identity);
     }
 
-    public MemoryRows rows() {
+    public InMemoryRows rows() {
         return rows;
     }
 
@@ -33,28 +33,29 @@ public final class SimDatabase {
     }
 
     /** What its worker tells others of it. */
-    public Life life(long nonce) {
-        return new Life(node.identity, node.incarnation, nonce, 0, node.beat);
+    public DatabaseLineage life(long nonce) {
+        return new DatabaseLineage(node.identity, node.incarnation, nonce, 0, node.beat);
     }
 
     /** Is told of every write at the moment at which it takes effect. */
-    public void onCommit(BiConsumer<Store.Write, Store.Committed> listener) {
+    public void onCommit(BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> listener) {
         onCommit = listener;
     }
 
-    Store.Committed commit(Store.Write write) {
-        Store.Committed committed = rows.apply(write);
+    ReplicaStorage.CommitResult commit(ReplicaStorage.Write write) {
+        ReplicaStorage.CommitResult committed = rows.apply(write);
         node.beat++;
         onCommit.accept(write, committed);
         return committed;
     }
 
     /** A mutant's commit: what is newer than a row of the write goes first. */
-    Store.Committed overwrite(Store.Write write) {
-        for (Entry entry : write.rows()) {
+    ReplicaStorage.CommitResult overwrite(ReplicaStorage.Write write) {
+        for (Row.Entry entry : write.rows()) {
             rows.row(write.partition(), entry.key())
                     .filter(stored -> stored.stamp().isAbove(entry.row().stamp()))
-                    .ifPresent(newer -> rows.apply(Store.Write.removal(write.partition(), entry.key(), newer.stamp())));
+                    .ifPresent(newer ->
+                            rows.apply(ReplicaStorage.Write.removal(write.partition(), entry.key(), newer.stamp())));
         }
         return commit(write);
     }
@@ -118,5 +119,5 @@ public final class SimDatabase {
     }
 
     /** All that is durable, at one moment. Not to be changed. */
-    public record Snapshot(MemoryRows rows, long[] fences, DatabaseNode node) {}
+    public record Snapshot(InMemoryRows rows, long[] fences, DatabaseNode node) {}
 }

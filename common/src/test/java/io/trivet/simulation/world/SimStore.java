@@ -1,9 +1,9 @@
 package io.trivet.simulation.world;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.simulation.world.StoreOptions.Flaw;
 import io.vertx.core.Future;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Function;
  * One lane's fenced connections to a {@link SimDatabase}, as production has them: one that commits, with statements in
  * a pipeline, and others for queries and for confirmations. After its first failure it is dead for good.
  */
-public final class SimStore implements Store {
+public final class SimStore implements ReplicaStorage {
     private final StoreOptions options;
     private final NodeTime time;
     private final Fence fence;
@@ -56,12 +56,12 @@ public final class SimStore implements Store {
     }
 
     @Override
-    public Future<Map<Integer, Durable>> recover() {
+    public Future<Map<Integer, AcceptorState>> recover() {
         return transaction(database -> database.rows().recover(this::isOwn));
     }
 
     @Override
-    public Future<Committed> commit(Write write) {
+    public Future<CommitResult> commit(Write write) {
         requireOwn(write.partition());
         return onCommits(new Call.Commit(write, options.has(Flaw.OVERWRITES)));
     }
@@ -82,12 +82,12 @@ public final class SimStore implements Store {
     }
 
     @Override
-    public Future<Answer.Page> page(int partition, int bucket, Bytes after, int limit) {
-        return query(partition, database -> database.rows().page(partition, bucket, after, limit));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
+        return query(partition, database -> database.rows().listKeys(partition, bucket, after, limit));
     }
 
     @Override
-    public Future<Void> fence() {
+    public Future<Void> checkFence() {
         if (failure.isPresent() || options.fenceOnConfirm()) {
             return ask(confirmations, new Call<>(database -> null, false));
         }

@@ -1,15 +1,15 @@
 package io.trivet.simulation.world;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.promised;
-import static io.trivet.register.store.StoreRows.stamp;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.promised;
+import static io.trivet.core.data.TestRows.stamp;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ class SimStoreBatchTest {
     void whatIsCommittedInOneTurnIsOneTransaction() {
         SimStore store = connected(64);
         long before = world.executed();
-        List<Future<Store.Committed>> commits = commits(store, 64);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 64);
         run();
         assertTrue(commits.stream().allMatch(Future::succeeded));
         assertEquals(3, world.executed() - before, "end of turn, execution, answer");
@@ -70,10 +70,10 @@ class SimStoreBatchTest {
         SimStore store = connected(64);
         long before = world.executed();
         store.commit(write(0, entry("a", 1, 1, "a")));
-        store.commit(Store.Write.memory(0, promised(1), true));
+        store.commit(ReplicaStorage.Write.acceptorState(0, promised(1), true));
         store.commit(write(0, entry("b", 1, 1, "b")));
         store.commit(write(0, entry("c", 1, 1, "c")));
-        store.commit(Store.Write.removal(0, Bytes.utf8("b"), stamp(1, 1)));
+        store.commit(ReplicaStorage.Write.removal(0, Bytes.utf8("b"), stamp(1, 1)));
         run();
         assertEquals(List.of(entry("c", 1, 1, "c")), database.rows().entries(0));
         assertEquals(1 + 2 * 4, world.executed() - before, "four statements");
@@ -82,23 +82,23 @@ class SimStoreBatchTest {
     @Test
     void whatIsWrittenOverInItsOwnTransactionIsPassedOver() {
         SimStore store = connected(64);
-        Future<Store.Committed> one = store.commit(write(0, entry("a", 1, 1, "one")));
-        Future<Store.Committed> two = store.commit(write(0, entry("a", 1, 2, "two")));
+        Future<ReplicaStorage.CommitResult> one = store.commit(write(0, entry("a", 1, 1, "one")));
+        Future<ReplicaStorage.CommitResult> two = store.commit(write(0, entry("a", 1, 2, "two")));
         run();
-        assertEquals(List.of(Store.Stored.PASSED_OVER), one.result().rows());
-        assertEquals(List.of(Store.Stored.STORED), two.result().rows());
+        assertEquals(List.of(ReplicaStorage.RowStatus.SUPERSEDED), one.result().rows());
+        assertEquals(List.of(ReplicaStorage.RowStatus.STORED), two.result().rows());
     }
 
     @Test
     void oneQueryCarriesAllThatWait() {
         SimStore store = connected(64);
-        store.fence();
+        store.checkFence();
         store.read(0, List.of());
         long before = world.executed();
         world.step();
         world.step();
         for (int i = 0; i < 100; i++) {
-            store.fence();
+            store.checkFence();
             store.read(0, List.of());
         }
         run();
@@ -138,15 +138,15 @@ class SimStoreBatchTest {
         run.run();
         for (int i = 0; i < 200; i++) {
             store.commit(write(0, entry("k" + i, 1, 1, "v"))).onComplete(done -> run.log.add("c" + run.world.now()));
-            store.fence().onComplete(done -> run.log.add("f" + run.world.now()));
+            store.checkFence().onComplete(done -> run.log.add("f" + run.world.now()));
             run.world.step();
         }
         run.run();
         return run.log;
     }
 
-    private List<Future<Store.Committed>> commits(SimStore store, int count) {
-        List<Future<Store.Committed>> commits = new ArrayList<>();
+    private List<Future<ReplicaStorage.CommitResult>> commits(SimStore store, int count) {
+        List<Future<ReplicaStorage.CommitResult>> commits = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             commits.add(store.commit(write(0, entry("k" + i, 1, 1, "v"))));
         }

@@ -1,14 +1,14 @@
 package io.trivet.simulation.world;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.store.StorePagesContract;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.replica.StorageScanContract;
 import io.vertx.core.Future;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 
 /** The simulated store does what every store does. */
-class SimStoreContractTest extends StorePagesContract {
+class SimStoreContractTest extends StorageScanContract {
     private final VirtualTime world = new VirtualTime();
     private final NodeTime node = new NodeTime(world, 0, WallClock.exact());
     private final SimStore store = new SimStore(
@@ -24,7 +24,7 @@ class SimStoreContractTest extends StorePagesContract {
     }
 
     @Override
-    protected Store store() {
+    protected ReplicaStorage store() {
         return store;
     }
 

@@ -1,16 +1,16 @@
 package io.trivet.simulation.world;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.promised;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.promised;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,11 +34,13 @@ class SimStoreTest {
     @Test
     void whatWasCommittedIsRecoveredByTheNextConnection() {
         SimStore first = connected(sound);
-        Future<Store.Committed> commit = first.commit(Store.Write.memory(P, promised(1), false));
+        Future<ReplicaStorage.CommitResult> commit =
+                first.commit(ReplicaStorage.Write.acceptorState(P, promised(1), false));
         assertFalse(commit.isComplete());
         run();
         assertTrue(commit.succeeded());
-        Future<Map<Integer, Store.Durable>> recovered = connected(sound).recover();
+        Future<Map<Integer, ReplicaStorage.AcceptorState>> recovered =
+                connected(sound).recover();
         run();
         assertEquals(Map.of(P, promised(1)), recovered.result());
         assertEquals(2, database.fence(0));
@@ -48,8 +50,8 @@ class SimStoreTest {
     void aConnectionWhoseFenceIsTakenDoesNothingAnyMore() {
         SimStore stale = connected(sound);
         connected(sound);
-        Future<Store.Committed> commit = stale.commit(write(P, entry("a", 1, 1, "a")));
-        Future<?> confirmation = stale.fence();
+        Future<ReplicaStorage.CommitResult> commit = stale.commit(write(P, entry("a", 1, 1, "a")));
+        Future<?> confirmation = stale.checkFence();
         Future<?> read = stale.read(P, List.of());
         run();
         assertEquals(
@@ -67,7 +69,7 @@ class SimStoreTest {
         connected(sound);
         Future<?> commit = unfenced.commit(write(P, entry("a", 1, 1, "a")));
         Future<?> read = reading.read(P, List.of());
-        assertTrue(trusting.fence().succeeded());
+        assertTrue(trusting.checkFence().succeeded());
         run();
         assertTrue(commit.succeeded() && read.succeeded());
         assertEquals(3, database.fence(0));
@@ -77,7 +79,7 @@ class SimStoreTest {
     void aStoppedDatabaseHangsAndThenGoesOnInOrder() {
         SimStore store = connected(sound);
         database.stall(5_000);
-        List<Future<Store.Committed>> commits = commits(store, 3);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 3);
         world.runUntil(world.now() + 4_999);
         assertTrue(commits.stream().noneMatch(Future::isComplete));
         run();
@@ -88,7 +90,7 @@ class SimStoreTest {
     void aFailedStatementTakesAllBehindItAlong() {
         SimStore store = connected(sound);
         store.failNextCommit();
-        List<Future<Store.Committed>> commits = commits(store, 5);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 5);
         run();
         assertTrue(commits.stream().allMatch(Future::failed));
         assertEquals(0, rows());
@@ -99,7 +101,7 @@ class SimStoreTest {
     void unsequencedOneThatWasUnderWayBehindAFailedOneCommits() {
         SimStore store = connected(sound.unsequenced());
         store.failNextCommit();
-        List<Future<Store.Committed>> commits = commits(store, 5);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 5);
         run();
         assertTrue(commits.stream().allMatch(Future::failed));
         assertEquals(1, rows());
@@ -109,9 +111,9 @@ class SimStoreTest {
     void ofABrokenConnectionSomeMayStillCommitButAlwaysTheFirst() {
         boolean[] seen = new boolean[3];
         for (int i = 0; i < 200; i++) {
-            database.rows().apply(Store.Write.memory(P, promised(1), true));
+            database.rows().apply(ReplicaStorage.Write.acceptorState(P, promised(1), true));
             SimStore store = connected(sound);
-            List<Future<Store.Committed>> commits = commits(store, 4);
+            List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 4);
             world.step();
             store.breakConnection();
             assertTrue(commits.stream().allMatch(Future::failed));
@@ -132,7 +134,7 @@ class SimStoreTest {
     private int lateArrivals(StoreOptions options) {
         int late = 0;
         for (int i = 0; i < 100; i++) {
-            database.rows().apply(Store.Write.memory(P, promised(1), true));
+            database.rows().apply(ReplicaStorage.Write.acceptorState(P, promised(1), true));
             SimStore store = connected(options);
             commits(store, 4);
             world.step();
@@ -148,7 +150,7 @@ class SimStoreTest {
     @Test
     void theProcessIsFrozenButItsDatabaseIsNot() {
         SimStore store = connected(sound);
-        List<Future<Store.Committed>> commits = commits(store, 1);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 1);
         world.step();
         node.pause(world.now() + 1_000);
         world.runUntil(world.now() + 999);
@@ -161,7 +163,7 @@ class SimStoreTest {
     @Test
     void aDeadProcessLearnsNothing() {
         SimStore store = connected(sound);
-        List<Future<Store.Committed>> commits = commits(store, 3);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 3);
         world.step();
         node.kill();
         store.abandon();
@@ -180,7 +182,7 @@ class SimStoreTest {
         assertTrue(later.succeeded());
         database.restore(backup);
         assertEquals(List.of("k0"), keys());
-        Future<?> failed = store.fence();
+        Future<?> failed = store.checkFence();
         run();
         assertEquals(List.of(StoreFailure.CONNECTION_LOST), causes(failed));
         connected(sound);
@@ -189,7 +191,7 @@ class SimStoreTest {
     @Test
     void aRestartedDatabaseRefusesForAWhile() {
         SimStore store = connected(sound);
-        List<Future<Store.Committed>> commits = commits(store, 2);
+        List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 2);
         database.restart(1_000);
         Future<Void> refused = newStore(sound).connect();
         world.runUntil(world.now() + 100);
@@ -205,8 +207,8 @@ class SimStoreTest {
         assertThrows(IllegalArgumentException.class, () -> store.read(P + 1, List.of()));
     }
 
-    private List<Future<Store.Committed>> commits(SimStore store, int count) {
-        List<Future<Store.Committed>> commits = new ArrayList<>();
+    private List<Future<ReplicaStorage.CommitResult>> commits(SimStore store, int count) {
+        List<Future<ReplicaStorage.CommitResult>> commits = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             commits.add(store.commit(write(P, entry("k" + i, 1, 1, "v"))));
         }
@@ -237,7 +239,7 @@ class SimStoreTest {
 
     private List<String> keys() {
         return database.rows().entries(P).stream()
-                .map(Entry::key)
+                .map(Row.Entry::key)
                 .map(Bytes::text)
                 .toList();
     }

@@ -17,7 +17,7 @@ public record StoreOptions(int lanes, int inFlight, int batch, Set<Flaw> flaws) 
         UNFENCED,
         COMMITS_UNFENCED,
         READS_UNFENCED,
-        /** {@link SimStore#fence()} does not ask the database, but trusts memory (F11). */
+        /** {@link SimStore#checkFence()} does not ask the database, but trusts memory (F11). */
         CONFIRMS_FROM_MEMORY,
         /** A statement that was sent behind a failed one is executed: as PostgreSQL does with autocommitted ones. */
         UNSEQUENCED,

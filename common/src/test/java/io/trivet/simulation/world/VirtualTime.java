@@ -1,7 +1,7 @@
 package io.trivet.simulation.world;
 
 import io.trivet.ListenerFailures;
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 
 /**
  * The time of one simulated run, in milliseconds: a queue of events, run in the order of their times and, at one time,
@@ -143,7 +143,7 @@ public final class VirtualTime {
     }
 
     /** Something that happens at a time, unless it is called off before. */
-    public static class Event implements Timing.Cancellable, Runnable {
+    public static class Event implements Scheduler.Cancellable, Runnable {
         private static final Runnable CANCELLED = () -> {};
 
         private Runnable task;

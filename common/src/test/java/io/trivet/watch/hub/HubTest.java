@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.Fakes.HandTiming;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.watch.WatchRules;
 import io.vertx.core.Future;
 import java.util.List;
@@ -18,7 +18,7 @@ class HubTest {
     private static final Wanted KEYS = new Wanted(Bytes.EMPTY, false);
     private static final Wanted VALUES = new Wanted(Bytes.EMPTY, true);
 
-    private final HandTiming timing = new HandTiming();
+    private final ManualScheduler timing = new ManualScheduler();
     private final OneLane lane = new OneLane(timing);
     private final Hub hub = new Hub(lane, timing, new WatchRules(), new Hub.Bounds(1_000, 10_000));
 
@@ -26,7 +26,7 @@ class HubTest {
     private SlowClient watching(Wanted wanted) {
         SlowClient client = new SlowClient();
         hub.watch(wanted, Optional.empty(), client).orElseThrow();
-        timing.pass(500);
+        timing.advance(500);
         return client;
     }
 
@@ -43,7 +43,7 @@ class HubTest {
                 lane.change(partition, "k" + partition);
             }
             client.room = 1;
-            timing.pass(1_000);
+            timing.advance(1_000);
         }
     }
 
@@ -56,11 +56,11 @@ class HubTest {
         SlowClient back = backWith(id);
         back.room = 0;
         for (int read = 0; read < 5; read++) {
-            timing.pass(300);
+            timing.advance(300);
             assertEquals(read, back.told.size());
             back.room = 1;
         }
-        timing.pass(300);
+        timing.advance(300);
         assertEquals(List.of("k0", "k1", "k2", "k3", "ready true"), back.told);
     }
 
@@ -83,7 +83,7 @@ class HubTest {
             backWith(id);
         }
         SlowClient last = backWith(id);
-        timing.pass(1_000);
+        timing.advance(1_000);
         assertEquals(List.of("b"), last.told);
     }
 
@@ -111,7 +111,7 @@ class HubTest {
             lane.change(partition, "k" + partition);
         }
         SlowClient back = backWith(id);
-        timing.pass(300);
+        timing.advance(300);
         assertEquals(List.of(16, 4), lane.asked);
         assertEquals(OneLane.PARTITIONS + 1, back.told.size(), "all changes, and that it is ready");
     }
@@ -121,7 +121,7 @@ class HubTest {
         String id = watching(KEYS).id;
         lane.change(0, "a");
         List<SlowClient> all = Stream.generate(() -> backWith(id)).limit(500).toList();
-        timing.pass(300);
+        timing.advance(300);
         assertTrue(all.stream().allMatch(back -> back.told.equals(List.of("a", "ready true"))));
     }
 
@@ -131,12 +131,12 @@ class HubTest {
         lane.unverified = 0;
         lane.change(0, "a");
         backWith(id);
-        timing.pass(1_000);
+        timing.advance(1_000);
         assertEquals(10, lane.asked.size());
         for (int i = 0; i < 100; i++) {
             backWith(id);
         }
-        timing.pass(1_000);
+        timing.advance(1_000);
         assertTrue(lane.asked.size() <= 10 + 10 * 16, "however many would know: " + lane.asked.size());
     }
 
@@ -147,7 +147,7 @@ class HubTest {
         lane.change(1, "b");
         lane.frozen = 0;
         SlowClient back = backWith(id);
-        timing.pass(300);
+        timing.advance(300);
         assertEquals(List.of("b"), back.told);
     }
 
@@ -155,10 +155,10 @@ class HubTest {
     void whatAnOperatorGaveUpIsMissing() {
         SlowClient client = watching(KEYS);
         lane.map = lane.map.next().recovered().build();
-        timing.pass(1_500);
+        timing.advance(1_500);
         assertEquals(List.of("ready false", "reset"), client.told);
         SlowClient back = backWith(client.id);
-        timing.pass(500);
+        timing.advance(500);
         assertEquals(List.of("reset", "ready false"), back.told, "its id is from before");
     }
 
@@ -168,10 +168,10 @@ class HubTest {
         lane.withoutLeader = 3;
         SlowClient client = watching(KEYS);
         lane.forget();
-        timing.pass(1_500);
+        timing.advance(1_500);
         assertEquals(List.of("missing"), client.told);
         lane.withoutLeader = OneLane.NO_PARTITION;
-        timing.pass(500);
+        timing.advance(500);
         assertEquals(List.of("missing", "reset", "ready false"), client.told);
     }
 
@@ -181,7 +181,7 @@ class HubTest {
         SlowClient other = watching(KEYS);
         SlowClient client = watching(VALUES);
         lane.change(0, "a");
-        timing.pass(100);
+        timing.advance(100);
         assertEquals(List.of("ready false", "a=A"), client.told);
         assertEquals(List.of("ready false", "a"), other.told);
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.Allocation;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
 import io.trivet.watch.Position;
 import java.util.Map;
 import java.util.Optional;

@@ -5,10 +5,10 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Stamp;
 import io.trivet.watch.Change;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Changes.Part;
@@ -31,7 +31,7 @@ final class OneLane implements Leaders {
 
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final List<Noted> changes = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
     private long number = 1;
@@ -50,7 +50,7 @@ final class OneLane implements Leaders {
 
     private record Waiting(Poll poll, Promise<Changes> answer) {}
 
-    OneLane(Timing timing) {
+    OneLane(Scheduler timing) {
         this.timing = timing;
     }
 
@@ -97,7 +97,7 @@ final class OneLane implements Leaders {
         }
         if (address.equals("lane")) {
             waiting.add(mine);
-            timing.after(1, this::tell);
+            timing.schedule(1, this::tell);
         }
         return mine.answer.future();
     }

@@ -1,6 +1,6 @@
 package io.trivet.watch.hub;
 
-import io.trivet.register.row.Ballot;
+import io.trivet.core.data.Ballot;
 import io.trivet.watch.Position;
 import java.util.Map;
 

@@ -3,9 +3,9 @@ package io.trivet.watch.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Stamp;
 import io.trivet.watch.Change;
 import io.trivet.watch.Change.Facts;
 import io.trivet.watch.Position;

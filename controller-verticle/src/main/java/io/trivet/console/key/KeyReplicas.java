@@ -2,9 +2,9 @@ package io.trivet.console.key;
 
 import io.trivet.cluster.Assignment;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
 import io.trivet.rest.data.Etags;
 import io.trivet.rest.data.KnownMap;
 import io.trivet.rest.data.WorkerNames;
@@ -83,9 +83,9 @@ public final class KeyReplicas {
                 .put("version", row.state().version())
                 .put("clock", new JsonObject(Map.copyOf(row.state().clock().counts())))
                 .put("written_at", row.state().writtenAt());
-        if (row.state().content() instanceof Content.Value value) {
+        if (row.state().content() instanceof KeyState.Content.Value value) {
             json.put("etag", Etags.text(row.state().etag()))
-                    .put("type", value.type())
+                    .put("type", value.mediaType())
                     .put("size", value.bytes().length());
             if (value.bytes().length() <= SHOWN) {
                 json.put("value", ValueJson.tagged(value.bytes()));

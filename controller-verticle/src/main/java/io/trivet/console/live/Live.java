@@ -1,6 +1,6 @@
 package io.trivet.console.live;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.trivet.rest.port.Cluster;
 import io.vertx.core.json.JsonArray;
 
@@ -11,12 +11,12 @@ public final class Live {
     private final Audience audience;
     private final ClusterJson cluster;
     private final Traffic traffic;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Runnable onLook;
     private boolean stopped;
 
     /** @param onLook done at each look, whether or not there is an audience */
-    public Live(Cluster cluster, Audience audience, Traffic traffic, Timing timing, Runnable onLook) {
+    public Live(Cluster cluster, Audience audience, Traffic traffic, Scheduler timing, Runnable onLook) {
         this.audience = audience;
         this.cluster = new ClusterJson(cluster);
         this.traffic = traffic;
@@ -27,7 +27,7 @@ public final class Live {
     public void start() {
         if (!stopped) {
             // The next one first: a look that goes wrong must not be the last.
-            timing.after(TICK, this::start);
+            timing.schedule(TICK, this::start);
             onLook.run();
             look();
         }

@@ -1,6 +1,6 @@
 package io.trivet.console.probe;
 
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.OperationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

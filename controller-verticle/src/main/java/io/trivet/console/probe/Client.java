@@ -1,8 +1,8 @@
 package io.trivet.console.probe;
 
 import io.trivet.console.probe.Caller.Said;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.OperationId;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
@@ -17,7 +17,7 @@ final class Client {
 
     private final Caller caller;
     private final Doors doors;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Supplier<OperationId> ids;
     private final Passing passing;
     private final Notes notes = new Notes();
@@ -27,7 +27,13 @@ final class Client {
     private long number;
     private boolean stopped;
 
-    Client(Caller caller, Doors doors, List<String> keys, Timing timing, Supplier<OperationId> ids, Passing passing) {
+    Client(
+            Caller caller,
+            Doors doors,
+            List<String> keys,
+            Scheduler timing,
+            Supplier<OperationId> ids,
+            Passing passing) {
         this.caller = caller;
         this.doors = doors;
         this.keys = keys;
@@ -47,7 +53,7 @@ final class Client {
             return;
         }
         String key = keys.get(turn++ % keys.size());
-        write(key).eventually(() -> read(key)).onComplete(done -> timing.after(REST, this::start));
+        write(key).eventually(() -> read(key)).onComplete(done -> timing.schedule(REST, this::start));
     }
 
     /** From now on it goes round these. */
@@ -64,19 +70,19 @@ final class Client {
     }
 
     private Future<Void> write(String key) {
-        if (!ledger.mayBeWritten(key, timing.wallClock())) {
+        if (!ledger.mayBeWritten(key, timing.wallClockMillis())) {
             return Future.succeededFuture();
         }
         OperationId id = ids.get();
         long value = ++number;
         return attempt(key, false, door -> caller.write(door, key, Long.toString(value), id))
-                .onSuccess(said -> ledger.acknowledged(key, value, timing.wallClock()))
-                .onFailure(failure -> ledger.failed(key, timing.wallClock()))
+                .onSuccess(said -> ledger.acknowledged(key, value, timing.wallClockMillis()))
+                .onFailure(failure -> ledger.failed(key, timing.wallClockMillis()))
                 .mapEmpty();
     }
 
     private Future<Said> read(String key) {
-        long least = ledger.least(key, timing.wallClock());
+        long least = ledger.least(key, timing.wallClockMillis());
         return attempt(key, true, door -> caller.read(door, key)).onSuccess(said -> {
             if (least > 0 && isOlder(said, least)) {
                 notes.wrong();
@@ -90,11 +96,11 @@ final class Client {
     }
 
     private Future<Said> attempt(String key, boolean read, Function<Door, Future<Said>> call) {
-        long begun = timing.now();
+        long begun = timing.nowMillis();
         return new Hedge(doors, timing, notes, call)
                 .run()
                 .onSuccess(answer -> {
-                    notes.served(timing.now() - begun, answer.door().name());
+                    notes.served(timing.nowMillis() - begun, answer.door().name());
                     passing.passed(answer.door().name(), key, read);
                 })
                 .map(Hedge.Answer::said);

@@ -3,8 +3,8 @@ package io.trivet.console.probe;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.console.live.Audience;
 import io.trivet.console.live.Traffic;
-import io.trivet.register.host.Timing;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.OperationId;
 import io.trivet.rest.port.Cluster;
 import io.trivet.rest.port.NodeStatus;
 import io.vertx.core.Vertx;
@@ -27,7 +27,7 @@ public final class Crew {
     private final Supplier<String> ownUrl;
     private final Audience audience;
     private final Traffic traffic;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Optional<String> token;
     private final SplittableRandom random;
     private final Strip strip = new Strip();
@@ -43,7 +43,7 @@ public final class Crew {
             Supplier<String> ownUrl,
             Audience audience,
             Traffic traffic,
-            Timing timing,
+            Scheduler timing,
             Optional<String> token) {
         this.vertx = vertx;
         this.cluster = cluster;
@@ -52,7 +52,7 @@ public final class Crew {
         this.traffic = traffic;
         this.timing = timing;
         this.token = token;
-        this.random = new SplittableRandom(timing.wallClock());
+        this.random = new SplittableRandom(timing.wallClockMillis());
         this.hand = new SecondHand(timing, strip::skip, this::second);
     }
 
@@ -78,7 +78,7 @@ public final class Crew {
     }
 
     private JsonObject numbered() {
-        return new JsonObject().put("n", strip.number()).put("at", timing.wallClock());
+        return new JsonObject().put("n", strip.number()).put("at", timing.wallClockMillis());
     }
 
     /** A client for each node that is up; those of nodes that the cluster has given up go. */
@@ -129,7 +129,7 @@ public final class Crew {
     }
 
     private OperationId id() {
-        return OperationId.of(timing.wallClock(), random.nextLong(), random.nextLong());
+        return OperationId.of(timing.wallClockMillis(), random.nextLong(), random.nextLong());
     }
 
     /** Closing the connections fails what is under way, whose outcome nobody asks for any more. */

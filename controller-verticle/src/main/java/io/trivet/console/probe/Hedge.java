@@ -1,7 +1,7 @@
 package io.trivet.console.probe;
 
 import io.trivet.console.probe.Caller.Said;
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Iterator;
@@ -16,19 +16,19 @@ final class Hedge {
     private static final long SILENT = 300;
 
     private final Doors doors;
-    private final Timing timing;
+    private final Scheduler timing;
     private final Notes notes;
     private final Function<Door, Future<Said>> call;
     private final Iterator<Door> left;
     private final Promise<Answer> answer = Promise.promise();
     private int waiting;
 
-    Hedge(Doors doors, Timing timing, Notes notes, Function<Door, Future<Said>> call) {
+    Hedge(Doors doors, Scheduler timing, Notes notes, Function<Door, Future<Said>> call) {
         this.doors = doors;
         this.timing = timing;
         this.notes = notes;
         this.call = call;
-        List<Door> order = doors.inOrder(timing.now());
+        List<Door> order = doors.inOrder(timing.nowMillis());
         this.left = order.iterator();
     }
 
@@ -54,8 +54,8 @@ final class Hedge {
 
     private void ask(Door door) {
         waiting++;
-        Timing.Cancellable impatience = timing.after(SILENT, () -> {
-            doors.avoid(door, timing.now());
+        Scheduler.Cancellable impatience = timing.schedule(SILENT, () -> {
+            doors.avoid(door, timing.nowMillis());
             next();
         });
         call.apply(door).onComplete(said -> {
@@ -68,7 +68,7 @@ final class Hedge {
             if (said.succeeded()) {
                 notes.error();
             } else {
-                doors.avoid(door, timing.now());
+                doors.avoid(door, timing.nowMillis());
             }
             next();
         });

@@ -1,6 +1,6 @@
 package io.trivet.console.probe;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.function.IntConsumer;
 
 /**
@@ -13,14 +13,14 @@ final class SecondHand {
     /** A beat that comes so much later: this process was frozen, or got no processor. */
     private static final long STANDSTILL = 400;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final IntConsumer missed;
     private final Second second;
     private long due;
     private long latest;
     private boolean stopped;
 
-    SecondHand(Timing timing, IntConsumer missed, Second second) {
+    SecondHand(Scheduler timing, IntConsumer missed, Second second) {
         this.timing = timing;
         this.missed = missed;
         this.second = second;
@@ -33,7 +33,7 @@ final class SecondHand {
     }
 
     void start() {
-        due = timing.now() + SECOND;
+        due = timing.nowMillis() + SECOND;
         beat();
     }
 
@@ -42,20 +42,20 @@ final class SecondHand {
     }
 
     private void beat() {
-        long next = Math.min(due, timing.now() + BEAT);
-        timing.after(Math.max(1, next - timing.now()), () -> tick(next));
+        long next = Math.min(due, timing.nowMillis() + BEAT);
+        timing.schedule(Math.max(1, next - timing.nowMillis()), () -> tick(next));
     }
 
     private void tick(long expected) {
         if (stopped) {
             return;
         }
-        latest = Math.max(latest, timing.now() - expected);
-        if (timing.now() < due) {
+        latest = Math.max(latest, timing.nowMillis() - expected);
+        if (timing.nowMillis() < due) {
             beat();
             return;
         }
-        long late = (timing.now() - due) / SECOND;
+        long late = (timing.nowMillis() - due) / SECOND;
         due += SECOND * (late + 1);
         boolean whole = latest < STANDSTILL;
         latest = 0;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.console.probe.Caller.Said;
-import io.trivet.register.Fakes.HandTiming;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class HedgeTest {
     private static final long LONGER_THAN_A_MOMENT = 301;
 
-    private final HandTiming timing = new HandTiming();
+    private final ManualScheduler timing = new ManualScheduler();
     private final Notes notes = new Notes();
     private final Doors doors =
             new Doors(() -> List.of(new Door("w1", "a"), new Door("w2", "b"), new Door("w3", "c")), "w2");
@@ -36,7 +36,7 @@ final class HedgeTest {
     void asksTheOwnNodeFirstAndNobodyElseWhileItAnswers() {
         Future<Hedge.Answer> answer = run();
         answers.get(0).complete(new Said(true, "1"));
-        timing.pass(LONGER_THAN_A_MOMENT);
+        timing.advance(LONGER_THAN_A_MOMENT);
         assertEquals("w2", answer.result().door().name());
         assertEquals(List.of("w2"), asked);
     }
@@ -44,7 +44,7 @@ final class HedgeTest {
     @Test
     void asksTheNextTooWhenTheFirstIsSilentAndTakesWhoeverAnswersFirst() {
         Future<Hedge.Answer> answer = run();
-        timing.pass(LONGER_THAN_A_MOMENT);
+        timing.advance(LONGER_THAN_A_MOMENT);
         assertEquals(List.of("w2", "w3"), asked);
         answers.get(0).complete(new Said(true, "1"));
         assertEquals("w2", answer.result().door().name());
@@ -54,7 +54,7 @@ final class HedgeTest {
     @Test
     void leavesASilentNodeAloneForAWhile() {
         run();
-        timing.pass(LONGER_THAN_A_MOMENT);
+        timing.advance(LONGER_THAN_A_MOMENT);
         answers.get(1).complete(new Said(true, "1"));
         asked.clear();
         run();

@@ -2,9 +2,9 @@ package io.trivet.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.core.data.OperationId;
 import io.trivet.deploy.local.Ports;
 import io.trivet.postgres.Trees;
-import io.trivet.register.row.OperationId;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,10 +1,9 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
 import io.trivet.deploy.walk.Http.Answer;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Stamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -82,18 +81,23 @@ final class ChaosClient {
         String key = keys.get(dice.nextInt(dice.nextInt(2) == 0 ? HOT : keys.size()));
         int draw = dice.nextInt(100);
         if (draw < (faithful ? 70 : 40)) {
-            return client.perform(key, new Action.Get(), Condition.NONE).onSuccess(ending -> learn(key, ending));
+            return client.perform(key, new io.trivet.core.data.Operation.Action.Get(), Precondition.NONE)
+                    .onSuccess(ending -> learn(key, ending));
         }
         if (draw < (faithful ? 75 : 50)) {
-            return client.perform(key, put(), Condition.NONE);
+            return client.perform(key, put(), Precondition.NONE);
         }
         if (draw < (faithful ? 85 : 75)) {
-            return client.perform(key, dice.nextInt(8) == 0 ? new Action.Delete() : put(), asLastSeen(key));
+            return client.perform(
+                    key,
+                    dice.nextInt(8) == 0 ? new io.trivet.core.data.Operation.Action.Delete() : put(),
+                    asLastSeen(key));
         }
         if (draw < 97) {
-            return client.perform(key, new Action.Increment(1 + dice.nextInt(3)), Condition.NONE);
+            return client.perform(
+                    key, new io.trivet.core.data.Operation.Action.Increment(1 + dice.nextInt(3)), Precondition.NONE);
         }
-        return client.perform(key, new Action.Delete(), Condition.NONE);
+        return client.perform(key, new io.trivet.core.data.Operation.Action.Delete(), Precondition.NONE);
     }
 
     private void learn(String key, Operation.Ending ending) {
@@ -103,12 +107,15 @@ final class ChaosClient {
         }
     }
 
-    private Condition asLastSeen(String key) {
-        return stamps.containsKey(key) ? Condition.ifMatch(stamps.get(key)) : Condition.ifAbsent();
+    private Precondition asLastSeen(String key) {
+        return stamps.containsKey(key) ? Precondition.ifMatch(stamps.get(key)) : Precondition.ifAbsent();
     }
 
     /** Numbers far apart, so that what is counted up from one is not the next. */
-    private Action put() {
-        return new Action.Put(Bytes.utf8(Long.toString(numbers.getAsLong() * 1_000_000)), "text/plain", Action.FOREVER);
+    private io.trivet.core.data.Operation.Action put() {
+        return new io.trivet.core.data.Operation.Action.Put(
+                Bytes.utf8(Long.toString(numbers.getAsLong() * 1_000_000)),
+                "text/plain",
+                io.trivet.core.data.Operation.Action.NO_TTL);
     }
 }

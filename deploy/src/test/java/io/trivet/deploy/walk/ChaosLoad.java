@@ -1,8 +1,7 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Precondition;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +90,7 @@ final class ChaosLoad {
                         keys.size(),
                         ports.size(),
                         i -> new Client(patient.at(ports.at(i)))
-                                .perform(keys.get(i), put("in the end " + i), Condition.NONE)
+                                .perform(keys.get(i), put("in the end " + i), Precondition.NONE)
                                 .map(ending -> {
                                     if (ending.kind() != Operation.Kind.DONE) {
                                         throw new Violation("Key %s: cannot be written in the end.", keys.get(i));
@@ -100,8 +99,9 @@ final class ChaosLoad {
                                 }))));
     }
 
-    private static Action put(String value) {
-        return new Action.Put(Bytes.utf8(value), "text/plain", Action.FOREVER);
+    private static io.trivet.core.data.Operation.Action put(String value) {
+        return new io.trivet.core.data.Operation.Action.Put(
+                Bytes.utf8(value), "text/plain", io.trivet.core.data.Operation.Action.NO_TTL);
     }
 
     /** Every key once more, so that what has been acknowledged and is gone is seen. Returns what there is. */
@@ -114,7 +114,7 @@ final class ChaosLoad {
                         keys.size(),
                         ports.size(),
                         i -> new Client(patient.at(ports.at(i)))
-                                .perform(keys.get(i), new Action.Get(), Condition.NONE)
+                                .perform(keys.get(i), new io.trivet.core.data.Operation.Action.Get(), Precondition.NONE)
                                 .map(ending -> {
                                     if (ending.kind() != Operation.Kind.DONE) {
                                         throw new Violation("Key %s: cannot be read in the end.", keys.get(i));

@@ -1,25 +1,25 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.deploy.walk.History.Seen;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Operation.Ending;
 import io.trivet.deploy.walk.Operation.Kind;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Reads and writes keys, records that, and holds every answer against the key's history. */
 final class Client {
-    private static final Action GET = new Action.Get();
-    private static final Action INCREMENT = new Action.Increment(1);
+    private static final Operation.Action GET = new Operation.Action.Get();
+    private static final Operation.Action INCREMENT = new Operation.Action.Increment(1);
 
-    private final Operation.Sender sender;
+    private final io.trivet.deploy.walk.Operation.Sender sender;
 
-    Client(Operation.Sender sender) {
+    Client(io.trivet.deploy.walk.Operation.Sender sender) {
         this.sender = sender;
     }
 
@@ -27,7 +27,7 @@ final class Client {
     Future<Optional<Answer>> read(History history) {
         long known = history.newest();
         long begun = System.nanoTime();
-        return run(history, GET, Condition.NONE).map(ending -> {
+        return run(history, GET, Precondition.NONE).map(ending -> {
             if (ending.kind() != Kind.DONE) {
                 return Optional.empty();
             }
@@ -50,16 +50,20 @@ final class Client {
                         "Key %s: expected a Trivet-Version through %s, found none.", history.key(), ending.through()));
     }
 
-    Future<Kind> put(History history, String value, Condition condition) {
-        return write(history, new Action.Put(Bytes.utf8(value), "text/plain", Action.FOREVER), condition, value);
+    Future<Kind> put(History history, String value, Precondition condition) {
+        return write(
+                history,
+                new Operation.Action.Put(Bytes.utf8(value), "text/plain", Operation.Action.NO_TTL),
+                condition,
+                value);
     }
 
     /** Counts one up. Version and value are the same number for ever, when nobody does anything else to the key. */
     Future<Kind> increment(History history) {
-        return write(history, INCREMENT, Condition.NONE, "");
+        return write(history, INCREMENT, Precondition.NONE, "");
     }
 
-    private Future<Kind> write(History history, Action action, Condition condition, String value) {
+    private Future<Kind> write(History history, Operation.Action action, Precondition condition, String value) {
         long known = history.newest();
         history.begin();
         long begun = System.nanoTime();
@@ -77,16 +81,16 @@ final class Client {
         });
     }
 
-    private Future<Ending> run(History history, Action action, Condition condition) {
+    private Future<Ending> run(History history, Operation.Action action, Precondition condition) {
         return perform(history.key(), action, condition);
     }
 
     /** Anything, recorded and not judged. */
-    Future<Ending> perform(String key, Action action, Condition condition) {
+    Future<Ending> perform(String key, Operation.Action action, Precondition condition) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         OperationId id = OperationId.of(System.currentTimeMillis(), random.nextLong(), random.nextLong());
         Recording.Begun call = sender.clerk().recording().begin(key, id, action, condition);
-        return new Operation(sender, Wire.request(key, id, action, condition))
+        return new io.trivet.deploy.walk.Operation(sender, Wire.request(key, id, action, condition))
                 .run()
                 .map(ending -> {
                     call.end(Wire.result(action, ending));

@@ -3,8 +3,8 @@ package io.trivet.deploy.walk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.KeyState;
 import io.trivet.deploy.strip.Connections;
-import io.trivet.register.row.Content;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -233,7 +233,7 @@ final class Crowd {
                 .compose(request -> {
                     long begun = System.nanoTime();
                     request.putHeader("Content-Type", TYPE + number).exceptionHandler(alsoFailsTheResponse -> {});
-                    if (body.length() > Content.LARGE) {
+                    if (body.length() > KeyState.Content.LARGE_BYTES) {
                         // As curl does. Sending refused content would take the processor time that the nodes need.
                         request.putHeader("Expect", "100-continue").putHeader("Content-Length", "" + body.length());
                         request.continueHandler(go -> request.end(body)).writeHead();

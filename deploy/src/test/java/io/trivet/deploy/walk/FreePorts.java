@@ -1,5 +1,6 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.deploy.local.Ports;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -28,7 +29,7 @@ final class FreePorts {
                     .flatMapToInt(part -> IntStream.range(0, controllers)
                             .map(each -> port + part + each * BETWEEN_CONTROLLERS)
                             .flatMap(from -> IntStream.rangeClosed(from, from + MOST_WORKERS)))
-                    .allMatch(io.trivet.deploy.local.Ports::isFree)) {
+                    .allMatch(Ports::isFree)) {
                 return port;
             }
         }

@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Precondition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -98,10 +98,10 @@ final class LoadClient {
         }
         String value = name + " number " + writes;
         if (random.nextInt(UNCONDITIONALLY) == 0) {
-            return client.put(history, value, Condition.NONE);
+            return client.put(history, value, Precondition.NONE);
         }
         return client.put(
-                history, value, Wire.stamp(read).map(Condition::ifMatch).orElse(Condition.ifAbsent()));
+                history, value, Wire.stamp(read).map(Precondition::ifMatch).orElse(Precondition.ifAbsent()));
     }
 
     // ---------------------------------------------------------------- figures

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /** A deliberate mistake in a rule on which safety rests, which the judgement on a real cluster has to notice. */
 record Mutation(String name, String text, Patch patch) {
-    private static final String RULES = "io/trivet/register/host/Rules.java";
+    private static final String RULES = "io/trivet/core/consensus/protocol/Rules.java";
 
     static final List<Mutation> ALL = List.of(
             rule(

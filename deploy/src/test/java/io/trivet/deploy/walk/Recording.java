@@ -1,10 +1,11 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.simulation.history.Call;
+import io.trivet.simulation.history.History;
 import io.trivet.simulation.history.Limits;
 import io.trivet.simulation.history.Linearizability;
 import io.trivet.simulation.history.Result;
@@ -26,7 +27,7 @@ import java.util.function.LongSupplier;
 final class Recording {
     private static final Limits LIMITS = Limits.DEFAULT.in(TimeUnit.NANOSECONDS);
 
-    private final io.trivet.simulation.history.History calls = new io.trivet.simulation.history.History();
+    private final History calls = new History();
     private final LongSupplier clock;
     private final long origin;
 
@@ -58,7 +59,7 @@ final class Recording {
     }
 
     /** To be called before anything is sent. */
-    Begun begin(String key, OperationId id, Action action, Condition condition) {
+    Begun begin(String key, OperationId id, Operation.Action action, Precondition condition) {
         return new Begun(calls.begin(Bytes.utf8(key), id, action, condition, now()));
     }
 

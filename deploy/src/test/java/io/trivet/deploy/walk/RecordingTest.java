@@ -3,15 +3,15 @@ package io.trivet.deploy.walk;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Operation.Ending;
 import io.trivet.deploy.walk.Operation.Kind;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Stamp;
 import io.trivet.rest.data.Etags;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,15 +21,15 @@ import org.junit.jupiter.api.Test;
 /** What a client of a faulty cluster would be told is found, and nothing else. */
 class RecordingTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final Action INCREMENT = new Action.Increment(1);
-    private static final Action GET = new Action.Get();
+    private static final Operation.Action INCREMENT = new Operation.Action.Increment(1);
+    private static final Operation.Action GET = new Operation.Action.Get();
     private static final Node W1 = new Node("w1", 8001);
 
     private final AtomicLong clock = new AtomicLong();
     private final Recording recording = new Recording(clock::incrementAndGet);
 
-    private static Action put(String value) {
-        return new Action.Put(Bytes.utf8(value), "text/plain", Action.FOREVER);
+    private static Operation.Action put(String value) {
+        return new Operation.Action.Put(Bytes.utf8(value), "text/plain", Operation.Action.NO_TTL);
     }
 
     private static Stamp stamp(long version) {
@@ -48,16 +48,16 @@ class RecordingTest {
                 W1);
     }
 
-    private Recording.Begun begin(Action action, Condition condition) {
+    private Recording.Begun begin(Operation.Action action, Precondition condition) {
         return recording.begin("plum", OperationId.of(clock.get(), 0, 0), action, condition);
     }
 
-    private void call(Action action, Condition condition, Ending ending) {
+    private void call(Operation.Action action, Precondition condition, Ending ending) {
         begin(action, condition).end(Wire.result(action, ending));
     }
 
-    private void call(Action action, int status, long version, String content) {
-        call(action, Condition.NONE, answered(Kind.DONE, status, version, content));
+    private void call(Operation.Action action, int status, long version, String content) {
+        call(action, Precondition.NONE, answered(Kind.DONE, status, version, content));
     }
 
     private void mustBeRight(int unknown) {
@@ -74,10 +74,10 @@ class RecordingTest {
     @Test
     void takesWhatFits() {
         call(GET, 404, 0, "");
-        call(put("a"), Condition.ifAbsent(), answered(Kind.DONE, 201, 1, ""));
-        call(put("b"), Condition.ifMatch(stamp(7)), answered(Kind.DECLINED, 412, 1, ""));
-        call(put("c"), Condition.ifMatch(stamp(1)), answered(Kind.DONE, 200, 2, ""));
-        call(put("d"), Condition.NONE, answered(Kind.NOT_DONE, 503, 0, ""));
+        call(put("a"), Precondition.ifAbsent(), answered(Kind.DONE, 201, 1, ""));
+        call(put("b"), Precondition.ifMatch(stamp(7)), answered(Kind.DECLINED, 412, 1, ""));
+        call(put("c"), Precondition.ifMatch(stamp(1)), answered(Kind.DONE, 200, 2, ""));
+        call(put("d"), Precondition.NONE, answered(Kind.NOT_DONE, 503, 0, ""));
         call(GET, 200, 2, "c");
         mustBeRight(0);
     }
@@ -93,7 +93,7 @@ class RecordingTest {
     @Test
     void takesAnOldValueThatWasAskedForBeforeTheNewOneWasWritten() {
         call(put("a"), 201, 1, "");
-        Recording.Begun read = begin(GET, Condition.NONE);
+        Recording.Begun read = begin(GET, Precondition.NONE);
         call(put("b"), 200, 2, "");
         read.end(Wire.result(GET, answered(Kind.DONE, 200, 1, "a")));
         mustBeRight(0);
@@ -125,8 +125,8 @@ class RecordingTest {
     @Test
     void takesAnIncrementOfUnknownOutcomeOnceOrNever() {
         call(INCREMENT, 201, 1, "1");
-        call(INCREMENT, Condition.NONE, answered(Kind.UNKNOWN, 504, 0, ""));
-        begin(INCREMENT, Condition.NONE);
+        call(INCREMENT, Precondition.NONE, answered(Kind.UNKNOWN, 504, 0, ""));
+        begin(INCREMENT, Precondition.NONE);
         call(GET, 200, 1, "1");
         call(GET, 200, 3, "3");
         mustBeRight(2);
@@ -137,7 +137,7 @@ class RecordingTest {
     @Test
     void findsAWriteThatWasAnsweredAsNotDone() {
         call(put("a"), 201, 1, "");
-        call(put("b"), Condition.NONE, answered(Kind.NOT_DONE, 503, 0, ""));
+        call(put("b"), Precondition.NONE, answered(Kind.NOT_DONE, 503, 0, ""));
         call(GET, 200, 2, "b");
         mustBeWrong();
     }

@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.register.row.Condition;
+import io.trivet.core.data.Precondition;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class Stock {
     private Future<?> write(int i) {
         History history = keys.get(i);
         String value = "generation %d of %d".formatted(generation, i) + " and so on".repeat(i % WORDS);
-        return client(i).put(history, value, Condition.NONE).map(kind -> {
+        return client(i).put(history, value, Precondition.NONE).map(kind -> {
             if (kind != Operation.Kind.DONE) {
                 throw new Violation(
                         "Key %s: expected to be written, first through %s, but found it %s; answers: %s",

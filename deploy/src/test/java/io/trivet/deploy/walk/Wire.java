@@ -1,15 +1,15 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.WriteReply;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Http.Request;
 import io.trivet.deploy.walk.Operation.Ending;
-import io.trivet.register.row.Action;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Condition;
-import io.trivet.register.row.Condition.Match;
-import io.trivet.register.row.OperationId;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Stamp;
 import io.trivet.rest.data.Etags;
 import io.trivet.simulation.history.Result;
 import io.vertx.core.http.HttpMethod;
@@ -35,22 +35,22 @@ final class Wire {
 
     // ---------------------------------------------------------------- asked
 
-    static Request request(String key, OperationId id, Action action, Condition condition) {
-        if (action instanceof Action.Get) {
+    static Request request(String key, OperationId id, Operation.Action action, Precondition condition) {
+        if (action instanceof Operation.Action.Get) {
             return Request.get(path(key));
         }
         Map<String, String> fields = new HashMap<>();
         fields.put("Idempotency-Key", id.toString());
         field(condition.ifMatch()).ifPresent(text -> fields.put("If-Match", text));
         field(condition.ifNoneMatch()).ifPresent(text -> fields.put("If-None-Match", text));
-        if (action instanceof Action.Increment increment) {
-            return new Request(HttpMethod.POST, path(key) + "?increment=" + increment.by(), fields, "");
+        if (action instanceof Operation.Action.Increment increment) {
+            return new Request(HttpMethod.POST, path(key) + "?increment=" + increment.delta(), fields, "");
         }
-        if (action instanceof Action.Put put && put.ttl() == Action.FOREVER) {
-            fields.put("Content-Type", put.type());
+        if (action instanceof Operation.Action.Put put && put.ttlMillis() == Operation.Action.NO_TTL) {
+            fields.put("Content-Type", put.mediaType());
             return new Request(HttpMethod.PUT, path(key), fields, put.value().text());
         }
-        if (action instanceof Action.Delete) {
+        if (action instanceof Operation.Action.Delete) {
             return new Request(HttpMethod.DELETE, path(key), fields, "");
         }
         throw new IllegalArgumentException("no client sends " + action);
@@ -69,13 +69,13 @@ final class Wire {
         return answer.etag().flatMap(text -> Etags.stamp(text.substring(1, text.length() - 1)));
     }
 
-    static Result result(Action action, Ending ending) {
+    static Result result(Operation.Action action, Ending ending) {
         Answer answer = ending.answer();
         return switch (ending.kind()) {
             case UNKNOWN -> Result.UNKNOWN;
             case NOT_DONE -> Result.FAILED;
             case DECLINED -> wrote(decline(answer), answer, 0);
-            case DONE -> action instanceof Action.Get ? read(answer) : done(action, answer);
+            case DONE -> action instanceof Operation.Action.Get ? read(answer) : done(action, answer);
         };
     }
 
@@ -85,24 +85,29 @@ final class Wire {
                 : Result.seen(Bytes.utf8(answer.content()), stamp(answer).orElse(Stamp.NONE), version(answer));
     }
 
-    private static Result done(Action action, Answer answer) {
-        long number = action instanceof Action.Increment ? Long.parseLong(answer.content()) : 0;
-        return action instanceof Action.Delete
-                ? Result.wrote(Reply.Kind.DELETED, Stamp.NONE, 0, 0)
-                : wrote(answer.status() == CREATED ? Reply.Kind.CREATED : Reply.Kind.REPLACED, answer, number);
+    private static Result done(Operation.Action action, Answer answer) {
+        long number = action instanceof Operation.Action.Increment ? Long.parseLong(answer.content()) : 0;
+        return action instanceof Operation.Action.Delete
+                ? Result.wrote(WriteReply.Kind.DELETED, Stamp.NONE, 0, 0)
+                : wrote(
+                        answer.status() == CREATED ? WriteReply.Kind.CREATED : WriteReply.Kind.REPLACED,
+                        answer,
+                        number);
     }
 
-    private static Reply.Kind decline(Answer answer) {
+    private static WriteReply.Kind decline(Answer answer) {
         if (answer.status() == NOT_FOUND) {
-            return Reply.Kind.ABSENT;
+            return WriteReply.Kind.ABSENT;
         }
         if (answer.status() != CONFLICT) {
-            return Reply.Kind.PRECONDITION_FAILED;
+            return WriteReply.Kind.PRECONDITION_FAILED;
         }
-        return answer.content().contains("not-a-number") ? Reply.Kind.NOT_A_NUMBER : Reply.Kind.VERSION_CONFLICT;
+        return answer.content().contains("not-a-number")
+                ? WriteReply.Kind.NOT_A_NUMBER
+                : WriteReply.Kind.VERSION_CONFLICT;
     }
 
-    private static Result wrote(Reply.Kind kind, Answer answer, long number) {
+    private static Result wrote(WriteReply.Kind kind, Answer answer, long number) {
         return Result.wrote(kind, stamp(answer).orElse(Stamp.NONE), version(answer), number);
     }
 

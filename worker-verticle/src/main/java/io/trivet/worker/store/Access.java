@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
 
@@ -9,4 +9,4 @@ import io.vertx.pgclient.PgConnectOptions;
  *
  * @param timing of the event loop on which it is used: connections belong to that one
  */
-public record Access(Vertx vertx, PgConnectOptions server, StoreSettings settings, Timing timing) {}
+public record Access(Vertx vertx, PgConnectOptions server, StoreSettings settings, Scheduler timing) {}

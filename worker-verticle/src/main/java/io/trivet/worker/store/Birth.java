@@ -2,7 +2,7 @@ package io.trivet.worker.store;
 
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.ClusterMapCodec;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
@@ -93,8 +93,8 @@ final class Birth {
         return beats;
     }
 
-    private static Map<UUID, Life> seen(RowSet<Row> found) {
-        Map<UUID, Life> seen = new HashMap<>();
+    private static Map<UUID, DatabaseLineage> seen(RowSet<Row> found) {
+        Map<UUID, DatabaseLineage> seen = new HashMap<>();
         found.forEach(row -> seen.put(row.getUUID("identity"), LifeQuery.life(row)));
         return seen;
     }

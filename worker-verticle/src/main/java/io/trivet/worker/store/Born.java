@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.UUID;
  * @param map the newest chosen map that it has seen
  * @param seen the furthest life that it has seen of each identity
  */
-public record Born(Life life, List<Long> beats, Optional<ClusterMap> map, Map<UUID, Life> seen) {
+public record Born(DatabaseLineage life, List<Long> beats, Optional<ClusterMap> map, Map<UUID, DatabaseLineage> seen) {
     public Born {
         beats = List.copyOf(beats);
         seen = Map.copyOf(seen);

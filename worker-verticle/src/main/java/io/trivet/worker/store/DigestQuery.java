@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.RowDigest;
+import io.trivet.core.data.RowDigest;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;

@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.PreparedStatement;
@@ -33,11 +33,11 @@ final class LaneConnector {
 
     private final Access access;
     private final int lane;
-    private final Life known;
+    private final DatabaseLineage known;
     private final List<PgConnection> opened = new ArrayList<>();
     private boolean givenUp;
 
-    LaneConnector(Access access, int lane, Life known) {
+    LaneConnector(Access access, int lane, DatabaseLineage known) {
         this.access = access;
         this.lane = lane;
         this.known = known;
@@ -46,7 +46,7 @@ final class LaneConnector {
     /** All that a store is made of. */
     record Connected(
             Fence fence,
-            Life found,
+            DatabaseLineage found,
             List<PgConnection> connections,
             Map<String, PreparedStatement> commits,
             Map<String, PreparedStatement> rows,
@@ -83,7 +83,7 @@ final class LaneConnector {
         });
     }
 
-    private Future<Connected> prepare(PgConnection commits, Fence fence, Life found) {
+    private Future<Connected> prepare(PgConnection commits, Fence fence, DatabaseLineage found) {
         Future<Map<String, PreparedStatement>> forCommits = Connections.prepare(commits, OF_COMMITS);
         Future<Map<String, PreparedStatement>> forRows = open(Labels.reads(lane), Queries.OF_ROWS.size())
                 .compose(connection -> Connections.prepare(connection, Queries.OF_ROWS));

@@ -1,7 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.Life;
-import io.trivet.register.Testimony;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.StoreFailure.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -18,7 +17,7 @@ final class LifeQuery {
 
     private LifeQuery() {}
 
-    static Future<Life> life(PgConnection connection) {
+    static Future<DatabaseLineage> life(PgConnection connection) {
         return connection
                 .query(SQL)
                 .execute()
@@ -26,8 +25,8 @@ final class LifeQuery {
                 .recover(cause -> Future.failedFuture(Failures.of(cause)));
     }
 
-    static Life life(Row found) {
-        return new Life(
+    static DatabaseLineage life(Row found) {
+        return new DatabaseLineage(
                 found.getUUID("identity"),
                 found.getLong("incarnation"),
                 found.getLong("nonce"),
@@ -36,20 +35,20 @@ final class LifeQuery {
     }
 
     /** Fails unless this is still the database that this process was started over. */
-    static Future<Life> own(PgConnection connection, Life known) {
+    static Future<DatabaseLineage> own(PgConnection connection, DatabaseLineage known) {
         return life(connection).compose(found -> doubt(known, found));
     }
 
-    private static Future<Life> doubt(Life known, Life found) {
+    private static Future<DatabaseLineage> doubt(DatabaseLineage known, DatabaseLineage found) {
         if (!found.identity().equals(known.identity())) {
             return notOurs("its database was replaced by that of another worker");
         }
-        return Testimony.doubtOnReconnect(known, found)
+        return DatabaseLineage.checkOnReconnect(known, found)
                 .map(LifeQuery::notOurs)
                 .orElseGet(() -> Future.succeededFuture(found));
     }
 
-    private static Future<Life> notOurs(String why) {
+    private static Future<DatabaseLineage> notOurs(String why) {
         return Future.failedFuture(new StoreFailure(Kind.NOT_OURS, why));
     }
 }

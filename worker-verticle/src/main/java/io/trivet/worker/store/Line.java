@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -15,7 +15,7 @@ import java.util.function.ToIntFunction;
  * carries all that wait, up to a bound; so each is answered by a query begun after it was asked.
  */
 final class Line<Q, A> {
-    private final Timing timing;
+    private final Scheduler timing;
     private final Pace pace;
     private final int most;
     private final ToIntFunction<Q> weight;
@@ -35,7 +35,7 @@ final class Line<Q, A> {
      * @param query answers questions, each by one answer, in their order
      */
     Line(
-            Timing timing,
+            Scheduler timing,
             Pace pace,
             int most,
             ToIntFunction<Q> weight,
@@ -65,7 +65,7 @@ final class Line<Q, A> {
         those.add(new Waiting<>(question, promise));
         if (!flushing && asked.isEmpty()) {
             flushing = true;
-            timing.endOfTurn(this::flush);
+            timing.runAtEndOfTurn(this::flush);
         }
         return promise.future();
     }

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.bus.Response;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;

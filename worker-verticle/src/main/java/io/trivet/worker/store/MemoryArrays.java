@@ -2,8 +2,8 @@ package io.trivet.worker.store;
 
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.host.Store.Durable;
-import io.trivet.register.row.Ballot;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.data.Ballot;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
 import java.util.Arrays;
@@ -45,7 +45,7 @@ final class MemoryArrays {
     }
 
     private void set(int at, int partition, Partitions.Memory memory) {
-        Durable durable = memory.durable();
+        AcceptorState durable = memory.durable();
         partitions[at] = partition;
         fills[at] = memory.fill();
         promised[at] = durable.promised().bits();
@@ -71,7 +71,7 @@ final class MemoryArrays {
     static Partitions.Memory memory(Row found, int from) {
         Optional<PartitionConfig> config = Optional.ofNullable(found.getInteger(from + 3))
                 .map(epoch -> new PartitionConfig(epoch, workers(found, from + 4), workers(found, from + 5)));
-        Durable durable = new Durable(new Ballot(found.getLong(from + 1)), found.getLong(from + 2), config);
+        AcceptorState durable = new AcceptorState(new Ballot(found.getLong(from + 1)), found.getLong(from + 2), config);
         return new Partitions.Memory(durable, found.getInteger(from));
     }
 

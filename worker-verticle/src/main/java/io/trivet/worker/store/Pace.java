@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,7 +17,7 @@ final class Pace {
     /** Rounds up: what takes less than a millisecond is not free, and timers know nothing shorter. */
     private static final long ALMOST_A_MILLISECOND = 999_999;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final long most;
     private long begun;
     private long apart;
@@ -25,17 +25,17 @@ final class Pace {
     private boolean resting;
 
     /** @param most milliseconds from the beginning of one statement to that of the next, if it is made to wait */
-    Pace(Timing timing, long most) {
+    Pace(Scheduler timing, long most) {
         this.timing = timing;
         this.most = most;
     }
 
     /** Whether the next one may begin now; if not, this is run when it may. */
     boolean mayBegin(Runnable again) {
-        long early = apart == 0 ? 0 : begun + apart - timing.now();
+        long early = apart == 0 ? 0 : begun + apart - timing.nowMillis();
         if (early > 0 && !resting) {
             resting = true;
-            timing.after(early, () -> {
+            timing.schedule(early, () -> {
                 resting = false;
                 again.run();
             });
@@ -44,7 +44,7 @@ final class Pace {
     }
 
     void begins(int questions) {
-        begun = timing.now();
+        begun = timing.nowMillis();
         apart = questions < BUSY ? 0 : Math.min(most, TIMES_WHAT_IT_TAKES * took);
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Bytes;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Keys and stamps in key order, one page in a query. */
-final class PageQuery implements Query<PageQuery.Wanted, Answer.Page> {
+final class PageQuery implements Query<PageQuery.Wanted, ReplicaResponse.KeyPage> {
     /** @param bucket negative for all */
     record Wanted(int partition, int bucket, Bytes after, int limit) {}
 
@@ -44,12 +44,12 @@ final class PageQuery implements Query<PageQuery.Wanted, Answer.Page> {
     }
 
     @Override
-    public List<Answer.Page> answers(List<Wanted> questions, RowSet<Row> found) {
+    public List<ReplicaResponse.KeyPage> answers(List<Wanted> questions, RowSet<Row> found) {
         int limit = questions.get(0).limit;
-        List<Answer.Stamped> keys = new ArrayList<>(found.size());
+        List<ReplicaResponse.RowSummary> keys = new ArrayList<>(found.size());
         for (Row row : found) {
             if (row.getValue(0) != null && keys.size() < limit) {
-                keys.add(new Answer.Stamped(
+                keys.add(new ReplicaResponse.RowSummary(
                         Rows.bytes(row, 0),
                         Rows.stamp(row, 1),
                         row.getBoolean(3),
@@ -58,6 +58,6 @@ final class PageQuery implements Query<PageQuery.Wanted, Answer.Page> {
                         row.getInteger(6)));
             }
         }
-        return List.of(new Answer.Page(keys, found.size() > limit));
+        return List.of(new ReplicaResponse.KeyPage(keys, found.size() > limit));
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.host.Store.Durable;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -13,12 +13,12 @@ import java.util.function.IntPredicate;
  * <p>A partition is emptied by raising its fill, a number that is part of its rows' keys.
  */
 final class Partitions {
-    static final Memory NONE = new Memory(Durable.NOTHING, 0);
+    static final Memory NONE = new Memory(AcceptorState.INITIAL, 0);
 
     private final Map<Integer, Memory> memories;
 
     /** @param fill the rows of which fill are alive */
-    record Memory(Durable durable, int fill) {}
+    record Memory(AcceptorState durable, int fill) {}
 
     private Partitions(Map<Integer, Memory> memories) {
         this.memories = memories;
@@ -35,12 +35,13 @@ final class Partitions {
     }
 
     /** What this write leaves. */
-    Memory take(Store.Write write) {
+    Memory take(ReplicaStorage.Write write) {
         Memory old = memory(write.partition());
-        if (write.memory().isEmpty() && !write.clear()) {
+        if (write.acceptorState().isEmpty() && !write.clearRows()) {
             return old;
         }
-        Memory taken = new Memory(write.memory().orElse(old.durable()), write.clear() ? old.fill() + 1 : old.fill());
+        Memory taken = new Memory(
+                write.acceptorState().orElse(old.durable()), write.clearRows() ? old.fill() + 1 : old.fill());
         memories.put(write.partition(), taken);
         return taken;
     }

@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.PreparedStatement;
 import io.vertx.sqlclient.Row;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class Pipeline {
     private final Map<String, PreparedStatement> statements;
     private final Fence fence;
-    private final Timing timing;
+    private final Scheduler timing;
     private final int inFlight;
     private final Pace pace;
     private final Silence silence;
@@ -55,7 +55,7 @@ final class Pipeline {
         waiting.add(change);
         if (!flushing && sent.size() < inFlight) {
             flushing = true;
-            timing.endOfTurn(this::flush);
+            timing.runAtEndOfTurn(this::flush);
         }
     }
 

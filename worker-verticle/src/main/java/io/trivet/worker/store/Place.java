@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 
 /** Where a row is, in the order of the table's index. Statements take rows in this order: none wait in a circle. */
 record Place(int partition, int fill, Bytes key) implements Comparable<Place> {

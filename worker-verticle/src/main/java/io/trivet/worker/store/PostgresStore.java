@@ -2,12 +2,11 @@ package io.trivet.worker.store;
 
 import io.trivet.bus.Topics;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.register.Life;
-import io.trivet.register.host.Store;
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.util.Collection;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  * One lane's fenced connections to its worker's PostgreSQL: one that commits, others for queries. After its first
  * failure it is dead for good, and whoever has it connects another.
  */
-public final class PostgresStore implements Store {
+public final class PostgresStore implements ReplicaStorage {
     /** In bytes. A longer key might not fit into the index, and a row that cannot be stored would stop its lane. */
     public static final int LONGEST_KEY = 1_024;
 
@@ -32,7 +31,7 @@ public final class PostgresStore implements Store {
     private final Access access;
     private final int lane;
     private final int lanes;
-    private final Life found;
+    private final DatabaseLineage found;
     private final List<PgConnection> connections;
     private final Fence fence;
     private final Queries queries;
@@ -63,7 +62,7 @@ public final class PostgresStore implements Store {
      * @param lanes of this process: partition {@code p} is of lane {@code p mod lanes}, and -1 of lane 0
      * @param known this process' own start, with the highest beat that it has told anybody
      */
-    public static Future<PostgresStore> connect(Access access, int lane, int lanes, Life known) {
+    public static Future<PostgresStore> connect(Access access, int lane, int lanes, DatabaseLineage known) {
         return new LaneConnector(access, lane, known)
                 .connect()
                 .map(connected -> new PostgresStore(access, lane, lanes, connected));
@@ -72,7 +71,7 @@ public final class PostgresStore implements Store {
     // ---------------------------------------------------------------- facts
 
     /** How far the database had lived when this store had taken its fence. */
-    public Life found() {
+    public DatabaseLineage found() {
         return found;
     }
 
@@ -88,30 +87,30 @@ public final class PostgresStore implements Store {
     // ---------------------------------------------------------------- what changes something
 
     @Override
-    public Future<Committed> commit(Write write) {
+    public Future<CommitResult> commit(Write write) {
         requireOwn(write.partition());
         requireStorable(write);
         return alive(() -> write.removal().isPresent() ? remove(write) : upsert(write));
     }
 
-    private Future<Committed> upsert(Write write) {
+    private Future<CommitResult> upsert(Write write) {
         Optional<Upserts> open = pipeline.last()
                 .filter(Upserts.class::isInstance)
                 .map(Upserts.class::cast)
                 .filter(last -> last.takes(write));
         Upserts upserts = open.orElseGet(() -> new Upserts(partitions, access.settings()));
-        Future<Committed> committed = upserts.add(write);
+        Future<CommitResult> committed = upserts.add(write);
         if (open.isEmpty()) {
             pipeline.add(upserts);
         }
-        if (write.clear()) {
+        if (write.clearRows()) {
             int alive = partitions.memory(write.partition()).fill();
             committed.onSuccess(done -> sweeper.emptied(write.partition(), alive));
         }
         return committed;
     }
 
-    private Future<Committed> remove(Write write) {
+    private Future<CommitResult> remove(Write write) {
         Optional<Removals> open = pipeline.last()
                 .filter(Removals.class::isInstance)
                 .map(Removals.class::cast)
@@ -124,7 +123,7 @@ public final class PostgresStore implements Store {
     }
 
     /** Writes down what this process has seen of the map and of others, if it is newer than what is there. */
-    public Future<Void> remember(Optional<ClusterMap> map, Collection<Life> seen) {
+    public Future<Void> remember(Optional<ClusterMap> map, Collection<DatabaseLineage> seen) {
         return alive(() -> {
             Remember remember = new Remember(map, List.copyOf(seen));
             pipeline.add(remember);
@@ -135,7 +134,7 @@ public final class PostgresStore implements Store {
     // ---------------------------------------------------------------- what does not
 
     @Override
-    public Future<Map<Integer, Durable>> recover() {
+    public Future<Map<Integer, AcceptorState>> recover() {
         return alive(() -> queries.durables(this::isOwn));
     }
 
@@ -152,14 +151,14 @@ public final class PostgresStore implements Store {
     }
 
     @Override
-    public Future<Answer.Page> page(int partition, int bucket, Bytes after, int limit) {
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
         requireOwn(partition);
         int most = Math.max(LEAST_PAGE, limit);
         return alive(() -> queries.page(new PageQuery.Wanted(partition, bucket, after, most)));
     }
 
     @Override
-    public Future<Void> fence() {
+    public Future<Void> checkFence() {
         return alive(queries::fence);
     }
 
@@ -169,13 +168,13 @@ public final class PostgresStore implements Store {
      * just expired is for its leader to say.
      */
     public Future<Listed> list(List<Integer> wanted, Bytes prefix, Bytes after, int limit) {
-        long past = access.timing().wallClock() - CLOCKS_APART;
+        long past = access.timing().wallClockMillis() - CLOCKS_APART;
         return list(new ListQuery.Wanted(wanted, prefix, after, limit, false, LIST_BYTES, past));
     }
 
     /** What is stored here and has not expired, with its values if they are wanted. */
     public Future<Listed> browse(List<Integer> wanted, Bytes after, int limit, boolean values) {
-        long now = access.timing().wallClock();
+        long now = access.timing().wallClockMillis();
         return list(new ListQuery.Wanted(wanted, Bytes.EMPTY, after, limit, values, LIST_BYTES, now));
     }
 
@@ -220,13 +219,14 @@ public final class PostgresStore implements Store {
 
     /** Whatever gets past this can be stored: a row that cannot would stop its lane again and again. */
     private static void requireStorable(Write write) {
-        for (Entry entry : write.rows()) {
+        for (Row.Entry entry : write.rows()) {
             if (entry.key().length() > LONGEST_KEY) {
                 throw new IllegalArgumentException("a key of " + entry.key().length() + " bytes");
             }
         }
-        boolean more =
-                write.clear() || write.memory().isPresent() || !write.rows().isEmpty();
+        boolean more = write.clearRows()
+                || write.acceptorState().isPresent()
+                || !write.rows().isEmpty();
         if (write.removal().isPresent() && more) {
             throw new IllegalArgumentException("a removal is a write of its own");
         }

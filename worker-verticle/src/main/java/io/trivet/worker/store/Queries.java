@@ -1,9 +1,9 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Store.Durable;
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.PreparedStatement;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class Queries {
     private final Line<Integer, Integer> fences;
     private final Line<ReadQuery.Keys, ReadQuery.Found> reads;
     private final Line<Integer, List<Long>> digests;
-    private final Line<PageQuery.Wanted, Answer.Page> pages;
+    private final Line<PageQuery.Wanted, ReplicaResponse.KeyPage> pages;
     private final Line<ListQuery.Wanted, Listed> lists;
     private final Line<Integer, Map<Integer, Partitions.Memory>> recoveries;
 
@@ -106,7 +106,7 @@ final class Queries {
         return digests.ask(partition);
     }
 
-    Future<Answer.Page> page(PageQuery.Wanted wanted) {
+    Future<ReplicaResponse.KeyPage> page(PageQuery.Wanted wanted) {
         return pages.ask(wanted);
     }
 
@@ -115,11 +115,11 @@ final class Queries {
     }
 
     /** What is durable of those partitions that have ever promised or seen a config. */
-    Future<Map<Integer, Durable>> durables(IntPredicate which) {
+    Future<Map<Integer, AcceptorState>> durables(IntPredicate which) {
         return recoveries.ask(FenceQuery.ASKED).map(memories -> {
-            Map<Integer, Durable> durables = new TreeMap<>();
+            Map<Integer, AcceptorState> durables = new TreeMap<>();
             memories.forEach((partition, memory) -> {
-                if (which.test(partition) && !memory.durable().equals(Durable.NOTHING)) {
+                if (which.test(partition) && !memory.durable().equals(AcceptorState.INITIAL)) {
                     durables.put(partition, memory.durable());
                 }
             });

@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.row.Bytes;
+import io.trivet.core.data.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
@@ -25,7 +25,7 @@ final class ReadQuery implements Query<ReadQuery.Keys, ReadQuery.Found> {
     record Keys(int partition, List<Bytes> keys) {}
 
     /** @param later places of keys that have to be asked for again; there is nothing in {@code rows} then */
-    record Found(List<Optional<io.trivet.register.row.Row>> rows, List<Integer> later) {}
+    record Found(List<Optional<io.trivet.core.data.Row>> rows, List<Integer> later) {}
 
     @Override
     public String sql() {
@@ -60,7 +60,7 @@ final class ReadQuery implements Query<ReadQuery.Keys, ReadQuery.Found> {
     public List<Found> answers(List<Keys> questions, RowSet<Row> found) {
         int asked =
                 questions.stream().mapToInt(question -> question.keys.size()).sum();
-        List<Optional<io.trivet.register.row.Row>> rows = new ArrayList<>(Collections.nCopies(asked, Optional.empty()));
+        List<Optional<io.trivet.core.data.Row>> rows = new ArrayList<>(Collections.nCopies(asked, Optional.empty()));
         BitSet later = new BitSet(asked);
         for (Row row : found) {
             int at = row.getInteger(0) - 1;

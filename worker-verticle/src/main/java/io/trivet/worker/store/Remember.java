@@ -2,7 +2,7 @@ package io.trivet.worker.store;
 
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.ClusterMapCodec;
-import io.trivet.register.Life;
+import io.trivet.core.data.DatabaseLineage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -33,11 +33,11 @@ final class Remember implements Change {
             select f.beat from f""";
 
     private final Optional<ClusterMap> map;
-    private final List<Life> seen;
+    private final List<DatabaseLineage> seen;
     private final Promise<Void> done = Promise.promise();
 
     /** @param seen one life of each identity */
-    Remember(Optional<ClusterMap> map, List<Life> seen) {
+    Remember(Optional<ClusterMap> map, List<DatabaseLineage> seen) {
         this.map = map;
         this.seen = seen;
     }
@@ -56,11 +56,11 @@ final class Remember implements Change {
         into.addValue(map.map(ClusterMap::version).orElse(0L))
                 .addValue(map.map(present -> Buffer.buffer(ClusterMapCodec.encode(present)))
                         .orElse(null))
-                .addValue(seen.stream().map(Life::identity).toArray(UUID[]::new))
-                .addValue(seen.stream().map(Life::incarnation).toArray(Long[]::new))
-                .addValue(seen.stream().map(Life::nonce).toArray(Long[]::new))
-                .addValue(seen.stream().map(Life::timeline).toArray(Long[]::new))
-                .addValue(seen.stream().map(Life::beat).toArray(Long[]::new));
+                .addValue(seen.stream().map(DatabaseLineage::identity).toArray(UUID[]::new))
+                .addValue(seen.stream().map(DatabaseLineage::incarnation).toArray(Long[]::new))
+                .addValue(seen.stream().map(DatabaseLineage::nonce).toArray(Long[]::new))
+                .addValue(seen.stream().map(DatabaseLineage::timeline).toArray(Long[]::new))
+                .addValue(seen.stream().map(DatabaseLineage::commitCount).toArray(Long[]::new));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.host.Store.Committed;
-import io.trivet.register.host.Store.Removal;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
+import io.trivet.core.consensus.protocol.ReplicaStorage.Removal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -29,17 +29,17 @@ final class Removals implements Change {
     private final int most;
     private final List<Asked> asked = new ArrayList<>();
 
-    private record Asked(int partition, int fill, Removal removal, Promise<Committed> promise) {}
+    private record Asked(int partition, int fill, Removal removal, Promise<CommitResult> promise) {}
 
     Removals(int most) {
         this.most = most;
     }
 
-    boolean takes(Store.Write write) {
+    boolean takes(ReplicaStorage.Write write) {
         return write.removal().isPresent() && asked.size() < most;
     }
 
-    Future<Committed> add(Store.Write write, int fill) {
+    Future<CommitResult> add(ReplicaStorage.Write write, int fill) {
         Asked one = new Asked(write.partition(), fill, write.removal().orElseThrow(), Promise.promise());
         asked.add(one);
         return one.promise.future();
@@ -65,7 +65,7 @@ final class Removals implements Change {
 
     @Override
     public Runnable committed(RowSet<Row> found) {
-        return () -> asked.forEach(one -> one.promise.complete(new Committed(List.of())));
+        return () -> asked.forEach(one -> one.promise.complete(new CommitResult(List.of())));
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.trivet.worker.store;
 
 import io.trivet.bus.wire.RecentCodec;
-import io.trivet.register.host.RowDigest;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.State;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowDigest;
+import io.trivet.core.data.VectorClock;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Tuple;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +63,7 @@ final class RowArrays {
 
     /** Returns the row's digest. */
     long add(Place place, Row row) {
-        State state = row.state();
+        KeyState state = row.state();
         long digest = RowDigest.of(place.key(), row, Rows.DIGEST_SEED);
         int at = size++;
         partitions[at] = place.partition();
@@ -76,9 +75,9 @@ final class RowArrays {
         etagBallots[at] = state.etag().ballot().bits();
         etagSteps[at] = state.etag().step();
         versions[at] = state.version();
-        expiries[at] = state.expiresAt() == State.NEVER ? null : (Long) state.expiresAt();
+        expiries[at] = state.expiresAt() == KeyState.NEVER ? null : (Long) state.expiresAt();
         writtenAts[at] = state.writtenAt();
-        clocks[at] = state.clock().at(Clock.LOCAL);
+        clocks[at] = state.clock().count(VectorClock.LOCAL);
         otherClocks[at] = Clocks.others(state.clock()).orElse(null);
         recents[at] = Buffer.buffer(RecentCodec.encode(state.recent()));
         digests[at] = digest;
@@ -86,10 +85,10 @@ final class RowArrays {
         return digest;
     }
 
-    private void add(int at, Content content) {
-        if (content instanceof Content.Value value) {
+    private void add(int at, KeyState.Content content) {
+        if (content instanceof KeyState.Content.Value value) {
             values[at] = Buffer.buffer(value.bytes().array());
-            types[at] = Buffer.buffer(value.type().getBytes(StandardCharsets.UTF_8));
+            types[at] = Buffer.buffer(value.mediaType().getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -1,12 +1,11 @@
 package io.trivet.worker.store;
 
 import io.trivet.bus.wire.RecentCodec;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class Rows {
         if (found.getValue(from) == null) {
             return Optional.empty();
         }
-        State state = new State(
+        KeyState state = new KeyState(
                 content(found, from + 5),
                 stamp(found, from + 2),
                 found.getLong(from + 4),
@@ -44,7 +43,7 @@ final class Rows {
     }
 
     static long expiry(io.vertx.sqlclient.Row found, int at) {
-        return Optional.ofNullable(found.getLong(at)).orElse(State.NEVER);
+        return Optional.ofNullable(found.getLong(at)).orElse(KeyState.NEVER);
     }
 
     static Bytes bytes(io.vertx.sqlclient.Row found, int at) {
@@ -55,8 +54,10 @@ final class Rows {
         return found.getBuffer(at).toString(StandardCharsets.UTF_8);
     }
 
-    private static Content content(io.vertx.sqlclient.Row found, int at) {
+    private static KeyState.Content content(io.vertx.sqlclient.Row found, int at) {
         Optional<Buffer> value = Optional.ofNullable(found.getBuffer(at));
-        return value.isEmpty() ? Content.TOMBSTONE : new Content.Value(bytes(found, at), text(found, at + 1));
+        return value.isEmpty()
+                ? KeyState.Content.TOMBSTONE
+                : new KeyState.Content.Value(bytes(found, at), text(found, at + 1));
     }
 }

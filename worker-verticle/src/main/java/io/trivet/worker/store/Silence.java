@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 
 /**
  * Notices that a connection gives no answer any more, as when the network between has swallowed it: nothing fails then.
@@ -9,7 +9,7 @@ import io.trivet.register.host.Timing;
 final class Silence {
     private static final long BETWEEN_LOOKS = 1_000;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final int most;
     private final Runnable tooLong;
     private int underWay;
@@ -17,7 +17,7 @@ final class Silence {
     private boolean looking;
 
     /** @param most looks in a row without an answer, while there is something to be answered */
-    Silence(Timing timing, int most, Runnable tooLong) {
+    Silence(Scheduler timing, int most, Runnable tooLong) {
         this.timing = timing;
         this.most = most;
         this.tooLong = tooLong;
@@ -41,7 +41,7 @@ final class Silence {
     private void look() {
         if (!looking && underWay > 0) {
             looking = true;
-            timing.after(BETWEEN_LOOKS, this::looked);
+            timing.schedule(BETWEEN_LOOKS, this::looked);
         }
     }
 

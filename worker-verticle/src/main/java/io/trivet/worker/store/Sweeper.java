@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 final class Sweeper {
     private static final long BETWEEN_PAGES = 50;
 
-    private final Timing timing;
+    private final Scheduler timing;
     private final int page;
     private final Consumer<Change> pipeline;
     private final TreeMap<Integer, Integer> left;
@@ -17,7 +17,7 @@ final class Sweeper {
     private boolean over;
 
     /** @param emptied partitions that may still hold something, with the fill that is alive in them */
-    Sweeper(Timing timing, int page, Map<Integer, Integer> emptied, Consumer<Change> pipeline) {
+    Sweeper(Scheduler timing, int page, Map<Integer, Integer> emptied, Consumer<Change> pipeline) {
         this.timing = timing;
         this.page = page;
         this.pipeline = pipeline;
@@ -41,7 +41,7 @@ final class Sweeper {
     private void next() {
         if (!sweeping && !over && !left.isEmpty()) {
             sweeping = true;
-            timing.after(BETWEEN_PAGES, this::sweep);
+            timing.schedule(BETWEEN_PAGES, this::sweep);
         }
     }
 

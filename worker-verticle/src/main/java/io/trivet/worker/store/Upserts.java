@@ -1,11 +1,10 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.host.Store.Committed;
-import io.trivet.register.host.Store.Stored;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Stamp;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
+import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Stamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.sqlclient.Row;
@@ -31,7 +30,7 @@ final class Upserts implements Change {
     private final List<Asked> asked = new ArrayList<>();
     private long bytes;
 
-    private record Asked(List<Candidate> rows, Promise<Committed> promise) {}
+    private record Asked(List<Candidate> rows, Promise<CommitResult> promise) {}
 
     Upserts(Partitions partitions, StoreSettings limits) {
         this.partitions = partitions;
@@ -39,19 +38,19 @@ final class Upserts implements Change {
     }
 
     /** Whether this write may share the statement. One that empties a partition comes before all rows of it. */
-    boolean takes(Store.Write write) {
+    boolean takes(ReplicaStorage.Write write) {
         boolean full = rows.size() + write.rows().size() > limits.batchRows() || bytes >= limits.batchBytes();
-        return write.removal().isEmpty() && !full && !(write.clear() && withRows.contains(write.partition()));
+        return write.removal().isEmpty() && !full && !(write.clearRows() && withRows.contains(write.partition()));
     }
 
-    Future<Committed> add(Store.Write write) {
+    Future<CommitResult> add(ReplicaStorage.Write write) {
         int partition = write.partition();
         Partitions.Memory memory = partitions.take(write);
-        if (write.memory().isPresent() || write.clear()) {
+        if (write.acceptorState().isPresent() || write.clearRows()) {
             memories.put(partition, memory);
         }
         List<Candidate> candidates = new ArrayList<>(write.rows().size());
-        for (Entry entry : write.rows()) {
+        for (io.trivet.core.data.Row.Entry entry : write.rows()) {
             withRows.add(partition);
             bytes += Weights.of(entry);
             candidates.add(candidate(new Place(partition, memory.fill(), entry.key()), entry));
@@ -62,7 +61,7 @@ final class Upserts implements Change {
     }
 
     /** Of the rows of one key only that with the highest stamp goes into the statement, which could not take two. */
-    private Candidate candidate(Place place, Entry entry) {
+    private Candidate candidate(Place place, io.trivet.core.data.Row.Entry entry) {
         Candidate fresh = new Candidate(entry.row());
         Candidate present = rows.get(place);
         if (present == null) {
@@ -103,7 +102,7 @@ final class Upserts implements Change {
         if (seen != rows.size() || result.getLong("remembered") != memories.size()) {
             throw new StoreFailure(StoreFailure.Kind.REFUSED, "PostgreSQL did not do all that a statement asked for");
         }
-        return () -> asked.forEach(one -> one.promise.complete(new Committed(outcomes(one))));
+        return () -> asked.forEach(one -> one.promise.complete(new CommitResult(outcomes(one))));
     }
 
     /** The place in the statement, then ballot, step and digest of what is stored. */
@@ -118,8 +117,8 @@ final class Upserts implements Change {
         }
     }
 
-    private static List<Stored> outcomes(Asked one) {
-        List<Stored> outcomes = new ArrayList<>(one.rows.size());
+    private static List<RowStatus> outcomes(Asked one) {
+        List<RowStatus> outcomes = new ArrayList<>(one.rows.size());
         one.rows.forEach(row -> outcomes.add(row.outcome()));
         return outcomes;
     }
@@ -136,16 +135,16 @@ final class Upserts implements Change {
 
     /** A row that somebody wants to be stored. */
     private static final class Candidate {
-        private final io.trivet.register.row.Row row;
+        private final io.trivet.core.data.Row row;
         private long digest;
-        private Stored outcome = Stored.STORED;
+        private RowStatus outcome = RowStatus.STORED;
         private Candidate leader = this;
 
-        Candidate(io.trivet.register.row.Row row) {
+        Candidate(io.trivet.core.data.Row row) {
             this.row = row;
         }
 
-        io.trivet.register.row.Row row() {
+        io.trivet.core.data.Row row() {
             return row;
         }
 
@@ -154,7 +153,7 @@ final class Upserts implements Change {
         }
 
         void passOver() {
-            outcome = Stored.PASSED_OVER;
+            outcome = RowStatus.SUPERSEDED;
         }
 
         /** The same stamp was asked for already: what becomes of that one becomes of this, if they are the same. */
@@ -169,12 +168,12 @@ final class Upserts implements Change {
         /** It was not newer than this, which is stored. */
         void found(Stamp stored, long storedDigest) {
             outcome = !stored.equals(row.stamp())
-                    ? Stored.PASSED_OVER
-                    : storedDigest == digest ? Stored.STORED : Stored.TWIN;
+                    ? RowStatus.SUPERSEDED
+                    : storedDigest == digest ? RowStatus.STORED : RowStatus.CONFLICT;
         }
 
-        Stored outcome() {
-            return leader == this || leader.row.equals(row) ? leader.outcome : Stored.TWIN;
+        RowStatus outcome() {
+            return leader == this || leader.row.equals(row) ? leader.outcome : RowStatus.CONFLICT;
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
 
 /** How many bytes a row is, about. */
 final class Weights {
@@ -10,8 +10,8 @@ final class Weights {
 
     private Weights() {}
 
-    static long of(Entry entry) {
-        int value = entry.row().state().content() instanceof Content.Value content
+    static long of(Row.Entry entry) {
+        int value = entry.row().state().content() instanceof KeyState.Content.Value content
                 ? content.bytes().length()
                 : 0;
         return REST + entry.key().length() + value;

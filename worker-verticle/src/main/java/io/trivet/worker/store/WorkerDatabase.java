@@ -119,7 +119,7 @@ public final class WorkerDatabase {
     private void takeAgain() {
         if (!closed) {
             access.timing()
-                    .after(
+                    .schedule(
                             AGAIN,
                             () -> Connections.open(access, Labels.ANCHOR, 1)
                                     .onSuccess(this::inspect)

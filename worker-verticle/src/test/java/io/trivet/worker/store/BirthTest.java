@@ -1,9 +1,9 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.host.Store.Stored.PASSED_OVER;
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.promised;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.promised;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,8 +13,8 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.register.Life;
-import io.trivet.register.host.Store;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.Database.Process;
 import io.trivet.worker.store.StoreFailure.Kind;
 import io.vertx.core.Future;
@@ -42,8 +42,8 @@ class BirthTest {
 
     @Test
     void eachStartIsCountedAndHasANonceOfItsOwn() {
-        Life first = database.start().born().life();
-        Life second = database.start().born().life();
+        DatabaseLineage first = database.start().born().life();
+        DatabaseLineage second = database.start().born().life();
         assertEquals(1, first.incarnation());
         assertEquals(2, second.incarnation());
         assertEquals(first.identity(), second.identity());
@@ -57,7 +57,7 @@ class BirthTest {
         assertEquals(Optional.empty(), born.map());
         assertEquals(Map.of(), born.seen());
         assertEquals(List.of(0L), born.beats());
-        assertEquals(0, born.life().beat());
+        assertEquals(0, born.life().commitCount());
     }
 
     @Test
@@ -78,7 +78,7 @@ class BirthTest {
         }
         Born two = start(2).born();
         assertEquals(List.of(1L, 2L), two.beats());
-        assertEquals(6, two.life().beat());
+        assertEquals(6, two.life().commitCount());
         Born four = start(4).born();
         assertEquals(List.of(1L, 2L, 3L, 0L), four.beats());
     }
@@ -87,7 +87,7 @@ class BirthTest {
     void anotherNumberOfLanesFindsEverythingAgainAndNothingOfTheOldOnesIsLeft() {
         Process three = start(3);
         LoopStore last = three.connect(2, three.born().life());
-        Loop.await(last.commit(Store.Write.memory(2, promised(3), false)));
+        Loop.await(last.commit(ReplicaStorage.Write.acceptorState(2, promised(3), false)));
         Loop.await(last.commit(write(2, entry("a", 1, 1, "v"))));
         long fence = fence(2);
         Process two = start(2);
@@ -115,7 +115,7 @@ class BirthTest {
         Process old = database.start();
         LoopStore store = old.connect();
         database.start();
-        Loop.failure(store.fence());
+        Loop.failure(store.checkFence());
         // Who was there comes back for a moment now and then, to see whose the database is.
         database.await("select 1 from pg_stat_activity where application_name like 'trivet %' having count(*) = 1");
         Loop.eventually(old.loop(), () -> Future.succeededFuture(!old.ended().isEmpty()));
@@ -127,10 +127,10 @@ class BirthTest {
     @Test
     void whatWasSeenOfOthersIsRememberedAndOnlyWrittenOverByWhatIsNewer() {
         LoopStore store = database.start().connect();
-        Life further = new Life(OTHER, 3, 30, 2, 100);
+        DatabaseLineage further = new DatabaseLineage(OTHER, 3, 30, 2, 100);
         Loop.await(store.remember(Optional.of(map(5)), List.of(further)));
-        Loop.await(store.remember(Optional.of(map(4)), List.of(new Life(OTHER, 2, 20, 1, 90))));
-        Loop.await(store.remember(Optional.empty(), List.of(new Life(OTHER, 3, 31, 9, 100))));
+        Loop.await(store.remember(Optional.of(map(4)), List.of(new DatabaseLineage(OTHER, 2, 20, 1, 90))));
+        Loop.await(store.remember(Optional.empty(), List.of(new DatabaseLineage(OTHER, 3, 31, 9, 100))));
         Born born = database.start().born();
         assertEquals(Optional.of(map(5)), born.map());
         assertEquals(Map.of(OTHER, further), born.seen());
@@ -139,13 +139,13 @@ class BirthTest {
     @Test
     void livesAreJoinedAsEverywhere() {
         LoopStore store = database.start().connect();
-        List<Life> lives = List.of(
-                new Life(OTHER, 3, 30, 2, 100),
-                new Life(OTHER, 2, 20, 1, 110),
-                new Life(OTHER, 4, 40, 3, 90),
-                new Life(OTHER, 4, 41, 4, 120));
+        List<DatabaseLineage> lives = List.of(
+                new DatabaseLineage(OTHER, 3, 30, 2, 100),
+                new DatabaseLineage(OTHER, 2, 20, 1, 110),
+                new DatabaseLineage(OTHER, 4, 40, 3, 90),
+                new DatabaseLineage(OTHER, 4, 41, 4, 120));
         lives.forEach(life -> Loop.await(store.remember(Optional.empty(), List.of(life))));
-        Life joined = lives.stream().reduce(Life::further).orElseThrow();
+        DatabaseLineage joined = lives.stream().reduce(DatabaseLineage::merge).orElseThrow();
         assertEquals(Map.of(OTHER, joined), database.start().born().seen());
     }
 
@@ -167,7 +167,7 @@ class BirthTest {
     void aDatabaseThatGivesUpItsIdentityIsAnEmptyOneOfTheSameCluster() {
         Process old = database.start();
         LoopStore store = old.connect();
-        Loop.await(store.commit(Store.Write.memory(P, promised(3), false)));
+        Loop.await(store.commit(ReplicaStorage.Write.acceptorState(P, promised(3), false)));
         Loop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
         Loop.await(store.remember(Optional.of(map(5)), List.of()));
         Process fresh = database.start(
@@ -214,7 +214,7 @@ class BirthTest {
         database.sql("update node set schema_version = 1");
         LoopStore store = database.start().connect();
         assertEquals(
-                List.of(PASSED_OVER),
+                List.of(SUPERSEDED),
                 Loop.await(store.commit(write(P, entry("a", 1, 1, "v")))).rows());
     }
 
@@ -240,7 +240,7 @@ class BirthTest {
             LoopStore store = old.connect();
             Loop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
             LoopStore next = database.start(plain).connect();
-            Loop.failure(store.fence());
+            Loop.failure(store.checkFence());
             assertEquals(
                     1,
                     Loop.await(next.digests(P)).stream()

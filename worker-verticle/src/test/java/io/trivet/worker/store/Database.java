@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.postgres.PostgresServer;
-import io.trivet.register.Life;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
@@ -201,20 +201,20 @@ final class Database implements AutoCloseable {
         }
 
         /** Its own, with this beat told to others. */
-        Life life(long beat) {
-            Life own = born().life();
-            return new Life(own.identity(), own.incarnation(), own.nonce(), own.timeline(), beat);
+        DatabaseLineage life(long beat) {
+            DatabaseLineage own = born().life();
+            return new DatabaseLineage(own.identity(), own.incarnation(), own.nonce(), own.timeline(), beat);
         }
 
         LoopStore connect() {
             return connect(0, born().life());
         }
 
-        LoopStore connect(int lane, Life known) {
+        LoopStore connect(int lane, DatabaseLineage known) {
             return new LoopStore(loop, Loop.await(connecting(lane, known)));
         }
 
-        Future<PostgresStore> connecting(int lane, Life known) {
+        Future<PostgresStore> connecting(int lane, DatabaseLineage known) {
             return loop.onLoop(() -> PostgresStore.connect(access, lane, lanes, known));
         }
     }

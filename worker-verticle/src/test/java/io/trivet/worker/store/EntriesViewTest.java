@@ -1,15 +1,14 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.stamp;
-import static io.trivet.register.store.StoreRows.tombstone;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.stamp;
+import static io.trivet.core.data.TestRows.tombstone;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.store.StoreRows;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.TestRows;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +28,7 @@ class EntriesViewTest {
         store = database.start().connect();
     }
 
-    private Row entry(Entry entry) {
+    private Row entry(io.trivet.core.data.Row.Entry entry) {
         Loop.await(store.commit(write(4, entry)));
         List<Row> rows = database.sql("select * from entries");
         assertEquals(1, rows.size());
@@ -51,13 +50,13 @@ class EntriesViewTest {
         assertNull(row.getOffsetDateTime("expires_at"));
     }
 
-    private static Entry entryOf(String key, String value) {
-        return StoreRows.entry(key, 1, 1, value);
+    private static io.trivet.core.data.Row.Entry entryOf(String key, String value) {
+        return TestRows.entry(key, 1, 1, value);
     }
 
     @Test
     void whatIsNoTextIsShownAsWellAsCanBe() {
-        Row row = entry(new Entry(
+        Row row = entry(new io.trivet.core.data.Row.Entry(
                 Bytes.of(new byte[] {'a', 0, -1}), entryOf("x", "a\0b").row()));
         assertEquals("a\\000\\377", row.getString("key"));
         assertNull(row.getString("value"));

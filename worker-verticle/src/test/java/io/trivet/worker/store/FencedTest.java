@@ -1,17 +1,17 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.TestRows;
 import io.trivet.postgres.LocalProcess;
-import io.trivet.register.Life;
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.store.StoreRows;
 import io.trivet.worker.store.Database.Process;
 import io.trivet.worker.store.StoreFailure.Kind;
 import io.vertx.core.Future;
@@ -38,8 +38,8 @@ class FencedTest {
     @Test
     void aStoreWhoseFenceIsTakenDoesNothingAnyMore() {
         assertFenced(store -> store.commit(write(P, entry("late", 1, 1, "v"))));
-        assertFenced(store -> store.commit(Store.Write.memory(P, StoreRows.promised(9), true)));
-        assertFenced(store -> store.commit(Store.Write.removal(P, Bytes.utf8("a"), StoreRows.stamp(1, 1))));
+        assertFenced(store -> store.commit(ReplicaStorage.Write.acceptorState(P, TestRows.promised(9), true)));
+        assertFenced(store -> store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("a"), TestRows.stamp(1, 1))));
         assertFenced(store -> store.remember(Optional.empty(), List.of()));
         assertEquals(List.of("a"), database.keys());
         assertTrue(database.sql("select * from partitions").isEmpty());
@@ -47,12 +47,12 @@ class FencedTest {
 
     @Test
     void aStoreWhoseFenceIsTakenAnswersNothingAnyMore() {
-        assertFenced(Store::fence);
-        assertFenced(Store::recover);
+        assertFenced(ReplicaStorage::checkFence);
+        assertFenced(ReplicaStorage::recover);
         assertFenced(store -> store.read(P, List.of()));
         assertFenced(store -> store.read(P, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
         assertFenced(store -> store.digests(P));
-        assertFenced(store -> store.page(P, -1, Bytes.EMPTY, 10));
+        assertFenced(store -> store.listKeys(P, -1, Bytes.EMPTY, 10));
         assertFenced(store -> store.list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 10));
     }
 
@@ -61,7 +61,7 @@ class FencedTest {
         Loop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
         database.sql("update fences set fence = fence + 1");
         assertEquals(Kind.FENCED, Loop.failure(question.apply(store)).kind());
-        assertEquals(Kind.FENCED, Loop.failure(store.fence()).kind(), "it is dead for good");
+        assertEquals(Kind.FENCED, Loop.failure(store.checkFence()).kind(), "it is dead for good");
     }
 
     @Test
@@ -81,7 +81,7 @@ class FencedTest {
         Loop.await(first.commit(write(P, entry("a", 1, 1, "v"))));
         LoopStore second = process.connect();
         assertTrue(Loop.await(second.read(P, List.of(Bytes.utf8("a")))).get(0).isPresent());
-        assertThrows(AssertionError.class, () -> Loop.await(first.fence()));
+        assertThrows(AssertionError.class, () -> Loop.await(first.checkFence()));
         assertThrows(AssertionError.class, () -> Loop.await(first.commit(write(P, entry("b", 1, 1, "v")))));
         assertEquals(second.store().beat(), first.store().beat());
     }
@@ -161,7 +161,7 @@ class FencedTest {
         StoreFailure refused = Loop.failure(old.connecting(0, old.born().life()));
         assertEquals(Kind.NOT_OURS, refused.kind());
         assertTrue(refused.getMessage().contains("another process has been started"), refused.getMessage());
-        Loop.await(present.fence());
+        Loop.await(present.checkFence());
         long fence = database.sql("select fence from fences").get(0).getLong(0);
         assertEquals(3, fence, "made by the first start, raised by the second and by its lane");
     }
@@ -172,11 +172,11 @@ class FencedTest {
         LoopStore store = process.connect();
         long before = store.store().beat();
         Loop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
-        Loop.await(store.commit(Store.Write.removal(P, Bytes.utf8("x"), StoreRows.stamp(1, 1))));
+        Loop.await(store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("x"), TestRows.stamp(1, 1))));
         assertEquals(before + 2, store.store().beat());
-        Life told = process.life(store.store().beat());
+        DatabaseLineage told = process.life(store.store().beat());
         assertEquals(told, Loop.await(process.connecting(0, told)).found());
-        Life tooMuch = process.life(store.store().beat() + 1);
+        DatabaseLineage tooMuch = process.life(store.store().beat() + 1);
         assertEquals(Kind.NOT_OURS, Loop.failure(process.connecting(0, tooMuch)).kind());
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -135,7 +135,7 @@ class LineTest {
     }
 
     /** Turns of an event loop that end when the test says so, and timers that go off then. */
-    private static final class Turns implements Timing {
+    private static final class Turns implements Scheduler {
         private final ArrayDeque<Runnable> ends = new ArrayDeque<>();
         private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
 
@@ -148,23 +148,23 @@ class LineTest {
         }
 
         @Override
-        public long now() {
+        public long nowMillis() {
             return 0;
         }
 
         @Override
-        public long wallClock() {
+        public long wallClockMillis() {
             return 0;
         }
 
         @Override
-        public Cancellable after(long millis, Runnable task) {
+        public Cancellable schedule(long millis, Runnable task) {
             timers.add(task);
             return () -> timers.remove(task);
         }
 
         @Override
-        public void endOfTurn(Runnable task) {
+        public void runAtEndOfTurn(Runnable task) {
             ends.add(task);
         }
     }

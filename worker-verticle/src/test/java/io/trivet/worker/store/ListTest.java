@@ -1,20 +1,19 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.stamp;
-import static io.trivet.register.store.StoreRows.tombstone;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.stamp;
+import static io.trivet.core.data.TestRows.tombstone;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Response;
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.State;
-import io.trivet.register.store.StoreRows;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TestRows;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +32,7 @@ class ListTest {
         store = database.start().connect();
     }
 
-    private void store(int partition, Entry... entries) {
+    private void store(int partition, Row.Entry... entries) {
         Loop.await(store.commit(write(partition, entries)));
     }
 
@@ -62,7 +61,7 @@ class ListTest {
     void aPrefixIsOfBytes() {
         Row row = entry("", 1, 1, "v").row();
         Bytes highest = Bytes.of(new byte[] {'a', -1, -1});
-        store(0, entry("a", 1, 1, "v"), entry("ab", 1, 1, "v"), entry("b", 1, 1, "v"), new Entry(highest, row));
+        store(0, entry("a", 1, 1, "v"), entry("ab", 1, 1, "v"), entry("b", 1, 1, "v"), new Row.Entry(highest, row));
         assertEquals(List.of("ab"), keys(list("ab", "", 10)));
         assertEquals(3, list("a", "", 10).items().size());
         assertEquals(List.of("ab"), keys(list("a", "a", 1)));
@@ -75,7 +74,7 @@ class ListTest {
     @Test
     void floorsAndTombstonesAreNotThere() {
         long now = System.currentTimeMillis();
-        store(0, new Entry(Bytes.EMPTY, entry("", 1, 1, "floor").row()), tombstone("gone", 1, 1));
+        store(0, new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "floor").row()), tombstone("gone", 1, 1));
         store(
                 0,
                 expiring("expired", now - 100_000),
@@ -83,16 +82,16 @@ class ListTest {
                 expiring("later", Long.MAX_VALUE - 1),
                 entry("kept", 1, 1, "v"));
         store(1, entry("emptied", 1, 1, "v"));
-        Loop.await(store.commit(Store.Write.memory(1, StoreRows.promised(1), true)));
+        Loop.await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
         assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "its leader says what has just expired");
         assertEquals(List.of("kept", "later"), keys(Loop.await(store.browse(ALL, Bytes.EMPTY, 10, false))));
     }
 
-    private static Entry expiring(String key, long at) {
-        State state = entry(key, 1, 1, "v").row().state();
-        State expiring = new State(
+    private static Row.Entry expiring(String key, long at) {
+        KeyState state = entry(key, 1, 1, "v").row().state();
+        KeyState expiring = new KeyState(
                 state.content(), state.etag(), state.version(), at, state.writtenAt(), state.clock(), state.recent());
-        return new Entry(Bytes.utf8(key), new Row(stamp(1, 1), expiring));
+        return new Row.Entry(Bytes.utf8(key), new Row(stamp(1, 1), expiring));
     }
 
     @Test
@@ -106,7 +105,7 @@ class ListTest {
         assertEquals(stamp(1, 1), without.etag());
         assertEquals(7, without.version());
         assertEquals("text/plain", without.type());
-        assertEquals(State.NEVER, without.expiresAt());
+        assertEquals(KeyState.NEVER, without.expiresAt());
     }
 
     @Test

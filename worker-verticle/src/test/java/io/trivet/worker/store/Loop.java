@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.Scheduler;
 import io.trivet.node.VertxTiming;
-import io.trivet.register.host.Timing;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -17,13 +17,13 @@ final class Loop implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
-    private final Timing timing = await(onLoop(() -> Future.succeededFuture(VertxTiming.here(vertx))));
+    private final Scheduler timing = await(onLoop(() -> Future.succeededFuture(VertxTiming.here(vertx))));
 
     Vertx vertx() {
         return vertx;
     }
 
-    Timing timing() {
+    Scheduler timing() {
         return timing;
     }
 

@@ -1,24 +1,25 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.Life;
-import io.trivet.register.host.Store;
-import io.trivet.register.message.Answer;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Row;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A store on its event loop, for a test that is on none. */
-record LoopStore(Loop loop, PostgresStore store) implements Store {
+record LoopStore(Loop loop, PostgresStore store) implements ReplicaStorage {
     @Override
-    public Future<Map<Integer, Durable>> recover() {
+    public Future<Map<Integer, AcceptorState>> recover() {
         return loop.onLoop(store::recover);
     }
 
     @Override
-    public Future<Committed> commit(Write write) {
+    public Future<CommitResult> commit(Write write) {
         return loop.onLoop(() -> store.commit(write));
     }
 
@@ -33,13 +34,13 @@ record LoopStore(Loop loop, PostgresStore store) implements Store {
     }
 
     @Override
-    public Future<Answer.Page> page(int partition, int bucket, Bytes after, int limit) {
-        return loop.onLoop(() -> store.page(partition, bucket, after, limit));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
+        return loop.onLoop(() -> store.listKeys(partition, bucket, after, limit));
     }
 
     @Override
-    public Future<Void> fence() {
-        return loop.onLoop(store::fence);
+    public Future<Void> checkFence() {
+        return loop.onLoop(store::checkFence);
     }
 
     Future<Listed> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
@@ -50,7 +51,7 @@ record LoopStore(Loop loop, PostgresStore store) implements Store {
         return loop.onLoop(() -> store.browse(partitions, after, limit, values));
     }
 
-    Future<Void> remember(Optional<io.trivet.cluster.ClusterMap> map, List<Life> seen) {
+    Future<Void> remember(Optional<ClusterMap> map, List<DatabaseLineage> seen) {
         return loop.onLoop(() -> store.remember(map, seen));
     }
 

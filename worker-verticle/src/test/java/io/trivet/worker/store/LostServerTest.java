@@ -1,14 +1,14 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
+import io.trivet.core.data.Bytes;
 import io.trivet.postgres.PostgresServer;
-import io.trivet.register.host.Store.Committed;
-import io.trivet.register.row.Bytes;
 import io.trivet.worker.store.Database.Process;
 import io.trivet.worker.store.StoreFailure.Kind;
 import io.vertx.core.Future;
@@ -48,7 +48,7 @@ class LostServerTest {
     void aServerThatStopsTakesTheStoreAlongAndComesBackWithEverything() {
         Loop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
         server.stop();
-        assertEquals(Kind.AWAY, Loop.failure(store.fence()).kind());
+        assertEquals(Kind.AWAY, Loop.failure(store.checkFence()).kind());
         assertEquals(
                 Kind.AWAY,
                 Loop.failure(store.commit(write(P, entry("b", 1, 1, "v")))).kind());
@@ -65,13 +65,13 @@ class LostServerTest {
 
     @Test
     void whatWasAcknowledgedSurvivesAServerThatIsKilled() {
-        List<Future<Committed>> all = new ArrayList<>();
+        List<Future<CommitResult>> all = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             all.add(store.commit(write(P, entry("key-" + i, 1, 1, "v"))));
         }
         Loop.await(all.get(500));
         server.kill();
-        Loop.failure(store.fence());
+        Loop.failure(store.checkFence());
         server.start();
         LoopStore again = process.connect();
         List<String> stored = database.keys();
@@ -90,7 +90,7 @@ class LostServerTest {
         List<Future<?>> asked = List.of(
                 its.commit(write(P, entry("a", 1, 1, "one"))),
                 its.commit(write(P, entry("a", 1, 2, "two"))),
-                its.fence(),
+                its.checkFence(),
                 its.read(P, List.of(Bytes.utf8("a"))));
         its.loop().get(() -> Future.succeededFuture());
         assertFalse(asked.stream().anyMatch(Future::isComplete));
@@ -120,7 +120,8 @@ class LostServerTest {
         server.unpause();
         LoopStore again = database.start().connect();
         int rows = database.keys().size();
-        assertEquals(rows, Loop.await(again.page(P, -1, Bytes.EMPTY, 10)).keys().size());
+        assertEquals(
+                rows, Loop.await(again.listKeys(P, -1, Bytes.EMPTY, 10)).keys().size());
         Loop.await(again.commit(write(P, entry("b", 1, 1, "v"))));
         assertEquals(rows + 1, database.keys().size(), "nothing came late");
     }
@@ -129,7 +130,7 @@ class LostServerTest {
     void aQueryThatGetsNoAnswerForTooLongIsGivenUp() {
         LoopStore its = database.start(1, IMPATIENT, Optional.empty()).connect();
         server.pause();
-        assertEquals(Kind.AWAY, Loop.failure(its.fence()).kind());
+        assertEquals(Kind.AWAY, Loop.failure(its.checkFence()).kind());
     }
 
     @Test
@@ -140,7 +141,7 @@ class LostServerTest {
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",
                     session);
             Loop.eventually(
-                    its.loop(), () -> its.store().fence().map(own -> false).otherwise(true));
+                    its.loop(), () -> its.store().checkFence().map(own -> false).otherwise(true));
             assertEquals(
                     Kind.AWAY,
                     Loop.failure(its.commit(write(P, entry("a", 1, 1, "v")))).kind());
@@ -149,12 +150,12 @@ class LostServerTest {
 
     @Test
     void aStoreThatIsClosedSaysSo() {
-        Future<Committed> commit = store.loop().onLoop(() -> {
-            Future<Committed> begun = store.store().commit(write(P, entry("a", 1, 1, "v")));
+        Future<CommitResult> commit = store.loop().onLoop(() -> {
+            Future<CommitResult> begun = store.store().commit(write(P, entry("a", 1, 1, "v")));
             return store.store().close().compose(closed -> begun);
         });
         assertEquals(Kind.AWAY, Loop.failure(commit).kind());
-        Loop.failure(store.fence());
+        Loop.failure(store.checkFence());
         database.await("select 1 where not exists"
                 + " (select from pg_stat_activity where application_name like 'trivet lane %')");
     }

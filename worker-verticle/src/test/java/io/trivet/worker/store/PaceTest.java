@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Timing;
+import io.trivet.core.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +67,7 @@ class PaceTest {
     }
 
     /** Time that passes when the test says so. */
-    private static final class Clock implements Timing {
+    private static final class Clock implements Scheduler {
         private final List<Long> timers = new ArrayList<>();
         private final List<Runnable> tasks = new ArrayList<>();
         private long now = -1_000;
@@ -77,24 +77,24 @@ class PaceTest {
         }
 
         @Override
-        public long now() {
+        public long nowMillis() {
             return now;
         }
 
         @Override
-        public long wallClock() {
+        public long wallClockMillis() {
             return now;
         }
 
         @Override
-        public Cancellable after(long millis, Runnable task) {
+        public Cancellable schedule(long millis, Runnable task) {
             timers.add(millis);
             tasks.add(task);
             return () -> tasks.remove(task);
         }
 
         @Override
-        public void endOfTurn(Runnable task) {
+        public void runAtEndOfTurn(Runnable task) {
             throw new UnsupportedOperationException();
         }
     }

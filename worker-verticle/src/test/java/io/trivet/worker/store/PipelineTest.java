@@ -1,19 +1,19 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.host.Store.Stored.PASSED_OVER;
-import static io.trivet.register.host.Store.Stored.STORED;
-import static io.trivet.register.host.Store.Stored.TWIN;
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.CONFLICT;
+import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.STORED;
+import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.host.Store.Committed;
-import io.trivet.register.host.Store.Stored;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Entry;
-import io.trivet.register.store.StoreRows;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
+import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TestRows;
 import io.trivet.worker.store.StoreFailure.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -41,7 +41,7 @@ class PipelineTest {
     @Test
     void ofTwoUnderWayTheSecondDoesNothingIfTheFirstFails() {
         database.sql("alter table rows add check (key <> 'bad')");
-        List<Future<Committed>> all = twoUnderWay("bad", "good");
+        List<Future<CommitResult>> all = twoUnderWay("bad", "good");
         all.add(store.commit(write(P, entry("waiting", 1, 1, "v"))));
         assertEquals(Kind.REFUSED, Loop.failure(all.get(0)).kind());
         all.forEach(Loop::failure);
@@ -56,10 +56,10 @@ class PipelineTest {
     }
 
     /** The first waits for a lock until both have been sent. */
-    private List<Future<Committed>> twoUnderWay(String first, String second) {
+    private List<Future<CommitResult>> twoUnderWay(String first, String second) {
         PgConnection stranger = database.session();
         database.sql(stranger, "begin; lock table rows in share mode");
-        List<Future<Committed>> all = new ArrayList<>();
+        List<Future<CommitResult>> all = new ArrayList<>();
         all.add(store.commit(write(P, entry(first, 1, 1, "v"))));
         database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
         all.add(store.commit(write(P, entry(second, 1, 1, "v"))));
@@ -95,22 +95,22 @@ class PipelineTest {
     @Test
     void whatGathersGoesIntoOneStatement() {
         long before = store.store().beat();
-        List<Future<Committed>> all = together(
+        List<Future<CommitResult>> all = together(
                 write(P, entry("a", 1, 1, "a1")),
-                Store.Write.memory(P, StoreRows.promised(5), false),
+                ReplicaStorage.Write.acceptorState(P, TestRows.promised(5), false),
                 write(P + 1, entry("a", 1, 1, "elsewhere")),
-                Store.Write.memory(P, StoreRows.promised(6), false),
+                ReplicaStorage.Write.acceptorState(P, TestRows.promised(6), false),
                 write(P, entry("b", 1, 1, "b1")));
         all.forEach(Loop::await);
         assertEquals(before + 1, store.store().beat());
-        assertEquals(StoreRows.promised(6), Loop.await(store.recover()).get(P));
+        assertEquals(TestRows.promised(6), Loop.await(store.recover()).get(P));
         assertEquals(List.of("a", "b", "a"), database.keys());
     }
 
     @Test
     void ofOneKeyInOneStatementTheHighestStampIsStored() {
         Loop.await(store.commit(write(P, entry("stored", 5, 5, "v"))));
-        List<Future<Committed>> all = together(
+        List<Future<CommitResult>> all = together(
                 write(P, entry("a", 1, 2, "two"), entry("stored", 5, 5, "other")),
                 write(P, entry("a", 1, 3, "three"), entry("stored", 5, 5, "v")),
                 write(P, entry("a", 1, 1, "one")),
@@ -118,22 +118,22 @@ class PipelineTest {
                 write(P, entry("a", 1, 3, "another three")));
         assertEquals(
                 List.of(
-                        List.of(PASSED_OVER, TWIN),
-                        List.of(STORED, TWIN),
-                        List.of(PASSED_OVER),
+                        List.of(SUPERSEDED, CONFLICT),
+                        List.of(STORED, CONFLICT),
+                        List.of(SUPERSEDED),
                         List.of(STORED),
-                        List.of(TWIN)),
+                        List.of(CONFLICT)),
                 outcomes(all));
     }
 
     @Test
     void aPartitionIsEmptiedInItsTurn() {
-        List<Future<Committed>> all = together(
+        List<Future<CommitResult>> all = together(
                 write(P, entry("before", 1, 1, "v")),
-                Store.Write.memory(P, StoreRows.promised(3), true),
+                ReplicaStorage.Write.acceptorState(P, TestRows.promised(3), true),
                 write(P, entry("after", 1, 1, "v")),
-                Store.Write.removal(P, Bytes.utf8("before"), StoreRows.stamp(1, 1)),
-                Store.Write.removal(P, Bytes.utf8("after"), StoreRows.stamp(1, 1)),
+                ReplicaStorage.Write.removal(P, Bytes.utf8("before"), TestRows.stamp(1, 1)),
+                ReplicaStorage.Write.removal(P, Bytes.utf8("after"), TestRows.stamp(1, 1)),
                 write(P, entry("last", 1, 1, "v")));
         all.forEach(Loop::await);
         assertEquals(List.of("last"), database.keys());
@@ -141,19 +141,19 @@ class PipelineTest {
 
     @Test
     void statementsAreBounded() {
-        List<Store.Write> writes = new ArrayList<>();
+        List<ReplicaStorage.Write> writes = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
             writes.add(write(P, entry("key-" + i, 1, 1, "v")));
         }
         long before = store.store().beat();
-        together(writes.toArray(Store.Write[]::new)).forEach(Loop::await);
+        together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(Loop::await);
         assertEquals(before + 3, store.store().beat());
         assertEquals(600, store.store().figures().rows());
     }
 
     @Test
     void aWriteLargerThanAllBoundsIsOneStatement() {
-        Entry[] entries = new Entry[1_000];
+        Row.Entry[] entries = new Row.Entry[1_000];
         for (int i = 0; i < entries.length; i++) {
             entries[i] = entry("key-" + i, 1, 1, "v".repeat(10_000));
         }
@@ -164,17 +164,17 @@ class PipelineTest {
     }
 
     /** All asked for within one turn of the event loop. */
-    private List<Future<Committed>> together(Store.Write... writes) {
+    private List<Future<CommitResult>> together(ReplicaStorage.Write... writes) {
         return store.loop().get(() -> {
-            List<Future<Committed>> all = new ArrayList<>();
-            for (Store.Write write : writes) {
+            List<Future<CommitResult>> all = new ArrayList<>();
+            for (ReplicaStorage.Write write : writes) {
                 all.add(store.store().commit(write));
             }
             return Future.succeededFuture(all);
         });
     }
 
-    private static List<List<Stored>> outcomes(List<Future<Committed>> all) {
-        return all.stream().map(Loop::await).map(Committed::rows).toList();
+    private static List<List<RowStatus>> outcomes(List<Future<CommitResult>> all) {
+        return all.stream().map(Loop::await).map(CommitResult::rows).toList();
     }
 }

@@ -1,14 +1,14 @@
 package io.trivet.worker.store;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.store.StorePagesContract;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.replica.StorageScanContract;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedServer.class)
-class PostgresStoreTest extends StorePagesContract {
-    private Store store;
+class PostgresStoreTest extends StorageScanContract {
+    private ReplicaStorage store;
 
     @BeforeEach
     void connect(Database database) {
@@ -16,7 +16,7 @@ class PostgresStoreTest extends StorePagesContract {
     }
 
     @Override
-    protected Store store() {
+    protected ReplicaStorage store() {
         return store;
     }
 

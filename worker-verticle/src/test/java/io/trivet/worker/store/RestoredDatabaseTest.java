@@ -1,14 +1,13 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.postgres.PostgresServer;
-import io.trivet.register.Life;
-import io.trivet.register.Testimony;
 import io.trivet.worker.store.Database.Process;
 import io.trivet.worker.store.StoreFailure.Kind;
 import java.io.IOException;
@@ -35,17 +34,17 @@ class RestoredDatabaseTest {
     }
 
     /** Whatever was told is told by others again: {@code told} is what they have seen. */
-    private static Testimony.Verdict judged(Process started, Life told) {
-        return Testimony.judge(started.born().life(), List.of(Optional.of(told)), OTHERS);
+    private static DatabaseLineage.Verdict judged(Process started, DatabaseLineage told) {
+        return DatabaseLineage.checkAtStart(started.born().life(), List.of(Optional.of(told)), OTHERS);
     }
 
-    private static void assertNotThatWorker(String why, Testimony.Verdict verdict) {
-        String sentence =
-                assertInstanceOf(Testimony.Verdict.NotThatWorker.class, verdict).why();
+    private static void assertNotThatWorker(String why, DatabaseLineage.Verdict verdict) {
+        String sentence = assertInstanceOf(DatabaseLineage.Verdict.Mismatch.class, verdict)
+                .reason();
         assertTrue(sentence.contains(why), sentence);
     }
 
-    private static Life live(Process process, int commits) {
+    private static DatabaseLineage live(Process process, int commits) {
         LoopStore store = process.connect();
         for (int step = 1; step <= commits; step++) {
             Loop.await(store.commit(write(P, entry("a", 1, step, "v"))));
@@ -69,17 +68,17 @@ class RestoredDatabaseTest {
 
     @Test
     void whatItRemembersAfterARestartIsNoLessThanWhatItTold() {
-        Life told = live(database.start(), 3);
+        DatabaseLineage told = live(database.start(), 3);
         server.kill();
         server.start();
-        assertInstanceOf(Testimony.Verdict.Serve.class, judged(database.start(), told));
+        assertInstanceOf(DatabaseLineage.Verdict.Serve.class, judged(database.start(), told));
     }
 
     @Test
     void aBackupIsOlderThanWhatWasTold() throws IOException {
         live(database.start(), 2);
         PostgresServer backup = backUp();
-        Life told = live(database.start(), 1);
+        DatabaseLineage told = live(database.start(), 1);
         server.stop();
         backup.start();
         Database restored = new Database(backup);
@@ -116,7 +115,7 @@ class RestoredDatabaseTest {
         Process process = database.start();
         live(process, 1);
         PostgresServer backup = backUp();
-        Life told = live(process, 1);
+        DatabaseLineage told = live(process, 1);
         int port = server.port().orElseThrow();
         server.stop();
         backup.start(port);

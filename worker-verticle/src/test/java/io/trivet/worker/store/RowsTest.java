@@ -1,26 +1,23 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.OLDER_ID;
-import static io.trivet.register.store.StoreRows.SOME_ID;
-import static io.trivet.register.store.StoreRows.stamp;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.OLDER_ID;
+import static io.trivet.core.data.TestRows.SOME_ID;
+import static io.trivet.core.data.TestRows.stamp;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.register.host.RowDigest;
-import io.trivet.register.host.Store.Stored;
-import io.trivet.register.row.Ballot;
-import io.trivet.register.row.Bytes;
-import io.trivet.register.row.Clock;
-import io.trivet.register.row.Content;
-import io.trivet.register.row.Entry;
-import io.trivet.register.row.Floor;
-import io.trivet.register.row.Recent;
-import io.trivet.register.row.Recorded;
-import io.trivet.register.row.Reply;
-import io.trivet.register.row.Row;
-import io.trivet.register.row.Stamp;
-import io.trivet.register.row.State;
+import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowDigest;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +42,12 @@ class RowsTest {
         store = database.start().connect();
     }
 
-    private static Row row(Content content, Clock clock, Recent recent) {
-        return new Row(STAMP, new State(content, STAMP, 1, State.NEVER, 1_700_000_000_000L, clock, recent));
+    private static Row row(KeyState.Content content, VectorClock clock, RecentOperations recent) {
+        return new Row(STAMP, new KeyState(content, STAMP, 1, KeyState.NEVER, 1_700_000_000_000L, clock, recent));
     }
 
     private static Row value(byte[] bytes, String type) {
-        return row(new Content.Value(Bytes.of(bytes), type), Clock.NONE, Recent.NONE);
+        return row(new KeyState.Content.Value(Bytes.of(bytes), type), VectorClock.NONE, RecentOperations.NONE);
     }
 
     private void assertComesBack(Row row) {
@@ -58,27 +55,28 @@ class RowsTest {
     }
 
     private void assertComesBack(Bytes key, Row row) {
-        List<Entry> entries = List.of(new Entry(key, row));
-        assertEquals(List.of(Stored.STORED), commit(entries), "stored");
+        List<Row.Entry> entries = List.of(new Row.Entry(key, row));
+        assertEquals(List.of(RowStatus.STORED), commit(entries), "stored");
         assertEquals(row, Loop.await(store.read(P, List.of(key))).get(0).orElseThrow());
-        assertEquals(List.of(Stored.STORED), commit(entries), "and known again");
+        assertEquals(List.of(RowStatus.STORED), commit(entries), "and known again");
         long digest = Loop.await(store.digests(P)).get(RowDigest.bucket(key));
         assertEquals(RowDigest.of(key, row, 0), digest);
     }
 
-    private List<Stored> commit(List<Entry> entries) {
-        return Loop.await(store.commit(write(P, entries.toArray(Entry[]::new)))).rows();
+    private List<RowStatus> commit(List<Row.Entry> entries) {
+        return Loop.await(store.commit(write(P, entries.toArray(Row.Entry[]::new))))
+                .rows();
     }
 
     @Test
     void aTombstoneOfNothing() {
-        assertComesBack(new Row(STAMP, State.absent(Clock.NONE, OLDER_ID)));
+        assertComesBack(new Row(STAMP, KeyState.absent(VectorClock.NONE, OLDER_ID)));
     }
 
     @Test
     void aFloor() {
-        Floor floor = new Floor(SOME_ID, new Clock(Map.of(Clock.LOCAL, 7L)), STAMP);
-        assertComesBack(Floor.KEY, new Row(STAMP, floor.state(5)));
+        PurgeWatermark floor = new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP);
+        assertComesBack(PurgeWatermark.KEY, new Row(STAMP, floor.toState(5)));
     }
 
     @Test
@@ -104,21 +102,21 @@ class RowsTest {
         new SplittableRandom(2).nextBytes(key);
         assertComesBack(Bytes.of(key), value(new byte[] {1}, "a/b"));
         byte[] longer = new byte[PostgresStore.LONGEST_KEY + 1];
-        Entry tooLong = new Entry(Bytes.of(longer), value(new byte[] {1}, "a/b"));
+        Row.Entry tooLong = new Row.Entry(Bytes.of(longer), value(new byte[] {1}, "a/b"));
         assertThrows(IllegalArgumentException.class, () -> store.store().commit(write(P, tooLong)));
     }
 
     @Test
     void theGreatestNumbers() {
         Stamp greatest = new Stamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MAX_VALUE);
-        State state = new State(
-                new Content.Value(Bytes.EMPTY, "t"),
+        KeyState state = new KeyState(
+                new KeyState.Content.Value(Bytes.EMPTY, "t"),
                 new Stamp(greatest.ballot(), 1),
                 Long.MAX_VALUE,
                 Long.MAX_VALUE - 1,
                 Long.MAX_VALUE,
-                new Clock(Map.of(Clock.LOCAL, Long.MAX_VALUE)),
-                Recent.NONE);
+                new VectorClock(Map.of(VectorClock.LOCAL, Long.MAX_VALUE)),
+                RecentOperations.NONE);
         assertComesBack(new Row(greatest, state));
         assertEquals(1, database.sql("select * from entries").size(), "and psql can show it");
     }
@@ -127,23 +125,24 @@ class RowsTest {
     void clocksOfAnySites() {
         List<Map<String, Long>> clocks = List.of(
                 Map.of(),
-                Map.of(Clock.LOCAL, 0L),
-                Map.of(Clock.LOCAL, 1L),
+                Map.of(VectorClock.LOCAL, 0L),
+                Map.of(VectorClock.LOCAL, 1L),
                 Map.of("eu", 3L),
-                Map.of(Clock.LOCAL, 2L, "eu", 3L, "\"u\0s\"", Long.MAX_VALUE));
+                Map.of(VectorClock.LOCAL, 2L, "eu", 3L, "\"u\0s\"", Long.MAX_VALUE));
         for (int i = 0; i < clocks.size(); i++) {
-            Row row = row(Content.TOMBSTONE, new Clock(clocks.get(i)), Recent.NONE);
+            Row row = row(KeyState.Content.TOMBSTONE, new VectorClock(clocks.get(i)), RecentOperations.NONE);
             assertComesBack(Bytes.utf8("key-" + i), row);
         }
     }
 
     @Test
     void manyRecentOperations() {
-        List<Recorded> operations = new ArrayList<>();
+        List<RecentOperations.Entry> operations = new ArrayList<>();
         for (int i = 0; i < 128; i++) {
-            Reply reply = new Reply(Reply.Kind.values()[i % 9], stamp(i / 10, i), i, i * 1_000L);
-            operations.add(new Recorded(SOME_ID, i, -i, reply));
+            WriteReply reply = new WriteReply(WriteReply.Kind.values()[i % 9], stamp(i / 10, i), i, i * 1_000L);
+            operations.add(new RecentOperations.Entry(SOME_ID, i, -i, reply));
         }
-        assertComesBack(row(Content.TOMBSTONE, Clock.NONE, new Recent(List.copyOf(operations), OLDER_ID)));
+        assertComesBack(row(
+                KeyState.Content.TOMBSTONE, VectorClock.NONE, new RecentOperations(List.copyOf(operations), OLDER_ID)));
     }
 }

@@ -45,7 +45,7 @@ class ServerCheckTest {
             assertTrue(failure.getMessage().contains(setting + " is " + value), failure.getMessage());
         }
         StoreSettings trusting = StoreSettings.DEFAULT.trustingUnsafeServer();
-        Loop.await(database.start(1, trusting, Optional.empty()).connect().fence());
+        Loop.await(database.start(1, trusting, Optional.empty()).connect().checkFence());
     }
 
     /** What is set for a role goes before what is set for the server. */

@@ -1,12 +1,12 @@
 package io.trivet.worker.store;
 
-import static io.trivet.register.store.StoreRows.entry;
-import static io.trivet.register.store.StoreRows.write;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.register.host.Store;
-import io.trivet.register.row.Entry;
-import io.trivet.register.store.StoreRows;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TestRows;
 import io.trivet.worker.store.Database.Process;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class SweepTest {
     }
 
     private static void fill(LoopStore store, int partition, int rows) {
-        Entry[] entries = new Entry[rows];
+        Row.Entry[] entries = new Row.Entry[rows];
         for (int i = 0; i < rows; i++) {
             entries[i] = entry("key-" + i, 1, 1, "v");
         }
@@ -37,7 +37,7 @@ class SweepTest {
     }
 
     private static void empty(LoopStore store, int partition) {
-        Loop.await(store.commit(Store.Write.memory(partition, StoreRows.promised(3), true)));
+        Loop.await(store.commit(ReplicaStorage.Write.acceptorState(partition, TestRows.promised(3), true)));
     }
 
     @Test

@@ -1,0 +1,94 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Optional;
+
+/** Sends one row to all members, again and again, until a quorum has it; then waits a little for the others. */
+final class AcceptRound {
+    private final Leader leader;
+    private final Proposer proposer;
+    private final KeyQueue queue;
+    private final Row row;
+    private final Promise<Void> chosen = Promise.promise();
+    private WorkerSet stored = WorkerSet.empty();
+    private boolean storedLocally;
+    private boolean missesRecorded;
+
+    AcceptRound(Leader leader, KeyQueue queue, Row row) {
+        this.leader = leader;
+        this.proposer = leader.proposer();
+        this.queue = queue;
+        this.row = row;
+    }
+
+    Future<Void> start(String reason) {
+        leader.env().listener().onProposed(proposer.partition(), queue.key(), row, reason);
+        leader.sentKeys().add(queue.key());
+        sendToMissing(
+                leader.settings().times().resendMillis(),
+                leader.nowMillis() + leader.settings().times().quorumTimeoutMillis());
+        return chosen.future();
+    }
+
+    private void sendToMissing(long delayMillis, long deadlineMillis) {
+        ReplicaRequest accept = proposer.acceptRequest(queue.key(), row);
+        for (int i = 0; i < proposer.replicas().size(); i++) {
+            int worker = proposer.replicas().get(i);
+            if (!stored.contains(worker)) {
+                proposer.send(worker, accept)
+                        .onSuccess(response -> onAccepted(worker, (ReplicaResponse.Accepted) response));
+            }
+        }
+        leader.env().scheduler().schedule(delayMillis, () -> onTimer(delayMillis, deadlineMillis));
+    }
+
+    private void onTimer(long delayMillis, long deadlineMillis) {
+        if (isChosen()) {
+            recordMissedWrites();
+        } else if (proposer.hasEnded()) {
+            chosen.tryFail(new ConsensusException("the leadership ended before the row was chosen"));
+        } else if (leader.nowMillis() >= deadlineMillis) {
+            leader.resign("no quorum for a step in time");
+        } else {
+            sendToMissing(Math.min(2 * delayMillis, leader.settings().times().maxResendMillis()), deadlineMillis);
+        }
+    }
+
+    private void recordMissedWrites() {
+        missesRecorded = true;
+        for (int i = 0; i < proposer.replicas().size(); i++) {
+            int worker = proposer.replicas().get(i);
+            if (!stored.contains(worker)) {
+                leader.missedWrites().add(worker, queue.key(), row.stamp());
+            }
+        }
+    }
+
+    private void onAccepted(int worker, ReplicaResponse.Accepted response) {
+        boolean storedNow = response.stored().get(0);
+        if (storedNow) {
+            stored = stored.with(worker);
+            if (missesRecorded) {
+                leader.missedWrites().remove(worker, queue.key(), row.stamp());
+            }
+        }
+        if (worker == leader.env().self()) {
+            storedLocally |= storedNow;
+            queue.chosenRow().onLocalAccept(row, storedNow);
+        }
+        if (!isChosen() && proposer.isQuorum(stored)) {
+            leader.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
+            queue.chosenRow().learn(Optional.of(row), storedLocally);
+            chosen.tryComplete();
+        }
+    }
+
+    private boolean isChosen() {
+        return chosen.future().succeeded();
+    }
+}

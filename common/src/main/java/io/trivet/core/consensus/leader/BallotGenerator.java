@@ -1,0 +1,33 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.core.data.Ballot;
+import java.util.Optional;
+
+/** The highest ballot of one partition that this node has seen anywhere, and the next one that it may take itself. */
+public final class BallotGenerator {
+    private final int self;
+    private Ballot highest;
+
+    public BallotGenerator(int self, Ballot promised) {
+        this.self = self;
+        this.highest = promised;
+    }
+
+    public void observe(Ballot ballot) {
+        highest = Ballot.max(highest, ballot);
+    }
+
+    public Optional<Ballot> next(PartitionConfig config) {
+        int round = highest.roundAbove(config.epoch());
+        if (round > Ballot.MAX_ROUND) {
+            return Optional.empty();
+        }
+        highest = Ballot.of(config.epoch(), round, self);
+        return Optional.of(highest);
+    }
+
+    public Ballot highest() {
+        return highest;
+    }
+}

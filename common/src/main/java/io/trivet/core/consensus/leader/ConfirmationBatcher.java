@@ -1,0 +1,212 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.core.consensus.leader.ReadConfirmation.Vote;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Confirmations for all leaders of a lane. While a roll call is under way, those who come gather for the next one: so
+ * the busier a lane is, the less a confirmation costs. A member that is silent does not keep the next one waiting for
+ * long.
+ */
+final class ConfirmationBatcher {
+    private final ReplicaEnvironment env;
+    private final QuorumSelector selector;
+    private Set<ReadConfirmation> waiting = new LinkedHashSet<>();
+    private boolean scheduled;
+    private boolean roundInFlight;
+
+    ConfirmationBatcher(ReplicaEnvironment env) {
+        this.env = env;
+        this.selector = new QuorumSelector(env);
+    }
+
+    /** Has the next roll call, which has not begun yet, take this leader's vote. */
+    void add(ReadConfirmation leader) {
+        waiting.add(leader);
+        scheduleRound();
+    }
+
+    private void scheduleRound() {
+        if (!scheduled && !roundInFlight && !waiting.isEmpty()) {
+            scheduled = true;
+            env.scheduler().runAtEndOfTurn(this::startRound);
+        }
+    }
+
+    private void startRound() {
+        scheduled = false;
+        Set<ReadConfirmation> leaders = waiting;
+        waiting = new LinkedHashSet<>();
+        List<Vote> votes = new ArrayList<>(leaders.size());
+        leaders.forEach(leader -> leader.startVote().ifPresent(votes::add));
+        if (!votes.isEmpty()) {
+            roundInFlight = true;
+            new Round(env, selector, votes).start().onComplete(answered -> {
+                roundInFlight = false;
+                scheduleRound();
+            });
+        }
+    }
+
+    /**
+     * Which members to ask first when a quorum's word is enough: no more than that, those after the leader in the ring of
+     * numbers, so that its questions gather in few parcels. One that was too slow is passed by for a while.
+     */
+    static final class QuorumSelector {
+        private static final long SKIP_SLOW_MILLIS = 1_000;
+
+        private final ReplicaEnvironment env;
+        private WorkerSet slow = WorkerSet.empty();
+        private long skipUntilMillis;
+
+        QuorumSelector(ReplicaEnvironment env) {
+            this.env = env;
+        }
+
+        /** A quorum without those who were slow, if there is one; else all members. */
+        WorkerSet select(Proposer proposer) {
+            if (env.scheduler().nowMillis() >= skipUntilMillis) {
+                slow = WorkerSet.empty();
+            }
+            WorkerSet replicas = proposer.replicas();
+            int self = env.self();
+            int start = 0;
+            while (start < replicas.size() && replicas.get(start) < self) {
+                start++;
+            }
+            WorkerSet selected = WorkerSet.empty();
+            for (int i = 0; i < replicas.size() && !proposer.isQuorum(selected); i++) {
+                int worker = replicas.get((start + i) % replicas.size());
+                selected = slow.contains(worker) ? selected : selected.with(worker);
+            }
+            return proposer.isQuorum(selected) ? selected : replicas;
+        }
+
+        /** Others had to be asked, because these did not answer. */
+        void markSlow(WorkerSet silent) {
+            if (!silent.isEmpty()) {
+                slow = slow.union(silent);
+                skipUntilMillis = env.scheduler().nowMillis() + SKIP_SLOW_MILLIS;
+            }
+        }
+    }
+
+    /**
+     * Asks members by which ballots they go, for several leaders at once: each lane of a worker one question about all of
+     * theirs. At first no more than a quorum is asked for each leader; when that is silent for a while, all members, again
+     * and again until each vote is won, or over, or out of time.
+     */
+    static final class Round {
+        private final ReplicaEnvironment env;
+        private final QuorumSelector selector;
+        private final List<Vote> votes;
+        private final long deadlineMillis;
+        private final Promise<Void> answered = Promise.promise();
+        private WorkerSet askedFirst = WorkerSet.empty();
+        private WorkerSet responded = WorkerSet.empty();
+        private int unanswered;
+        private long delayMillis;
+        private Cancellable timer = () -> {};
+
+        private record Address(int worker, String lane) {}
+
+        Round(ReplicaEnvironment env, QuorumSelector selector, List<Vote> votes) {
+            this.env = env;
+            this.selector = selector;
+            this.votes = votes;
+            this.delayMillis = times().hedgeMillis();
+            this.deadlineMillis = env.scheduler().nowMillis() + times().quorumTimeoutMillis();
+        }
+
+        /** Completes when all votes are over, or all who were asked at first have answered or were given time for it. */
+        Future<Void> start() {
+            Map<Address, List<Vote>> quorums = byAddress(vote -> selector.select(vote.proposer()));
+            unanswered = quorums.size();
+            quorums.keySet().forEach(address -> askedFirst = askedFirst.with(address.worker));
+            sendAll(quorums);
+            return answered.future();
+        }
+
+        private Map<Address, List<Vote>> byAddress(Function<Vote, WorkerSet> targets) {
+            Map<Address, List<Vote>> byAddress = new LinkedHashMap<>();
+            for (Vote vote : votes) {
+                WorkerSet wanted = vote.isDone() ? WorkerSet.empty() : targets.apply(vote);
+                for (int i = 0; i < wanted.size(); i++) {
+                    byAddress
+                            .computeIfAbsent(address(wanted.get(i), vote), same -> new ArrayList<>())
+                            .add(vote);
+                }
+            }
+            return byAddress;
+        }
+
+        private void sendAll(Map<Address, List<Vote>> byAddress) {
+            timer = env.scheduler().schedule(delayMillis, this::onTimer);
+            byAddress.forEach(this::send);
+        }
+
+        private Address address(int worker, Vote vote) {
+            return new Address(
+                    worker, env.client().laneOf(worker, vote.proposer().partition()));
+        }
+
+        private void send(Address address, List<Vote> asked) {
+            List<ReplicaRequest.PartitionBallot> ballots = new ArrayList<>(asked.size());
+            asked.forEach(vote -> ballots.add(vote.proposer().partitionBallot()));
+            ReplicaRequest confirm = new ReplicaRequest.Confirm(ballots);
+            env.client().send(address.worker, confirm).onSuccess(response -> {
+                asked.forEach(vote -> vote.onResponse(address.worker, confirm, response));
+                onResponse(address.worker);
+            });
+        }
+
+        private void onResponse(int worker) {
+            responded = responded.with(worker);
+            unanswered--;
+            boolean done = allVotesDone();
+            if (done) {
+                timer.cancel();
+            }
+            if (done || unanswered == 0) {
+                answered.tryComplete();
+            }
+        }
+
+        private void onTimer() {
+            boolean timedOut = env.scheduler().nowMillis() >= deadlineMillis;
+            votes.forEach(vote -> vote.failIfEndedOr(timedOut));
+            answered.tryComplete();
+            if (!allVotesDone()) {
+                selector.markSlow(askedFirst.minus(responded));
+                delayMillis = Math.min(Math.max(2 * delayMillis, times().resendMillis()), times().maxResendMillis());
+                sendAll(byAddress(Vote::missing));
+            }
+        }
+
+        private boolean allVotesDone() {
+            for (Vote vote : votes) {
+                if (!vote.isDone()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private ConsensusSettings.Times times() {
+            return env.settings().times();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** How a leader comes to know a key: from a quorum, or from its own acceptor once the partition is verified. */
+final class KeyLearner {
+    /** Smaller values load even when memory is full. The number of keys bounds them. */
+    private static final int SMALL_VALUE_BYTES = 1 << 10;
+
+    private final Leader leader;
+    private final Bytes key;
+    private final Map<Integer, Optional<Row>> responses = new TreeMap<>();
+    private long reservedBytes;
+    private long missingBytes;
+
+    KeyLearner(Leader leader, Bytes key) {
+        this.leader = leader;
+        this.key = key;
+    }
+
+    /** In the key's turn. */
+    Future<Void> learn(KeyQueue queue) {
+        Proposer proposer = leader.proposer();
+        boolean local = leader.isVerified();
+        WorkerSet targets = local ? WorkerSet.of(leader.env().self()) : proposer.replicas();
+        ReplicaRequest read = proposer.readRequest(key);
+        return RetryingRequest.send(
+                        proposer,
+                        targets,
+                        read,
+                        leader.settings().times().quorumTimeoutMillis(),
+                        (worker, response) -> {
+                            addResponse(
+                                    worker,
+                                    ((ReplicaResponse.Rows) response).rows().get(0));
+                            return missingBytes > 0 || local || proposer.isQuorum(WorkerSet.ofAll(responses.keySet()));
+                        })
+                .onFailure(cause -> leader.resign("a key could not be learned in time"))
+                .compose(enough -> {
+                    if (missingBytes > 0) {
+                        responses.clear();
+                        return retryWhenMemoryIsFree(
+                                queue,
+                                leader.nowMillis() + leader.settings().times().quorumTimeoutMillis());
+                    }
+                    return local ? useLocalRow(queue) : decide(queue, proposer);
+                })
+                .andThen(done -> release());
+    }
+
+    /** Only an answer tells the size of the value. If the value does not fit, it is read again later. */
+    private void addResponse(int worker, Optional<Row> row) {
+        responses.put(worker, row);
+        int size = row.map(found -> found.state().content().length()).orElse(0);
+        if (size > SMALL_VALUE_BYTES && reservedBytes == 0) {
+            missingBytes = size;
+            tryReserve();
+        }
+    }
+
+    private boolean tryReserve() {
+        if (leader.lane().cacheBudget().tryReserve(missingBytes)) {
+            reservedBytes = missingBytes;
+            missingBytes = 0;
+        }
+        return missingBytes == 0;
+    }
+
+    private void release() {
+        leader.lane().cacheBudget().release(reservedBytes);
+        reservedBytes = 0;
+    }
+
+    private Future<Void> retryWhenMemoryIsFree(KeyQueue queue, long deadlineMillis) {
+        return leader.env()
+                .scheduler()
+                .delay(leader.settings().times().resendMillis())
+                .compose(elapsed -> {
+                    if (leader.nowMillis() >= deadlineMillis) {
+                        leader.resign("there was no memory to load a key");
+                    }
+                    if (leader.hasEnded()) {
+                        return Future.failedFuture(ConsensusException.LEADERSHIP_ENDED);
+                    }
+                    return tryReserve() ? learn(queue) : retryWhenMemoryIsFree(queue, deadlineMillis);
+                });
+    }
+
+    private Future<Void> useLocalRow(KeyQueue queue) {
+        queue.chosenRow().learn(responses.get(leader.env().self()), true);
+        return Future.succeededFuture();
+    }
+
+    private Future<Void> decide(KeyQueue queue, Proposer proposer) {
+        Optional<Row> highest = responses.values().stream()
+                .flatMap(Optional::stream)
+                .reduce((a, b) -> b.stamp().isAbove(a.stamp()) ? b : a);
+        if (highest.isEmpty()) {
+            queue.chosenRow()
+                    .learn(Optional.empty(), responses.containsKey(leader.env().self()));
+            return Future.succeededFuture();
+        }
+        Row row = highest.get();
+        WorkerSet storing = replicasStoring(row);
+        boolean local = storing.contains(leader.env().self());
+        if (leader.env().rules().believes(proposer.isQuorum(storing), local)) {
+            queue.chosenRow().learn(highest, local);
+            return Future.succeededFuture();
+        }
+        Row anew = leader.env().rules().adopted(row, proposer.ballot(), local);
+        Future<Void> finished = queue.propose(anew, "restamp");
+        return leader.env()
+                .rules()
+                .finished(
+                        finished,
+                        () -> new KeyLearner(leader, key).learn(queue),
+                        leader.env().scheduler());
+    }
+
+    private WorkerSet replicasStoring(Row row) {
+        WorkerSet workers = WorkerSet.empty();
+        for (Map.Entry<Integer, Optional<Row>> response : responses.entrySet()) {
+            if (response.getValue().filter(r -> r.stamp().equals(row.stamp())).isPresent()) {
+                workers = workers.with(response.getKey());
+            }
+        }
+        return workers;
+    }
+}

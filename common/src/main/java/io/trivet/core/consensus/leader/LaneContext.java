@@ -1,0 +1,47 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.core.codec.RowPacking;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+
+/** What the leaders of a lane have together. */
+public final class LaneContext {
+    private final ReplicaEnvironment env;
+    private final ConfirmationBatcher confirmationBatcher;
+    private final JoiningReplicaSync.Throttle syncThrottle;
+    private final ScanThrottle scanThrottle;
+    private final PackedBudget room;
+    private final KeyCacheBudget cacheBudget;
+
+    public LaneContext(ReplicaEnvironment env, RowPacking packing) {
+        this.env = env;
+        this.confirmationBatcher = new ConfirmationBatcher(env);
+        this.syncThrottle = new JoiningReplicaSync.Throttle(env);
+        this.scanThrottle = new ScanThrottle(env.scheduler());
+        this.cacheBudget = new KeyCacheBudget(env.settings().limits().laneCachedBytes());
+        this.room = new PackedBudget(packing, env.settings().limits().packedBytes());
+    }
+
+    ReplicaEnvironment env() {
+        return env;
+    }
+
+    ConfirmationBatcher confirmationBatcher() {
+        return confirmationBatcher;
+    }
+
+    JoiningReplicaSync.Throttle syncThrottle() {
+        return syncThrottle;
+    }
+
+    ScanThrottle scanThrottle() {
+        return scanThrottle;
+    }
+
+    KeyCacheBudget cacheBudget() {
+        return cacheBudget;
+    }
+
+    PackedBudget room() {
+        return room;
+    }
+}

@@ -1,0 +1,187 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Where operations come in at a leader and their answers go out: bounded, and with what gateways tell along. */
+final class OperationIntake {
+    private static final int MAX_GATEWAYS = 1_000;
+
+    private final Leader leader;
+    private final List<Caller> beforeElection = new ArrayList<>();
+    private final Map<Integer, OperationId> answeredBelow = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Integer, OperationId> eldest) {
+            return size() > MAX_GATEWAYS;
+        }
+    };
+
+    private OperationId newestId = OperationId.NONE;
+    private int pendingCount;
+
+    OperationIntake(Leader leader) {
+        this.leader = leader;
+    }
+
+    Future<OperationResponse> submit(OperationRequest request) {
+        Promise<OperationResponse> promise = Promise.promise();
+        Caller caller = new Caller(request, promise);
+        pendingCount++;
+        if (leader.hasEnded()) {
+            respond(caller, Rejected.because(Reason.NOT_LEADER));
+        } else if (pendingCount > leader.settings().limits().pendingOperations()
+                || leader.cache().hasNoRoomFor(request.operation().key())) {
+            respond(caller, Rejected.because(Reason.OVERLOADED));
+        } else if (leader.isLeading()) {
+            dispatch(caller);
+        } else {
+            beforeElection.add(caller);
+        }
+        return promise.future();
+    }
+
+    /** The leadership has begun: takes those that came before. */
+    void open() {
+        List<Caller> callers = List.copyOf(beforeElection);
+        beforeElection.clear();
+        callers.forEach(this::dispatch);
+    }
+
+    private void dispatch(Caller caller) {
+        // An earlier caller can end the leadership at once, if the leader's own replica refuses its ballot.
+        if (leader.hasEnded()) {
+            respond(caller, Rejected.notLeader(leader.leaderHint()));
+            return;
+        }
+        if (!checkDeadline(caller)) {
+            return;
+        }
+        Operation operation = caller.request().operation();
+        // The latest, not the highest: a clock that is set back takes the ids of its gateway along.
+        answeredBelow.put(operation.gateway(), operation.answeredBelow());
+        leader.cache().get(operation.key()).submit(caller);
+    }
+
+    /** Those that are; the others are told that they are late. */
+    List<Caller> rejectOverdue(List<Caller> callers) {
+        List<Caller> inTime = new ArrayList<>(callers.size());
+        for (Caller caller : callers) {
+            if (checkDeadline(caller)) {
+                inTime.add(caller);
+            }
+        }
+        return inTime;
+    }
+
+    private boolean checkDeadline(Caller caller) {
+        boolean late = caller.isOverdue(leader.nowMillis());
+        if (late) {
+            respond(caller, Rejected.because(Reason.DEADLINE_EXCEEDED));
+        }
+        return !late;
+    }
+
+    void respond(Caller caller, OperationOutcome outcome) {
+        if (caller.complete(outcome, newestId.timeMillis())) {
+            pendingCount--;
+        }
+    }
+
+    WriteBatch newBatch(long stepBefore, KeyState state) {
+        return new WriteBatch(
+                leader.env().rules(), leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
+    }
+
+    /** An id that the leader holds: no gateway's id clock shall run behind it. */
+    void observeId(OperationId id) {
+        newestId = OperationId.max(newestId, id);
+    }
+
+    /** Nobody will ask for this one again: it may be dropped first. */
+    boolean isAnswered(RecentOperations.Entry recorded) {
+        OperationId below = answeredBelow.get(recorded.gateway());
+        return below != null && below.isAbove(recorded.id());
+    }
+
+    /** The leadership is over, or never began. */
+    void end(int leaderHint) {
+        beforeElection.forEach(caller -> respond(caller, Rejected.notLeader(leaderHint)));
+        beforeElection.clear();
+    }
+
+    /** An operation at its leader, and whoever waits for its outcome. */
+    static final class Caller {
+        private static final Future<Void> NOT_REQUESTED = Future.failedFuture(ConsensusException.LEADERSHIP_ENDED);
+
+        private final OperationRequest request;
+        private final Promise<OperationResponse> promise;
+        private Future<Void> confirmation = NOT_REQUESTED;
+        private OperationOutcome pendingOutcome = OperationOutcome.Rejected.because(OperationOutcome.Reason.NOT_LEADER);
+
+        Caller(OperationRequest request, Promise<OperationResponse> promise) {
+            this.request = request;
+            this.promise = promise;
+        }
+
+        OperationRequest request() {
+            return request;
+        }
+
+        boolean isRead() {
+            return request.operation().isRead();
+        }
+
+        boolean isOverdue(long nowMillis) {
+            return nowMillis > request.deadlineMillis();
+        }
+
+        Caller withConfirmation(Future<Void> requested) {
+            confirmation = requested;
+            return this;
+        }
+
+        /** Of the leadership, asked for after this read came. */
+        Future<Void> confirmation() {
+            return confirmation;
+        }
+
+        /** What is to be answered when what it rests on is chosen or confirmed. */
+        void setOutcome(OperationOutcome outcome) {
+            pendingOutcome = outcome;
+        }
+
+        OperationOutcome outcome() {
+            return pendingOutcome;
+        }
+
+        /** Whether this was the first answer. */
+        boolean complete(OperationOutcome outcome, long newestIdMillis) {
+            return promise.tryComplete(new OperationResponse(applySizeLimit(outcome), newestIdMillis));
+        }
+
+        private OperationOutcome applySizeLimit(OperationOutcome outcome) {
+            if (outcome instanceof OperationOutcome.Found found
+                    && found.row().isPresent()
+                    && request.operation().action() instanceof Operation.Action.Get get) {
+                int size = found.row().get().state().content().length();
+                return get.accepts(size) ? outcome : new OperationOutcome.TooLarge(size);
+            }
+            return outcome;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Has a quorum say whether it still goes by this ballot. Whoever wants to know before the next roll call shares it;
+ * nobody shares one that was begun before he came.
+ */
+final class ReadConfirmation {
+    private final Leader leader;
+    private final Set<Promise<Void>> inFlight = new LinkedHashSet<>();
+    private Promise<Void> next = Promise.promise();
+    private boolean requested;
+
+    ReadConfirmation(Leader leader) {
+        this.leader = leader;
+    }
+
+    /** Completes when a quorum, asked after this call, has confirmed the ballot. */
+    Future<Void> request() {
+        if (!leader.env().rules().needsConfirmation()) {
+            return Future.succeededFuture();
+        }
+        if (leader.env().rules().joinsConfirmationUnderWay() && !inFlight.isEmpty()) {
+            return inFlight.iterator().next().future();
+        }
+        if (!requested) {
+            requested = true;
+            leader.lane().confirmationBatcher().add(this);
+        }
+        return next.future();
+    }
+
+    /** After a hold: those who came meanwhile were left out. */
+    void resume() {
+        if (requested) {
+            leader.lane().confirmationBatcher().add(this);
+        }
+    }
+
+    /** The part of this leader in a roll call that begins now; none if it is over, or holds still. */
+    Optional<Vote> startVote() {
+        if (!requested || leader.isPaused() && !leader.env().rules().confirmsWhileHolding()) {
+            return Optional.empty();
+        }
+        Promise<Void> confirmation = next;
+        requested = false;
+        next = Promise.promise();
+        inFlight.add(confirmation);
+        confirmation.future().onComplete(result -> {
+            inFlight.remove(confirmation);
+            leader.quiescence().check();
+        });
+        return Optional.of(new Vote(leader.proposer(), confirmation));
+    }
+
+    boolean isIdle() {
+        return inFlight.isEmpty();
+    }
+
+    /** Whoever waits gets no confirmation. */
+    void failAll() {
+        ConsensusException over = ConsensusException.LEADERSHIP_ENDED;
+        List<Promise<Void>> all = new ArrayList<>(inFlight);
+        all.add(next);
+        requested = false;
+        next = Promise.promise();
+        all.forEach(confirmation -> confirmation.tryFail(over));
+    }
+
+    /** One leader's part in a roll call: that a quorum goes by its ballot. */
+    static final class Vote {
+        private static final ConsensusException TIMED_OUT = new ConsensusException("too few members confirmed in time");
+
+        private final Proposer proposer;
+        private final Promise<Void> won;
+        private WorkerSet confirmed = WorkerSet.empty();
+
+        Vote(Proposer proposer, Promise<Void> won) {
+            this.proposer = proposer;
+            this.won = won;
+        }
+
+        Proposer proposer() {
+            return proposer;
+        }
+
+        /** The members that have not confirmed it yet. */
+        WorkerSet missing() {
+            return proposer.replicas().minus(confirmed);
+        }
+
+        void onResponse(int worker, ReplicaRequest confirm, ReplicaResponse response) {
+            if (!isDone() && proposer.onResponse(worker, confirm, response).succeeded()) {
+                confirmed = confirmed.with(worker);
+                if (proposer.isQuorum(confirmed)) {
+                    won.tryComplete();
+                }
+            }
+        }
+
+        /** It lapses with the leadership in any case. */
+        void failIfEndedOr(boolean timedOut) {
+            if (proposer.hasEnded()) {
+                won.tryFail(ConsensusException.LEADERSHIP_ENDED);
+            } else if (timedOut) {
+                won.tryFail(TIMED_OUT);
+            }
+        }
+
+        boolean isDone() {
+            return won.future().isComplete();
+        }
+    }
+}

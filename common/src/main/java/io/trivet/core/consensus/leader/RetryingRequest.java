@@ -1,0 +1,159 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Asks members the same question, and those that do not answer again, until the listener has enough, the time limit
+ * passes or the claim is over. Each answer belongs to this poll by the future that carries it, so none can be taken
+ * for the answer to a later question.
+ */
+final class RetryingRequest {
+    private static final ConsensusException TIMED_OUT = new ConsensusException("too few members answered in time");
+
+    /** Hears each member's first answer; says whether that is enough. */
+    @FunctionalInterface
+    interface Listener {
+        boolean isEnough(int worker, ReplicaResponse response);
+    }
+
+    private final Proposer proposer;
+    private final WorkerSet targets;
+    private final ReplicaRequest request;
+    private final Listener listener;
+    private final Promise<Void> done = Promise.promise();
+    private final long deadlineMillis;
+    private WorkerSet answered = WorkerSet.empty();
+    private WorkerSet asked;
+    private long delayMillis;
+    private Cancellable timer = () -> {};
+
+    private RetryingRequest(
+            Proposer proposer,
+            WorkerSet first,
+            WorkerSet targets,
+            ReplicaRequest request,
+            long timeoutMillis,
+            Listener listener,
+            long delayMillis) {
+        this.proposer = proposer;
+        this.asked = first;
+        this.targets = targets;
+        this.request = request;
+        this.listener = listener;
+        this.deadlineMillis = proposer.env().scheduler().nowMillis() + timeoutMillis;
+        this.delayMillis = delayMillis;
+    }
+
+    static Future<Void> send(
+            Proposer proposer, WorkerSet targets, ReplicaRequest request, long timeoutMillis, Listener listener) {
+        long delayMillis = proposer.env().settings().times().resendMillis();
+        return new RetryingRequest(proposer, targets, targets, request, timeoutMillis, listener, delayMillis).start();
+    }
+
+    /**
+     * Asks what takes its time, because many rows belong to the answer: to ask it again soon would keep whoever is slow
+     * from ever being done. Asks the first at first, and when it is time to ask again, all.
+     */
+    static Future<Void> sendBulk(
+            Proposer proposer,
+            WorkerSet first,
+            WorkerSet targets,
+            ReplicaRequest request,
+            long timeoutMillis,
+            Listener listener) {
+        long delayMillis = proposer.env().settings().times().maxResendMillis();
+        return new RetryingRequest(proposer, first, targets, request, timeoutMillis, listener, delayMillis).start();
+    }
+
+    /** Until those who have answered are enough. */
+    static Future<Void> sendUntil(
+            Proposer proposer,
+            WorkerSet targets,
+            ReplicaRequest request,
+            long timeoutMillis,
+            Predicate<WorkerSet> enough) {
+        WorkerSet[] answered = {WorkerSet.empty()};
+        return send(proposer, targets, request, timeoutMillis, (worker, response) -> {
+            answered[0] = answered[0].with(worker);
+            return enough.test(answered[0]);
+        });
+    }
+
+    /** One member, one answer. */
+    static Future<ReplicaResponse> sendToOne(
+            Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
+        return sendToOne(listener -> send(proposer, WorkerSet.of(worker), request, timeoutMillis, listener));
+    }
+
+    /** One member, one answer to what takes its time. */
+    static Future<ReplicaResponse> sendBulkToOne(
+            Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
+        WorkerSet only = WorkerSet.of(worker);
+        return sendToOne(listener -> sendBulk(proposer, only, only, request, timeoutMillis, listener));
+    }
+
+    private static Future<ReplicaResponse> sendToOne(Function<Listener, Future<Void>> sender) {
+        Promise<ReplicaResponse> found = Promise.promise();
+        sender.apply((from, response) -> found.tryComplete(response) || true).onFailure(found::tryFail);
+        return found.future();
+    }
+
+    private Future<Void> start() {
+        sendToMissing();
+        return done.future();
+    }
+
+    private void sendToMissing() {
+        for (int i = 0; i < asked.size(); i++) {
+            int worker = asked.get(i);
+            if (!answered.contains(worker)) {
+                proposer.send(worker, request).onSuccess(response -> onResponse(worker, response));
+            }
+        }
+        if (!isDone()) {
+            timer = proposer.env().scheduler().schedule(delayMillis, this::onTimer);
+        }
+    }
+
+    private void onTimer() {
+        if (proposer.hasEnded()) {
+            done.tryFail(ConsensusException.LEADERSHIP_ENDED);
+        } else if (proposer.env().scheduler().nowMillis() >= deadlineMillis) {
+            done.tryFail(TIMED_OUT);
+        } else {
+            delayMillis = Math.min(2 * delayMillis, times().maxResendMillis());
+            asked = targets;
+            sendToMissing();
+        }
+    }
+
+    private void onResponse(int worker, ReplicaResponse response) {
+        if (isDone() || answered.contains(worker)) {
+            return;
+        }
+        answered = answered.with(worker);
+        if (listener.isEnough(worker, response)) {
+            timer.cancel();
+            done.tryComplete();
+        } else if (answered.size() == targets.size()) {
+            timer.cancel();
+            done.tryFail(TIMED_OUT);
+        }
+    }
+
+    private ConsensusSettings.Times times() {
+        return proposer.env().settings().times();
+    }
+
+    private boolean isDone() {
+        return done.future().isComplete();
+    }
+}

@@ -1,0 +1,86 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.core.data.Bytes;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What happens to one key, one thing at a time: the next begins when the future of the one before completes. */
+final class SerialExecutor {
+
+    private record Task<T>(Supplier<Future<T>> work, Promise<T> promise) {}
+
+    private final Leader leader;
+    private final Bytes key;
+    private final ArrayDeque<Task<?>> waiting = new ArrayDeque<>(1);
+    private Optional<Task<?>> current = Optional.empty();
+    private boolean starting;
+    private boolean ended;
+
+    SerialExecutor(Leader leader, Bytes key) {
+        this.leader = leader;
+        this.key = key;
+    }
+
+    <T> Future<T> submit(Supplier<Future<T>> work) {
+        if (ended) {
+            return Future.failedFuture(ConsensusException.LEADERSHIP_ENDED);
+        }
+        Task<T> task = new Task<>(work, Promise.promise());
+        waiting.add(task);
+        start();
+        return task.promise().future();
+    }
+
+    /** Begins what waits, unless a turn is under way or the leader begins nothing now. */
+    void start() {
+        if (starting) {
+            return;
+        }
+        starting = true;
+        while (current.isEmpty() && !waiting.isEmpty() && leader.mayStartTask(key)) {
+            start(waiting.poll());
+        }
+        starting = false;
+    }
+
+    private <T> void start(Task<T> task) {
+        current = Optional.of(task);
+        leader.quiescence().taskStarted();
+        invoke(task).onComplete(result -> {
+            if (!ended) {
+                current = Optional.empty();
+            }
+            if (result.succeeded()) {
+                task.promise().tryComplete(result.result());
+            } else {
+                Mistakes.tell(leader, result.cause());
+                task.promise().tryFail(result.cause());
+            }
+            leader.quiescence().taskFinished();
+            start();
+        });
+    }
+
+    private static <T> Future<T> invoke(Task<T> task) {
+        try {
+            return task.work().get();
+        } catch (RuntimeException e) {
+            return Future.failedFuture(e);
+        }
+    }
+
+    boolean isIdle() {
+        return current.isEmpty() && waiting.isEmpty();
+    }
+
+    /** The leadership is over: nothing begins any more, and whoever waits is told. */
+    void end() {
+        ended = true;
+        waiting.forEach(task -> task.promise().tryFail(ConsensusException.LEADERSHIP_ENDED));
+        waiting.clear();
+        current.ifPresent(task -> task.promise().tryFail(ConsensusException.LEADERSHIP_ENDED));
+    }
+}

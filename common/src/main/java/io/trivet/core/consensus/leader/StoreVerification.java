@@ -1,0 +1,80 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.RowDigest;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Makes the leader's own stored rows the known ones, for every key: compares digests with enough members for a quorum,
+ * learns each key in which they differ, and brings the own acceptor to hold what was learned. What all of a quorum
+ * store alike is chosen. Keys written meanwhile stay in memory until the own acceptor holds them.
+ *
+ * <p>A joiner begins with nothing, and differs in every key: it is left out where the others are a quorum.
+ */
+final class StoreVerification {
+    private final Leader leader;
+    private final Proposer proposer;
+    private final Map<Integer, List<Long>> digests = new TreeMap<>();
+
+    StoreVerification(Leader leader) {
+        this.leader = leader;
+        this.proposer = leader.proposer();
+    }
+
+    Future<Void> run() {
+        long timeoutMillis = leader.settings().times().quorumTimeoutMillis();
+        WorkerSet others = proposer.replicas().minus(otherJoiningReplicas());
+        WorkerSet first = proposer.isQuorum(others) ? others : proposer.replicas();
+        return leader.lane()
+                .scanThrottle()
+                .submit(
+                        proposer,
+                        true,
+                        () -> RetryingRequest.sendBulk(
+                                proposer,
+                                first,
+                                proposer.replicas(),
+                                proposer.digestRequest(),
+                                timeoutMillis,
+                                this::addDigests),
+                        all -> digests.values().stream().allMatch(RowDigest::coversFewRows))
+                .compose(all -> Differences.each(leader, digestsOf(comparedReplicas()), this::learn))
+                .map(done -> {
+                    if (!proposer.hasEnded()) {
+                        leader.markVerified();
+                    }
+                    return null;
+                });
+    }
+
+    private boolean addDigests(int worker, ReplicaResponse response) {
+        digests.put(worker, ((ReplicaResponse.Digests) response).buckets());
+        return digests.containsKey(leader.env().self()) && proposer.isQuorum(comparedReplicas());
+    }
+
+    private WorkerSet otherJoiningReplicas() {
+        return proposer.config().joiners().without(leader.env().self());
+    }
+
+    private WorkerSet comparedReplicas() {
+        WorkerSet answered = WorkerSet.ofAll(digests.keySet());
+        WorkerSet others = answered.minus(otherJoiningReplicas());
+        return proposer.isQuorum(others) ? others : answered;
+    }
+
+    private Map<Integer, List<Long>> digestsOf(WorkerSet workers) {
+        Map<Integer, List<Long>> some = new TreeMap<>(digests);
+        some.keySet().removeIf(worker -> !workers.contains(worker));
+        return some;
+    }
+
+    private Future<Void> learn(Bytes key) {
+        KeyQueue queue = leader.cache().get(key);
+        return queue.enqueue(queue::ensureStoredLocally);
+    }
+}

@@ -1,0 +1,181 @@
+package io.trivet.core.consensus.replica;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.core.codec.RowPacking;
+import io.trivet.core.consensus.leader.LaneContext;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.data.Ballot;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+
+/**
+ * The partitions of one lane of a worker, over one fenced connection to its store. When the connection is lost the
+ * host closes this and opens another: so all that was held in memory is forgotten, and promises and configs are read
+ * again before anything is answered.
+ */
+public final class LaneReplicas {
+    private final ReplicaEnvironment env;
+    private final ReplicaStorage storage;
+    private final IntPredicate belongsToLane;
+    private final LaneContext lane;
+    private final Map<Integer, PartitionReplica> replicas = new HashMap<>();
+    private Optional<ClusterMap> map = Optional.empty();
+    private boolean closed;
+
+    private LaneReplicas(
+            ReplicaEnvironment env,
+            ReplicaStorage storage,
+            RowPacking packing,
+            IntPredicate belongsToLane,
+            Map<Integer, AcceptorState> recovered) {
+        this.env = env;
+        this.storage = storage;
+        this.belongsToLane = belongsToLane;
+        this.lane = new LaneContext(env, packing);
+        recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
+    }
+
+    /** Reads what is durable; nothing is answered before that. */
+    public static Future<LaneReplicas> open(
+            ReplicaEnvironment env, ReplicaStorage storage, RowPacking packing, IntPredicate belongsToLane) {
+        return storage.recover().map(recovered -> new LaneReplicas(env, storage, packing, belongsToLane, recovered));
+    }
+
+    private PartitionReplica replica(int partition) {
+        PartitionReplica known = replicas.get(partition);
+        return known != null ? known : replicas.computeIfAbsent(partition, p -> replica(p, AcceptorState.INITIAL));
+    }
+
+    private PartitionReplica replica(int partition, AcceptorState recovered) {
+        return new PartitionReplica(partition, env, storage, lane, recovered);
+    }
+
+    /** As a member: fails when the store is lost, and then so is this replica. */
+    public Future<ReplicaResponse> handle(ReplicaRequest request) {
+        if (closed) {
+            return Future.failedFuture("this lane has lost its store");
+        }
+        if (request instanceof ReplicaRequest.Confirm confirm) {
+            return storage.checkFence().map(fenceHeld -> new ReplicaResponse.Confirmed(refusedBallots(confirm)));
+        }
+        PartitionReplica replica = replica(request.partition());
+        return request instanceof ReplicaRequest.ProbeLeader probe
+                ? replica.answerProbe(probe.needsQuorum())
+                : replica.handle(request);
+    }
+
+    /** Decided from memory, which is believed because the fence was found to be this lane's own after it was asked. */
+    private List<ReplicaRequest.PartitionBallot> refusedBallots(ReplicaRequest.Confirm confirm) {
+        List<ReplicaRequest.PartitionBallot> refused = new ArrayList<>();
+        for (ReplicaRequest.PartitionBallot claimed : confirm.ballots()) {
+            PartitionReplica replica = replica(claimed.partition());
+            if (!replica.hasPromised(claimed.ballot())) {
+                refused.add(new ReplicaRequest.PartitionBallot(claimed.partition(), replica.promise()));
+            }
+        }
+        return refused;
+    }
+
+    /** As a leader, or as whoever is asked to become it. */
+    public Future<OperationResponse> execute(OperationRequest request) {
+        boolean mapIsStale = map.map(ClusterMap::version).orElse(-1L) < request.mapVersion();
+        if (closed || request.operation().key().isEmpty()) {
+            return reject(Reason.NOT_LEADER);
+        }
+        if (!belongsToLane.test(request.partition())
+                || mapIsStale && !replica(request.partition()).mayLead()) {
+            return reject(Reason.STALE_MAP);
+        }
+        return replica(request.partition()).execute(request);
+    }
+
+    private static Future<OperationResponse> reject(Reason reason) {
+        return Future.succeededFuture(new OperationResponse(Rejected.because(reason), 0));
+    }
+
+    /** A chosen map. Completes when what it changes here is durable. */
+    public Future<Void> applyMap(ClusterMap newer) {
+        boolean known = map.isPresent()
+                && (newer.version() <= map.get().version()
+                        || !newer.clusterId().equals(map.get().clusterId()));
+        if (closed || known) {
+            return Future.succeededFuture();
+        }
+        map = Optional.of(newer);
+        List<Future<Void>> stored = new ArrayList<>();
+        for (int partition = 0; partition < newer.partitions().size(); partition++) {
+            if (belongsToLane.test(partition)) {
+                Assignment assignment = newer.assignment(partition);
+                stored.add(applyMap(partition, assignment.config(), assignment.primary()));
+            }
+        }
+        if (belongsToLane.test(ClusterMap.MAP_PARTITION)) {
+            stored.add(applyMap(ClusterMap.MAP_PARTITION, newer.electors(), Rejected.NO_HINT));
+        }
+        Future<?> all = Future.all(stored);
+        return all.mapEmpty();
+    }
+
+    private Future<Void> applyMap(int partition, PartitionConfig config, int preferredLeader) {
+        boolean concerned = config.isMember(env.self()) || replicas.containsKey(partition);
+        return concerned ? replica(partition).applyConfig(config, preferredLeader) : Future.succeededFuture();
+    }
+
+    /** Prepares this partition, unless this worker leads it or may not. */
+    public void tryToLead(int partition) {
+        if (!closed && replica(partition).mayLead()) {
+            replica(partition).tryToLead();
+        }
+    }
+
+    /** Hands a partition over, nothing unknown; whoever called then asks the other worker to lead. */
+    public Future<Void> transferLeadership(int partition, int to) {
+        return replica(partition).transferLeadership(to);
+    }
+
+    public Optional<Leader> activeLeader(int partition) {
+        return Optional.ofNullable(replicas.get(partition))
+                .flatMap(PartitionReplica::leader)
+                .filter(Leader::isLeading);
+    }
+
+    /** What this lane leads, and under which ballots: for heartbeats. */
+    public Map<Integer, Ballot> leaderBallots() {
+        Map<Integer, Ballot> leads = new TreeMap<>();
+        replicas.forEach((partition, replica) ->
+                replica.leader().filter(Leader::isLeading).ifPresent(leader -> leads.put(partition, leader.ballot())));
+        return leads;
+    }
+
+    /** Ends every leadership: the store does not answer, or the worker stops. */
+    public void resign(String reason) {
+        replicas.values().forEach(replica -> replica.resign(reason));
+    }
+
+    /** The store is lost: nothing is answered from now on. */
+    public void close(String reason) {
+        closed = true;
+        replicas.values().forEach(replica -> replica.close(reason));
+    }
+
+    public Optional<ClusterMap> map() {
+        return map;
+    }
+}

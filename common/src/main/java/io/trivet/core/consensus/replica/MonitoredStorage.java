@@ -1,0 +1,125 @@
+package io.trivet.core.consensus.replica;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Watches a lane's store for its host: tells once when it is lost, and when a commit has had no answer for too long. A
+ * PostgreSQL that is paused fails nothing, it hangs; whoever leads on it must let others lead.
+ */
+public final class MonitoredStorage implements ReplicaStorage {
+    /** What the host wants to know. */
+    public interface Listener {
+        /** A statement failed, or its outcome is unknown: the lane forgets all, connects anew and recovers. */
+        void onLost(Throwable cause);
+
+        /** A commit has had no answer for too long: the lane gives up what it leads. */
+        void onStalled();
+
+        /** After that, a commit was answered: the lane may lead again. */
+        void onRecovered();
+    }
+
+    private final ReplicaStorage storage;
+    private final Scheduler scheduler;
+    private final LongSupplier stallMillis;
+    private final Listener listener;
+    private int pendingCommits;
+    private long lastProgressMillis;
+    private boolean checkScheduled;
+    private boolean stalled;
+    private boolean lost;
+
+    /** @param stallMillis milliseconds without an answer after which a store counts as stalled */
+    public MonitoredStorage(ReplicaStorage storage, Scheduler scheduler, LongSupplier stallMillis, Listener listener) {
+        this.storage = storage;
+        this.scheduler = scheduler;
+        this.stallMillis = stallMillis;
+        this.listener = listener;
+    }
+
+    public boolean isStalled() {
+        return stalled;
+    }
+
+    @Override
+    public Future<Map<Integer, AcceptorState>> recover() {
+        return reportFailure(storage.recover());
+    }
+
+    @Override
+    public Future<CommitResult> commit(Write write) {
+        if (pendingCommits++ == 0) {
+            lastProgressMillis = scheduler.nowMillis();
+            scheduleCheck();
+        }
+        return reportFailure(storage.commit(write)).onSuccess(committed -> {
+            pendingCommits--;
+            recordProgress();
+        });
+    }
+
+    private void recordProgress() {
+        lastProgressMillis = scheduler.nowMillis();
+        if (stalled) {
+            stalled = false;
+            listener.onRecovered();
+        }
+    }
+
+    private void scheduleCheck() {
+        if (!checkScheduled) {
+            checkScheduled = true;
+            scheduler.schedule(stallMillis.getAsLong(), this::checkForStall);
+        }
+    }
+
+    private void checkForStall() {
+        checkScheduled = false;
+        if (pendingCommits == 0 || lost) {
+            return;
+        }
+        if (!stalled && scheduler.nowMillis() - lastProgressMillis >= stallMillis.getAsLong()) {
+            stalled = true;
+            listener.onStalled();
+        }
+        scheduleCheck();
+    }
+
+    @Override
+    public Future<List<Optional<Row>>> read(int partition, List<Bytes> keys) {
+        return reportFailure(storage.read(partition, keys));
+    }
+
+    @Override
+    public Future<List<Long>> digests(int partition) {
+        return reportFailure(storage.digests(partition));
+    }
+
+    @Override
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int stallMillis) {
+        return reportFailure(storage.listKeys(partition, bucket, after, stallMillis));
+    }
+
+    @Override
+    public Future<Void> checkFence() {
+        return reportFailure(storage.checkFence());
+    }
+
+    private <T> Future<T> reportFailure(Future<T> result) {
+        return result.onFailure(cause -> {
+            if (!lost) {
+                lost = true;
+                listener.onLost(cause);
+            }
+        });
+    }
+}

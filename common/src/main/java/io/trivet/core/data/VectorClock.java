@@ -1,0 +1,34 @@
+package io.trivet.core.data;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A vector clock: how many writes each site has made to a key. Inside one cluster it counts and never goes back. */
+public record VectorClock(Map<String, Long> counts) {
+    public static final String LOCAL = "local";
+    public static final VectorClock NONE = new VectorClock(Map.of());
+
+    public long count(String site) {
+        return counts.getOrDefault(site, 0L);
+    }
+
+    public VectorClock tick(String site) {
+        if (counts.isEmpty() || counts.size() == 1 && counts.containsKey(site)) {
+            return new VectorClock(Map.of(site, count(site) + 1));
+        }
+        TreeMap<String, Long> next = new TreeMap<>(counts);
+        next.merge(site, 1L, Long::sum);
+        return new VectorClock(Collections.unmodifiableMap(next));
+    }
+
+    /** The highest count of either, site by site. */
+    public VectorClock merge(VectorClock other) {
+        if (counts.isEmpty() || counts.equals(other.counts)) {
+            return other;
+        }
+        TreeMap<String, Long> joined = new TreeMap<>(counts);
+        other.counts.forEach((site, count) -> joined.merge(site, count, Math::max));
+        return new VectorClock(Collections.unmodifiableMap(joined));
+    }
+}

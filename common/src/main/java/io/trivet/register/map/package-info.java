@@ -1,2 +1,0 @@
-/** The cluster map as a register: partition -1, its leader the active controller. */
-package io.trivet.register.map;

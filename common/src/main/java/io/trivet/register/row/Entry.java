@@ -1,4 +1,0 @@
-package io.trivet.register.row;
-
-/** A key with its row. */
-public record Entry(Bytes key, Row row) {}

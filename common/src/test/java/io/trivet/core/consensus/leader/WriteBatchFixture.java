@@ -1,0 +1,96 @@
+package io.trivet.core.consensus.leader;
+
+import static io.trivet.core.consensus.replica.ConsensusFixtures.WALL_CLOCK;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.consensus.replica.ConsensusFixtures;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+
+/** One key's row and the folds that a test makes upon it. Each operation has an id of its own, unless it is given. */
+final class WriteBatchFixture {
+    static final Ballot BALLOT = Ballot.of(1, 2, 3);
+    static final Operation.Action DELETE = new Operation.Action.Delete();
+
+    private KeyState state = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+    private long step;
+    private long wallClockMillis = WALL_CLOCK;
+    private long ids;
+    private WriteBatch fold = begin();
+
+    private WriteBatch begin() {
+        return new WriteBatch(new Rules(), ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
+    }
+
+    /** The key is absent, and its partition has this floor. */
+    WriteBatchFixture above(OperationId watermark, VectorClock clock) {
+        state = KeyState.absent(clock, watermark);
+        fold = begin();
+        return this;
+    }
+
+    /** Ends this fold; its row is chosen, and what comes then is the next fold, later by this much. */
+    Row chosen(long millis) {
+        Row row = row();
+        state = row.state();
+        step = row.stamp().step();
+        wallClockMillis += millis;
+        fold = begin();
+        return row;
+    }
+
+    Row row() {
+        return fold.toRow(recorded -> false);
+    }
+
+    void expireIfDue() {
+        fold.expireIfDue();
+    }
+
+    boolean changed() {
+        return fold.hasChanges();
+    }
+
+    OperationOutcome send(Operation operation, boolean mayBeDuplicate) {
+        return fold.apply(operation, mayBeDuplicate);
+    }
+
+    WriteReply apply(Operation.Action action) {
+        return apply(action, Precondition.NONE);
+    }
+
+    WriteReply apply(Operation.Action action, Precondition condition) {
+        return reply(send(operation(++ids, action, condition), false));
+    }
+
+    /** An operation whose id is this much later than the test's first moment. */
+    static Operation operation(long millis, Operation.Action action, Precondition condition) {
+        return ConsensusFixtures.operation(ConsensusFixtures.id(millis), "k", action, condition);
+    }
+
+    static WriteReply reply(OperationOutcome outcome) {
+        return ((OperationOutcome.Done) outcome).reply();
+    }
+
+    static Operation.Action put(String value) {
+        return new Operation.Action.Put(Bytes.utf8(value), "text/x", Operation.Action.NO_TTL);
+    }
+
+    static KeyState.Content value(String value) {
+        return new KeyState.Content.Value(Bytes.utf8(value), "text/x");
+    }
+
+    static Stamp etag(long step) {
+        return new Stamp(BALLOT, step);
+    }
+}

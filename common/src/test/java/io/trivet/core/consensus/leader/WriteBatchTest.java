@@ -1,0 +1,197 @@
+package io.trivet.core.consensus.leader;
+
+import static io.trivet.core.consensus.leader.WriteBatchFixture.DELETE;
+import static io.trivet.core.consensus.leader.WriteBatchFixture.etag;
+import static io.trivet.core.consensus.leader.WriteBatchFixture.put;
+import static io.trivet.core.consensus.leader.WriteBatchFixture.value;
+import static io.trivet.core.consensus.replica.ConsensusFixtures.WALL_CLOCK;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.WriteReply.Kind;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What operations make of a key, and what is answered. */
+class WriteBatchTest {
+    private final WriteBatchFixture key = new WriteBatchFixture();
+
+    private static WriteReply reply(Kind kind, long etagStep, long version) {
+        return new WriteReply(kind, etag(etagStep), version, 0);
+    }
+
+    private static WriteReply absent(Kind kind) {
+        return new WriteReply(kind, Stamp.NONE, 0, 0);
+    }
+
+    @Test
+    void eachWriteIsAnsweredWithItsOwnEtagAndVersion() {
+        assertEquals(reply(Kind.CREATED, 1, 1), key.apply(put("a")));
+        assertEquals(reply(Kind.REPLACED, 2, 2), key.apply(put("b")));
+        assertEquals(reply(Kind.REPLACED, 3, 3), key.apply(put("b")));
+        assertEquals(absent(Kind.DELETED), key.apply(DELETE));
+        assertEquals(reply(Kind.CREATED, 5, 1), key.apply(put("c")));
+        Row row = key.row();
+        assertEquals(etag(5), row.stamp());
+        assertEquals(etag(5), row.state().etag());
+        assertEquals(1, row.state().version());
+        assertEquals(value("c"), row.state().content());
+        assertEquals(WALL_CLOCK, row.state().writtenAt());
+    }
+
+    @Test
+    void aRememberedDeclineIsNoOldTombstone() {
+        key.send(WriteBatchFixture.operation(1, DELETE, Precondition.NONE), true);
+        assertEquals(WALL_CLOCK, key.chosen(700_000).state().writtenAt());
+        key.send(WriteBatchFixture.operation(2, DELETE, Precondition.NONE), true);
+        assertEquals(WALL_CLOCK + 700_000, key.row().state().writtenAt());
+    }
+
+    @Test
+    void stepsGoOnRisingFromFoldToFold() {
+        key.apply(put("a"));
+        key.apply(put("b"));
+        assertEquals(etag(2), key.chosen(1).stamp());
+        assertEquals(reply(Kind.REPLACED, 3, 3), key.apply(put("c")));
+        assertEquals(absent(Kind.DELETED), key.apply(DELETE));
+        Row tombstone = key.chosen(1);
+        assertTrue(tombstone.isTombstone());
+        assertEquals(etag(4), tombstone.stamp());
+        assertEquals(reply(Kind.CREATED, 5, 1), key.apply(put("d")));
+    }
+
+    @Test
+    void aTouchKeepsTheEtagAndMovesTheVersion() {
+        key.apply(put("a"));
+        assertEquals(reply(Kind.TOUCHED, 1, 2), key.apply(new Operation.Action.Touch(500)));
+        Row row = key.row();
+        assertEquals(etag(2), row.stamp());
+        assertEquals(etag(1), row.state().etag());
+        assertEquals(WALL_CLOCK + 500, row.state().expiresAt());
+        assertEquals(value("a"), row.state().content());
+    }
+
+    @Test
+    void aPutSetsTheTimeToLiveAnew() {
+        key.apply(new Operation.Action.Put(Bytes.utf8("a"), "text/x", 500));
+        assertEquals(WALL_CLOCK + 500, key.row().state().expiresAt());
+        key.apply(put("b"));
+        assertEquals(KeyState.NEVER, key.row().state().expiresAt());
+    }
+
+    @Test
+    void eachChangeTicksTheClock() {
+        key.apply(put("a"));
+        key.apply(new Operation.Action.Touch(500));
+        key.apply(DELETE);
+        key.apply(DELETE);
+        assertEquals(3, key.row().state().clock().count(VectorClock.LOCAL));
+    }
+
+    @Test
+    void aDeclineChangesNothing() {
+        assertEquals(absent(Kind.ABSENT), key.apply(DELETE));
+        assertEquals(absent(Kind.ABSENT), key.apply(new Operation.Action.Touch(500)));
+        assertEquals(absent(Kind.PRECONDITION_FAILED), key.apply(put("a"), Precondition.ifPresent()));
+        assertEquals(absent(Kind.VERSION_CONFLICT), key.apply(put("a"), Precondition.ifNextVersion(2)));
+        assertFalse(key.changed());
+    }
+
+    @Test
+    void aDeclineTellsTheStateThatItWasDeclinedFor() {
+        key.apply(put("a"));
+        assertEquals(reply(Kind.PRECONDITION_FAILED, 1, 1), key.apply(put("b"), Precondition.ifAbsent()));
+        assertEquals(reply(Kind.VERSION_CONFLICT, 1, 1), key.apply(DELETE, Precondition.ifNextVersion(1)));
+        assertEquals(value("a"), key.row().state().content());
+        assertEquals(etag(1), key.row().stamp());
+    }
+
+    @Test
+    void aConditionHoldsForTheStateLeftByTheOperationBefore() {
+        Stamp first = key.apply(put("a")).etag();
+        assertEquals(
+                Kind.REPLACED, key.apply(put("b"), Precondition.ifMatch(first)).kind());
+        assertEquals(
+                Kind.PRECONDITION_FAILED,
+                key.apply(put("c"), Precondition.ifMatch(first)).kind());
+    }
+
+    @Test
+    void anExpiredValueIsDeletedFirst() {
+        key.apply(new Operation.Action.Put(Bytes.utf8("a"), "text/x", 500));
+        key.chosen(500);
+        key.expireIfDue();
+        assertEquals(reply(Kind.CREATED, 3, 1), key.apply(put("b")));
+        assertEquals(3, key.row().state().clock().count(VectorClock.LOCAL));
+    }
+
+    @Test
+    void expiryAloneMakesATombstone() {
+        key.apply(new Operation.Action.Put(Bytes.utf8("a"), "text/x", 500));
+        key.chosen(500);
+        key.expireIfDue();
+        assertTrue(key.changed());
+        assertEquals(absent(Kind.ABSENT), key.apply(DELETE));
+        assertTrue(key.row().isTombstone());
+        assertEquals(etag(2), key.row().stamp());
+    }
+
+    @Test
+    void aValueThatIsNotDueStays() {
+        key.apply(new Operation.Action.Put(Bytes.utf8("a"), "text/x", 500));
+        key.chosen(499);
+        key.expireIfDue();
+        assertFalse(key.changed());
+    }
+
+    @Test
+    void anIncrementOfAnAbsentKeyCountsFromZero() {
+        assertEquals(new WriteReply(Kind.CREATED, etag(1), 1, -5), key.apply(new Operation.Action.Increment(-5)));
+        assertEquals(new WriteReply(Kind.REPLACED, etag(2), 2, 2), key.apply(new Operation.Action.Increment(7)));
+        assertEquals(
+                new KeyState.Content.Value(Bytes.utf8("2"), "text/plain"),
+                key.row().state().content());
+    }
+
+    @Test
+    void anIncrementKeepsTypeAndTimeToLive() {
+        key.apply(new Operation.Action.Put(Bytes.utf8("41"), "text/x", 500));
+        assertEquals(42, key.apply(new Operation.Action.Increment(1)).counter());
+        assertEquals(value("42"), key.row().state().content());
+        assertEquals(WALL_CLOCK + 500, key.row().state().expiresAt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"007, 8", "+5, 6", "-1, 0", "9223372036854775806, 9223372036854775807"})
+    void digitsOfAsciiWithASignAreANumber(String before, long after) {
+        key.apply(put(before));
+        assertEquals(after, key.apply(new Operation.Action.Increment(1)).counter());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-", "x", " 1", "1.0", "0x1", "1-2", "1_000", "٣", "１", "9223372036854775808"})
+    void whatElseIsNoNumberIsDeclined(String before) {
+        key.apply(put(before));
+        assertEquals(reply(Kind.NOT_A_NUMBER, 1, 1), key.apply(new Operation.Action.Increment(1)));
+        assertEquals(value(before), key.row().state().content());
+    }
+
+    @Test
+    void aSumThatIsNoNumberIsDeclined() {
+        key.apply(put(Long.toString(Long.MAX_VALUE)));
+        assertEquals(reply(Kind.NOT_A_NUMBER, 1, 1), key.apply(new Operation.Action.Increment(1)));
+        key.apply(put(Long.toString(Long.MIN_VALUE)));
+        assertEquals(reply(Kind.NOT_A_NUMBER, 2, 2), key.apply(new Operation.Action.Increment(-1)));
+    }
+}

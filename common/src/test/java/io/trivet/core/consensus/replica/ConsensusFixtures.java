@@ -1,0 +1,208 @@
+package io.trivet.core.consensus.replica;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** What tests of the protocol's classes stand on: time that is moved by hand, a store that answers when told to. */
+public final class ConsensusFixtures {
+    public static final long WALL_CLOCK = 1_700_000_000_000L;
+
+    private ConsensusFixtures() {}
+
+    public static OperationId id(long millisAfterWallClock) {
+        return OperationId.of(WALL_CLOCK + millisAfterWallClock, 1, 2);
+    }
+
+    /** The same fingerprint for equal actions under equal conditions. */
+    public static Operation operation(OperationId id, String key, Operation.Action action, Precondition condition) {
+        int fingerprint = 31 * action.hashCode() + condition.hashCode();
+        return new Operation(id, Bytes.utf8(key), action, condition, fingerprint, 9, OperationId.NONE);
+    }
+
+    /** One partition, of workers 1, 2 and 3 in epoch 1; so is the map. */
+    static ClusterMap map(int preferredLeader) {
+        return map(preferredLeader, 1);
+    }
+
+    /** So many partitions, all of them of workers 1, 2 and 3 in epoch 1; so is the map. */
+    static ClusterMap map(int preferredLeader, int partitions) {
+        PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
+        List<Worker> workers =
+                IntStream.rangeClosed(1, 3).mapToObj(ConsensusFixtures::worker).toList();
+        return ClusterMap.first(
+                new UUID(1, 2),
+                3,
+                workers,
+                Collections.nCopies(partitions, new Assignment(config, preferredLeader)),
+                config);
+    }
+
+    private static Worker worker(int number) {
+        return new Worker(number, new UUID(7, number), "w" + number, 1, 0, Worker.State.ACTIVE, "host:9000", "");
+    }
+
+    /** Of this worker, in its only session; nothing of it is random. */
+    public static ReplicaEnvironment environment(
+            int self, ReplicaClient client, Scheduler scheduler, ConsensusSettings settings) {
+        return environment(self, client, scheduler, settings, ConsensusListener.NONE);
+    }
+
+    static ReplicaEnvironment environment(
+            int self,
+            ReplicaClient client,
+            Scheduler scheduler,
+            ConsensusSettings settings,
+            ConsensusListener listener) {
+        return new ReplicaEnvironment(self, 70 + self, client, scheduler, () -> 0, settings, new Rules(), listener);
+    }
+
+    /** Of worker 1, whose questions nobody hears. */
+    public static ReplicaEnvironment isolatedEnvironment(Scheduler scheduler, ConsensusSettings settings) {
+        return environment(1, (worker, request) -> Future.failedFuture("nobody is there"), scheduler, settings);
+    }
+
+    /** Time that stands still until a test lets it pass. */
+    public static final class ManualScheduler implements Scheduler {
+        private record Task(long at, Runnable work) {}
+
+        private final List<Task> tasks = new ArrayList<>();
+        private long now = 1_000;
+
+        @Override
+        public long nowMillis() {
+            return now;
+        }
+
+        @Override
+        public long wallClockMillis() {
+            return WALL_CLOCK + now;
+        }
+
+        @Override
+        public Cancellable schedule(long millis, Runnable work) {
+            Task task = new Task(now + millis, work);
+            tasks.add(task);
+            return () -> tasks.remove(task);
+        }
+
+        @Override
+        public void runAtEndOfTurn(Runnable task) {
+            schedule(0, task);
+        }
+
+        public void advance(long millis) {
+            long until = now + millis;
+            for (Optional<Task> next = dueBy(until); next.isPresent(); next = dueBy(until)) {
+                tasks.remove(next.get());
+                now = Math.max(now, next.get().at());
+                next.get().work().run();
+            }
+            now = until;
+        }
+
+        /** Time in which nothing runs: what is due in it comes late, as soon as some passes. */
+        public void stall(long millis) {
+            now += millis;
+        }
+
+        private Optional<Task> dueBy(long until) {
+            return tasks.stream().filter(task -> task.at() <= until).min(Comparator.comparingLong(Task::at));
+        }
+    }
+
+    /** Does everything at once. Says so at once too, or when told to, or fails. */
+    public static class DelayedStorage implements ReplicaStorage {
+        private final ReplicaStorage storage;
+        private final List<Runnable> held = new ArrayList<>();
+        private boolean holding;
+        private boolean failing;
+
+        public DelayedStorage(ReplicaStorage storage) {
+            this.storage = storage;
+        }
+
+        public void hold() {
+            holding = true;
+        }
+
+        /** Everything begun fails from now on, as soon as it begins. */
+        public void fail() {
+            failing = true;
+        }
+
+        public void release() {
+            holding = false;
+            List<Runnable> answers = List.copyOf(held);
+            held.clear();
+            answers.forEach(Runnable::run);
+        }
+
+        private <T> Future<T> later(Future<T> done) {
+            if (failing) {
+                return Future.failedFuture("the connection is lost");
+            }
+            if (!holding) {
+                return done;
+            }
+            Promise<T> promise = Promise.promise();
+            held.add(() -> done.onComplete(promise));
+            return promise.future();
+        }
+
+        @Override
+        public Future<Map<Integer, AcceptorState>> recover() {
+            return later(storage.recover());
+        }
+
+        @Override
+        public Future<CommitResult> commit(Write write) {
+            return later(storage.commit(write));
+        }
+
+        @Override
+        public Future<List<Optional<Row>>> read(int partition, List<Bytes> keys) {
+            return later(storage.read(partition, keys));
+        }
+
+        @Override
+        public Future<List<Long>> digests(int partition) {
+            return later(storage.digests(partition));
+        }
+
+        @Override
+        public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
+            return later(storage.listKeys(partition, bucket, after, limit));
+        }
+
+        @Override
+        public Future<Void> checkFence() {
+            return later(storage.checkFence());
+        }
+    }
+}

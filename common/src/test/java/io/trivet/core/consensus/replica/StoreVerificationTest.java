@@ -1,0 +1,126 @@
+package io.trivet.core.consensus.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.wire.RowCodec;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.MapChange;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Ballot;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Of a worker that has come to lead many large partitions at the same time. */
+final class StoreVerificationTest {
+    private static final int PARTITIONS = 60;
+
+    private final ManualScheduler timing = new ManualScheduler();
+    private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
+    private final Set<Integer> verified = new TreeSet<>();
+    /** How many times a worker was asked for the digest of a partition. */
+    private final Map<List<Integer>, Integer> digests = new HashMap<>();
+
+    /** As a database on one connection: a digest of a partition takes its time, and the next begins after it. */
+    private final class LargePartitions extends DelayedStorage {
+        private final int worker;
+        private final long each;
+        private long busyUntil;
+
+        private LargePartitions(int worker, long each) {
+            super(new InMemoryStorage(new InMemoryRows(0)));
+            this.worker = worker;
+            this.each = each;
+        }
+
+        @Override
+        public Future<List<Long>> digests(int partition) {
+            digests.merge(List.of(worker, partition), 1, Integer::sum);
+            busyUntil = Math.max(busyUntil, timing.nowMillis()) + each;
+            Promise<List<Long>> done = Promise.promise();
+            timing.schedule(
+                    busyUntil - timing.nowMillis(),
+                    () -> super.digests(partition).onComplete(done));
+            return done.future();
+        }
+    }
+
+    private void open(int worker, long each) {
+        ConsensusListener watcher = new ConsensusListener() {
+            @Override
+            public void onVerified(int partition, Ballot ballot) {
+                verified.add(partition);
+            }
+        };
+        ReplicaEnvironment host = ConsensusFixtures.environment(
+                worker, (to, request) -> replicas.get(to).handle(request), timing, ConsensusSettings.DEFAULT, watcher);
+        replicas.put(
+                worker,
+                LaneReplicas.open(host, new LargePartitions(worker, each), RowCodec.PACKING, partition -> true)
+                        .result());
+    }
+
+    /** @param each how long a digest of one of them takes */
+    private void lead(long each) {
+        List.of(1, 2, 3).forEach(worker -> open(worker, each));
+        ClusterMap map = ConsensusFixtures.map(1, PARTITIONS);
+        replicas.values().forEach(replica -> replica.applyMap(map));
+    }
+
+    @Test
+    void allAreVerifiedThoughTogetherTheyTakeLongerThanOneMay() {
+        lead(300);
+        timing.advance(PARTITIONS * (300 + 1_000));
+        assertEquals(PARTITIONS, verified.size());
+    }
+
+    /** Joiners are left out where the others are a quorum; alone a voter is none, and nobody waits to find that out. */
+    @Test
+    void whoLedAloneAsksJoinersAtOnce() {
+        lead(1);
+        timing.advance(10_000);
+        change(config -> config.recover(WorkerSet.of(1)));
+        timing.advance(10_000);
+        verified.clear();
+        change(config -> config.begin(WorkerSet.of(1, 2, 3)));
+        timing.advance(PARTITIONS * 100);
+        assertEquals(PARTITIONS, verified.size());
+    }
+
+    private void change(UnaryOperator<PartitionConfig> change) {
+        ClusterMap known = replicas.get(1).map().orElseThrow();
+        MapChange next = known.next();
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            next.partition(partition, change.apply(known.config(partition)), 1);
+        }
+        ClusterMap map = next.build();
+        replicas.values().forEach(replica -> replica.applyMap(map));
+    }
+
+    /** It rests in proportion to what a comparison takes, and not to how long it waited until all others had theirs. */
+    @Test
+    void eachIsSoonComparedWithEveryMember() {
+        lead(20);
+        timing.advance(60_000);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            for (int member : List.of(2, 3)) {
+                int asked = digests.getOrDefault(List.of(member, partition), 0);
+                assertTrue(asked > 1, "worker %d, partition %d: %d digests".formatted(member, partition, asked));
+            }
+        }
+    }
+}

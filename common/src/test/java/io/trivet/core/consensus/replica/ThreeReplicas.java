@@ -1,0 +1,97 @@
+package io.trivet.core.consensus.replica;
+
+import io.trivet.bus.wire.RowCodec;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Three workers' replicas of one partition; the first is the one that is tested. */
+final class ThreeReplicas {
+    static final int P = 0;
+    static final int SELF = 1;
+    static final int OTHER = 2;
+
+    final ManualScheduler scheduler = new ManualScheduler();
+    final DelayedStorage storage = new DelayedStorage(new InMemoryStorage(new InMemoryRows(0)));
+    final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
+
+    /** What the first worker asked, and answers to it that are given by hand. */
+    final List<ReplicaRequest> sent = new ArrayList<>();
+
+    final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
+    boolean othersAreSilent;
+
+    /** The lane of the first worker is closed by its host as soon as its store is lost. */
+    void open(int preferredLeader) {
+        MonitoredStorage monitored =
+                new MonitoredStorage(storage, scheduler, () -> 1_000, new MonitoredStorage.Listener() {
+                    @Override
+                    public void onLost(Throwable cause) {
+                        replicas.get(SELF).close("the store is lost");
+                    }
+
+                    @Override
+                    public void onStalled() {}
+
+                    @Override
+                    public void onRecovered() {}
+                });
+        replicas.put(
+                SELF,
+                LaneReplicas.open(environment(SELF), monitored, RowCodec.PACKING, p -> true)
+                        .result());
+        for (int other = OTHER; other <= 3; other++) {
+            InMemoryStorage memory = new InMemoryStorage(new InMemoryRows(0));
+            replicas.put(
+                    other,
+                    LaneReplicas.open(environment(other), memory, RowCodec.PACKING, p -> true)
+                            .result());
+        }
+        replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
+    }
+
+    private ReplicaEnvironment environment(int self) {
+        return ConsensusFixtures.environment(
+                self, (worker, request) -> send(self, worker, request), scheduler, ConsensusSettings.DEFAULT);
+    }
+
+    private Future<ReplicaResponse> send(int self, int worker, ReplicaRequest request) {
+        if (self == SELF) {
+            sent.add(request);
+        }
+        if (self == SELF && worker != SELF && othersAreSilent) {
+            Promise<ReplicaResponse> answer = Promise.promise();
+            pendingResponses.add(answer);
+            return answer.future();
+        }
+        return replicas.get(worker).handle(request);
+    }
+
+    LaneReplicas replica() {
+        return replicas.get(SELF);
+    }
+
+    Future<OperationResponse> execute(String key, long id, Operation.Action action, boolean failover) {
+        OperationRequest request = new OperationRequest(
+                P,
+                ConsensusFixtures.operation(ConsensusFixtures.id(id), key, action, Precondition.NONE),
+                false,
+                failover,
+                Long.MAX_VALUE,
+                1);
+        return replica().execute(request);
+    }
+}

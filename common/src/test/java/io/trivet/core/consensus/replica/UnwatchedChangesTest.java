@@ -1,0 +1,87 @@
+package io.trivet.core.consensus.replica;
+
+import static io.trivet.core.consensus.replica.ThreeReplicas.P;
+import static io.trivet.core.consensus.replica.ThreeReplicas.SELF;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.watch.Change;
+import io.trivet.watch.Changes;
+import io.trivet.watch.Poll;
+import io.trivet.watch.Position;
+import io.trivet.watch.WatchRules;
+import io.trivet.watch.leader.Lookout;
+import io.trivet.watch.leader.WatchBounds;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A partition is not noted while nobody asks for it; whoever comes back is told of what was chosen then, too. */
+class UnwatchedChangesTest {
+    private final ThreeReplicas stage = new ThreeReplicas();
+    private final Lookout lookout = new Lookout(stage.scheduler, WatchBounds.DEFAULTS, new WatchRules());
+    private long id;
+
+    @BeforeEach
+    void lead() {
+        stage.open(SELF);
+        lookout.over(() -> Optional.of(stage.replica()));
+        stage.replica().tryToLead(P);
+        stage.scheduler.advance(1_000);
+    }
+
+    private void put(String key) {
+        stage.execute(key, ++id, new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL), false);
+        stage.scheduler.advance(10);
+        ReplicaRequest read =
+                new ReplicaRequest.Read(P, stage.replica().leaderBallots().get(P), List.of(Bytes.utf8(key)));
+        Row row = ((ReplicaResponse.Rows) stage.replica().handle(read).result())
+                .rows()
+                .get(0)
+                .orElseThrow();
+        lookout.chosen(P, Bytes.utf8(key), row);
+    }
+
+    private Changes.Part since(Position position) {
+        Poll poll = new Poll(List.of(new Poll.Place(P, position)), false, 0);
+        return lookout.watch("gateway", poll).result().parts().get(0);
+    }
+
+    /** A place under a ballot that is never promised would be above all that others lead under. */
+    @Test
+    void nobodyBeginsWhileTheLeaderPreparesAgain() {
+        stage.othersAreSilent = true;
+        stage.replica().activeLeader(P).orElseThrow().reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
+        Poll first = new Poll(List.of(new Poll.Place(P, Position.NONE)), false, 0);
+        Changes told = lookout.watch("gateway", first).result();
+        assertEquals(List.of(), told.parts());
+        assertEquals(List.of(P), told.notHere());
+    }
+
+    private static List<String> keys(Changes.Part part) {
+        return part.changes().stream()
+                .map(Change::key)
+                .map(key -> new String(key.array()))
+                .toList();
+    }
+
+    @Test
+    void areToldToWhoComesBackMuchLater() {
+        Position before = since(Position.NONE).to();
+        put("a");
+        Changes.Part told = since(before);
+        assertEquals(List.of("a"), keys(told));
+        stage.scheduler.advance(60_001);
+        put("b");
+        put("c");
+        assertEquals(
+                List.of("a", "b", "c"), keys(since(told.to())).stream().sorted().toList());
+    }
+}

@@ -1,0 +1,78 @@
+package io.trivet.core.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PurgeWatermarkTest {
+    private static final OperationId ID = OperationId.of(50, 0, 0);
+    private static final VectorClock CLOCK =
+            VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
+    private static final PurgeWatermark FLOOR = new PurgeWatermark(ID, CLOCK, new Stamp(Ballot.of(1, 1, 1), 9));
+    private static final Stamp STAMP = new Stamp(Ballot.of(1, 2, 3), 4);
+
+    private static Row tombstone(RecentOperations recent, VectorClock clock) {
+        return new Row(STAMP, new KeyState(KeyState.Content.TOMBSTONE, STAMP, 0, KeyState.NEVER, 0, clock, recent));
+    }
+
+    private static RecentOperations recent(long kept, long dropped) {
+        WriteReply reply = new WriteReply(WriteReply.Kind.DELETED, Stamp.NONE, 0, 0);
+        RecentOperations.Entry recorded = new RecentOperations.Entry(OperationId.of(kept, 0, 0), 1, 2, reply);
+        return new RecentOperations(List.of(recorded), OperationId.of(dropped, 0, 0));
+    }
+
+    @Test
+    void withoutARowThereIsNoFloor() {
+        assertEquals(PurgeWatermark.NONE, PurgeWatermark.of(Optional.empty()));
+    }
+
+    @Test
+    void aFloorComesBackFromItsRow() {
+        KeyState state = FLOOR.toState(1_000);
+        assertEquals(FLOOR, PurgeWatermark.of(Optional.of(new Row(STAMP, state))));
+        assertFalse(new Row(STAMP, state).isTombstone(), "else it would be purged itself");
+        assertFalse(state.isExpired(Long.MAX_VALUE - 1));
+    }
+
+    @Test
+    void itCoversTheIdsOfAPurgedRowKeptAndDropped() {
+        assertEquals(OperationId.of(70, 0, 0), covering(recent(70, 60)));
+        assertEquals(OperationId.of(80, 0, 0), covering(recent(70, 80)));
+        assertEquals(ID, covering(recent(10, 20)), "it is never lowered");
+    }
+
+    private static OperationId covering(RecentOperations recent) {
+        return FLOOR.covering(tombstone(recent, CLOCK)).newestId();
+    }
+
+    @Test
+    void itCoversTheClockOfAPurgedRow() {
+        VectorClock later = CLOCK.tick(VectorClock.LOCAL);
+        assertEquals(
+                later, FLOOR.covering(tombstone(RecentOperations.NONE, later)).clock());
+        assertEquals(
+                CLOCK,
+                FLOOR.covering(tombstone(RecentOperations.NONE, VectorClock.NONE))
+                        .clock());
+    }
+
+    @Test
+    void itCoversTheStampOfAPurgedRow() {
+        Row purged = tombstone(RecentOperations.NONE, CLOCK);
+        assertEquals(STAMP, FLOOR.covering(purged).highestStamp());
+        PurgeWatermark higher = FLOOR.covering(purged.withBallot(Ballot.of(2, 1, 1)));
+        assertEquals(higher, higher.covering(purged), "it is never lowered");
+    }
+
+    @Test
+    void anAbsentKeyStartsFromIt() {
+        KeyState absent = FLOOR.absentKeyState();
+        assertFalse(absent.isPresent());
+        assertEquals(0, absent.version());
+        assertEquals(CLOCK, absent.clock());
+        assertEquals(RecentOperations.droppedUpTo(ID), absent.recent());
+    }
+}

@@ -1,0 +1,116 @@
+package io.trivet.core.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+class RecentOperationsTest {
+    private static final long NO_HORIZON = 0;
+    private static final int NO_CAP = 1_000;
+    private static final Predicate<RecentOperations.Entry> NONE_ANSWERED = recorded -> false;
+
+    private static OperationId id(long time) {
+        return OperationId.of(time, 0, 0);
+    }
+
+    private static List<RecentOperations.Entry> recorded(long... times) {
+        List<RecentOperations.Entry> all = new ArrayList<>();
+        for (long time : times) {
+            all.add(new RecentOperations.Entry(
+                    id(time), 1, 2, new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 1, 0)));
+        }
+        return all;
+    }
+
+    private static RecentOperations of(long... times) {
+        return new RecentOperations(recorded(times), OperationId.NONE);
+    }
+
+    private static void assertKeeps(RecentOperations recent, long... times) {
+        assertEquals(recorded(times), recent.operations());
+    }
+
+    @Test
+    void anIdIsFoundWhileItIsKept() {
+        RecentOperations recent = of(10, 20);
+        assertEquals(Optional.of(recorded(20).get(0)), recent.find(id(20)));
+        assertEquals(Optional.empty(), recent.find(id(15)));
+        assertEquals(Optional.empty(), RecentOperations.droppedUpTo(id(20)).find(id(20)));
+    }
+
+    @Test
+    void theNewestIdIsTheHighestOfThoseKeptAndDropped() {
+        assertEquals(OperationId.NONE, RecentOperations.NONE.newestId());
+        assertEquals(id(30), of(10, 30, 20).newestId());
+        assertEquals(id(40), new RecentOperations(recorded(10), id(40)).newestId());
+    }
+
+    @Test
+    void newOnesComeLast() {
+        RecentOperations recent = of(10, 30).with(recorded(20, 40), NO_CAP, NO_HORIZON, NONE_ANSWERED);
+        assertKeeps(recent, 10, 30, 20, 40);
+        assertEquals(OperationId.NONE, recent.newestDroppedId());
+    }
+
+    @Test
+    void whatIsOlderThanTheHorizonGoes() {
+        RecentOperations recent = of(19, 30, 10, 20).with(recorded(40), NO_CAP, 20, NONE_ANSWERED);
+        assertKeeps(recent, 30, 20, 40);
+        assertEquals(id(19), recent.newestDroppedId());
+    }
+
+    @Test
+    void beyondTheCapTheOldestGo() {
+        RecentOperations recent = of(30, 10, 20, 40).with(recorded(50), 3, NO_HORIZON, NONE_ANSWERED);
+        assertKeeps(recent, 20, 40, 50);
+        assertEquals(id(30), recent.newestDroppedId(), "the newest of those dropped, not the last");
+    }
+
+    @Test
+    void thoseThatWereAnsweredGoFirst() {
+        Predicate<RecentOperations.Entry> answered = recorded -> recorded.id().timeMillis() >= 30;
+        RecentOperations recent = of(10, 20, 30, 40, 50).with(recorded(60), 4, NO_HORIZON, answered);
+        assertKeeps(recent, 10, 20, 50, 60);
+        assertEquals(id(40), recent.newestDroppedId());
+    }
+
+    @Test
+    void whenTooFewWereAnsweredTheOldestFollow() {
+        Predicate<RecentOperations.Entry> answered = recorded -> recorded.id().equals(id(40));
+        RecentOperations recent = of(10, 20, 30, 40).with(recorded(50), 2, NO_HORIZON, answered);
+        assertKeeps(recent, 30, 50);
+        assertEquals(id(40), recent.newestDroppedId());
+    }
+
+    @Test
+    void withinTheCapNothingGoesThoughAnswered() {
+        RecentOperations recent = of(10, 20).with(recorded(30), 3, NO_HORIZON, recorded -> true);
+        assertKeeps(recent, 10, 20, 30);
+    }
+
+    @Test
+    void whatTheHorizonTookNeedNotBeTakenByTheCap() {
+        RecentOperations recent = of(10, 20, 30).with(recorded(40), 3, 15, NONE_ANSWERED);
+        assertKeeps(recent, 20, 30, 40);
+        assertEquals(id(10), recent.newestDroppedId());
+    }
+
+    @Test
+    void theNewOnesStayHoweverOldAndMany() {
+        RecentOperations recent = of(10, 20).with(recorded(1, 2, 3), 2, 15, recorded -> true);
+        assertKeeps(recent, 1, 2, 3);
+        assertEquals(id(20), recent.newestDroppedId());
+    }
+
+    @Test
+    void theNewestDroppedNeverGoesBack() {
+        RecentOperations recent =
+                new RecentOperations(recorded(10), id(90)).with(recorded(100), NO_CAP, 20, NONE_ANSWERED);
+        assertKeeps(recent, 100);
+        assertEquals(id(90), recent.newestDroppedId());
+    }
+}

@@ -1,0 +1,166 @@
+package io.trivet.core.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RowDigestTest {
+    private static final Bytes KEY = Bytes.utf8("key");
+    private static final Row ROW = TestRows.entry("key", 3, 9, "value").row();
+
+    /** Computed by a second implementation, in Python. Databases hold such digests: do not change them here. */
+    @Test
+    void digestsAreWhatTheyHaveAlwaysBeen() {
+        assertEquals("57dc716c04fe4e12", hex(RowDigest.of(KEY, ROW, 0)));
+        assertEquals("4d8a83d10738cb1", hex(RowDigest.of(KEY, ROW, 1)));
+        assertEquals(
+                "65cb45e1a9993256",
+                hex(RowDigest.of(KEY, TestRows.tombstone("key", 3, 9).row(), 0)));
+        assertEquals("7e9f5b384c582bbe", hex(RowDigest.of(Bytes.EMPTY, new Row(Stamp.NONE, absent()), 0)));
+    }
+
+    @Test
+    void bucketsAreWhatTheyHaveAlwaysBeen() {
+        assertEquals(0x99, RowDigest.bucket(Bytes.EMPTY), "the lowest byte of XXH64 of nothing");
+        assertEquals(52, RowDigest.bucket(KEY));
+    }
+
+    @Test
+    void everyFieldCounts() {
+        KeyState s = ROW.state();
+        VectorClock clock = new VectorClock(Map.of("local", 1L, "far", 1L));
+        KeyState.Content typed = new KeyState.Content.Value(Bytes.utf8("value"), "text/html");
+        List<KeyState> states = List.of(
+                s,
+                state(s, KeyState.Content.TOMBSTONE, s.etag(), s.version(), s.expiresAt(), s.writtenAt()),
+                state(s, typed, s.etag(), s.version(), s.expiresAt(), s.writtenAt()),
+                state(s, s.content(), TestRows.stamp(1, 1), s.version(), s.expiresAt(), s.writtenAt()),
+                state(s, s.content(), s.etag(), 8, s.expiresAt(), s.writtenAt()),
+                state(s, s.content(), s.etag(), s.version(), 5, s.writtenAt()),
+                state(s, s.content(), s.etag(), s.version(), s.expiresAt(), 5),
+                new KeyState(s.content(), s.etag(), s.version(), s.expiresAt(), s.writtenAt(), clock, s.recent()),
+                new KeyState(
+                        s.content(),
+                        s.etag(),
+                        s.version(),
+                        s.expiresAt(),
+                        s.writtenAt(),
+                        s.clock(),
+                        RecentOperations.NONE));
+        Set<Long> digests = new HashSet<>();
+        states.forEach(state -> digests.add(RowDigest.of(KEY, new Row(ROW.stamp(), state), 0)));
+        digests.add(RowDigest.of(KEY, new Row(TestRows.stamp(3, 10), s), 0));
+        digests.add(RowDigest.of(Bytes.utf8("kez"), ROW, 0));
+        assertEquals(states.size() + 2, digests.size());
+    }
+
+    @Test
+    void everyFieldOfARecentOperationCounts() {
+        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 1, 1);
+        OperationId id = TestRows.SOME_ID;
+        RecentOperations.Entry one = new RecentOperations.Entry(id, 1, 1, reply);
+        RecentOperations.Entry two = new RecentOperations.Entry(TestRows.OLDER_ID, 1, 1, reply);
+        List<List<RecentOperations.Entry>> lists = new ArrayList<>(List.of(
+                List.of(one),
+                List.of(two),
+                List.of(one, two),
+                List.of(two, one),
+                List.of(one, one),
+                List.of(new RecentOperations.Entry(id, 2, 1, reply)),
+                List.of(new RecentOperations.Entry(id, 1, 2, reply)),
+                List.of(new RecentOperations.Entry(
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, TestRows.stamp(1, 1), 1, 1))),
+                List.of(new RecentOperations.Entry(
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 2, 1))),
+                List.of(new RecentOperations.Entry(
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 1, 2)))));
+        for (WriteReply.Kind kind : EnumSet.complementOf(EnumSet.of(WriteReply.Kind.CREATED))) {
+            lists.add(List.of(new RecentOperations.Entry(id, 1, 1, new WriteReply(kind, Stamp.NONE, 1, 1))));
+        }
+        Set<Long> digests = new HashSet<>();
+        lists.forEach(list -> digests.add(with(new RecentOperations(list, OperationId.NONE))));
+        digests.add(with(new RecentOperations(List.of(one), id)));
+        assertEquals(lists.size() + 1, digests.size());
+    }
+
+    @Test
+    void theOrderInWhichAClockListsItsSitesDoesNotCount() {
+        Map<String, Long> forth = new LinkedHashMap<>();
+        forth.put("a", 1L);
+        forth.put("b", 2L);
+        Map<String, Long> back = new LinkedHashMap<>();
+        back.put("b", 2L);
+        back.put("a", 1L);
+        assertEquals(with(new VectorClock(forth)), with(new VectorClock(back)));
+        assertNotEquals(with(new VectorClock(forth)), with(new VectorClock(Map.of("a", 2L, "b", 1L))));
+    }
+
+    @Test
+    void equalChangesOfTwoKeysDoNotCancelEachOther() {
+        Row newer = ROW.withBallot(TestRows.stamp(4, 9).ballot());
+        long a = RowDigest.of(Bytes.utf8("a"), ROW, 0) ^ RowDigest.of(Bytes.utf8("a"), newer, 0);
+        long b = RowDigest.of(Bytes.utf8("b"), ROW, 0) ^ RowDigest.of(Bytes.utf8("b"), newer, 0);
+        assertNotEquals(a, b);
+    }
+
+    @Test
+    void oneBitOfTheVersionTurnsAboutHalfOfTheDigest() {
+        long flipped = 0;
+        for (int bit = 0; bit < Long.SIZE; bit++) {
+            flipped += Long.bitCount(withVersion(0) ^ withVersion(1L << bit));
+        }
+        assertEquals(Long.SIZE / 2.0, (double) flipped / Long.SIZE, 3);
+    }
+
+    @Test
+    void bucketsAreFilledEvenly() {
+        int[] counts = new int[RowDigest.BUCKETS];
+        for (int i = 0; i < 100 * counts.length; i++) {
+            counts[RowDigest.bucket(Bytes.utf8("user:" + i))]++;
+        }
+        for (int count : counts) {
+            assertEquals(100, count, 50);
+        }
+    }
+
+    private static String hex(long digest) {
+        return Long.toHexString(digest);
+    }
+
+    private static KeyState absent() {
+        return KeyState.absent(VectorClock.NONE, OperationId.NONE);
+    }
+
+    private static KeyState state(
+            KeyState s, KeyState.Content content, Stamp etag, long version, long expiresAt, long writtenAt) {
+        return new KeyState(content, etag, version, expiresAt, writtenAt, s.clock(), s.recent());
+    }
+
+    private static long with(RecentOperations recent) {
+        KeyState s = ROW.state();
+        KeyState state =
+                new KeyState(s.content(), s.etag(), s.version(), s.expiresAt(), s.writtenAt(), s.clock(), recent);
+        return RowDigest.of(KEY, new Row(ROW.stamp(), state), 0);
+    }
+
+    private static long with(VectorClock clock) {
+        KeyState s = ROW.state();
+        KeyState state =
+                new KeyState(s.content(), s.etag(), s.version(), s.expiresAt(), s.writtenAt(), clock, s.recent());
+        return RowDigest.of(KEY, new Row(ROW.stamp(), state), 0);
+    }
+
+    private static long withVersion(long version) {
+        KeyState s = ROW.state();
+        return RowDigest.of(
+                KEY, new Row(ROW.stamp(), state(s, s.content(), s.etag(), version, s.expiresAt(), s.writtenAt())), 0);
+    }
+}
