@@ -8,9 +8,9 @@ import io.trivet.cluster.WorkerSet;
 import io.trivet.cluster.plan.Situation;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
-import io.trivet.rest.port.NodeStatus.Health;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class Attendance {
         inMapSince.keySet().removeIf(identity -> map.worker(identity).isEmpty());
         for (Worker worker : map.workers()) {
             inMapSince.putIfAbsent(worker.identity(), now);
-            if (health(worker, now) == Health.DOWN && !isStarting(worker, now)) {
+            if (health(worker, now) == NodeHealth.DOWN && !isStarting(worker, now)) {
                 downSince.putIfAbsent(worker.identity(), now);
             } else {
                 downSince.remove(worker.identity());
@@ -70,7 +70,7 @@ public final class Attendance {
     /** A worker can serve only after the map names it. Without this time its partitions would move away at once. */
     private boolean isStarting(Worker worker, long now) {
         Optional<UUID> identity = Optional.of(worker.identity());
-        return detector.state(now - inMapSince.get(worker.identity()), now) != Health.DOWN
+        return detector.state(now - inMapSince.get(worker.identity()), now) != NodeHealth.DOWN
                 && roster.heardLately().stream().anyMatch(peer -> identity(peer).equals(identity));
     }
 
@@ -85,7 +85,7 @@ public final class Attendance {
         return peer.heartbeat().life().map(DatabaseLineage::identity);
     }
 
-    private Health health(Worker worker, long now) {
+    private NodeHealth health(Worker worker, long now) {
         long silence = Optional.ofNullable(fitAt.get(worker.identity()))
                 .map(at -> now - at)
                 .orElse(Detector.NEVER_HEARD);
@@ -93,7 +93,7 @@ public final class Attendance {
     }
 
     /** How this node, whatever it is, does by how long it has been silent. */
-    Health health(long silence) {
+    NodeHealth health(long silence) {
         return detector.state(silence, timing.nowMillis());
     }
 
@@ -113,7 +113,7 @@ public final class Attendance {
     }
 
     private boolean isUp(Worker worker, long now) {
-        return fitAt.containsKey(worker.identity()) && health(worker, now) == Health.UP;
+        return fitAt.containsKey(worker.identity()) && health(worker, now) == NodeHealth.UP;
     }
 
     private static WorkerSet of(ClusterMap map, Predicate<Worker> which) {

@@ -5,16 +5,15 @@ import io.trivet.bus.Response.Ordered;
 import io.trivet.cluster.plan.Order;
 import io.trivet.cluster.plan.OrderRefused;
 import io.trivet.core.Scheduler;
+import io.trivet.http.backend.AdminClient;
+import io.trivet.http.backend.UnavailableException;
 import io.trivet.node.cluster.Roster;
-import io.trivet.rest.port.Commands;
-import io.trivet.rest.port.OrderUnknown;
-import io.trivet.rest.port.Unavailable;
 import io.vertx.core.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The way from an operator's call to the controller that keeps the map. */
-final class BusCommands implements Commands {
+final class BusCommands implements AdminClient {
     private final Desk desk;
     private final Roster roster;
     private final Scheduler timing;
@@ -31,7 +30,7 @@ final class BusCommands implements Commands {
     }
 
     @Override
-    public Future<Long> give(Order order, long timeoutMillis) {
+    public Future<Long> execute(Order order, long timeoutMillis) {
         return new Errand(desk, roster, timing, order, timeoutMillis).run().compose(BusCommands::judge);
     }
 
@@ -49,10 +48,10 @@ final class BusCommands implements Commands {
         return switch (ordered.fate()) {
             case DONE -> Future.succeededFuture(ordered.version());
             case REFUSED -> Future.failedFuture(new OrderRefused(ordered.why()));
-            case NOT_TAKEN -> Future.failedFuture(new Unavailable(ordered.why()));
+            case NOT_TAKEN -> Future.failedFuture(new UnavailableException(ordered.why()));
             case UNKNOWN ->
-                Future.failedFuture(
-                        new OrderUnknown("The order may or may not have been carried out (" + ordered.why() + ")."));
+                Future.failedFuture(new AdminClient.OutcomeUnknownException(
+                        "The order may or may not have been carried out (" + ordered.why() + ")."));
         };
     }
 }

@@ -9,12 +9,12 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.Copies;
-import io.trivet.rest.port.Listing.Query;
-import io.trivet.rest.port.Page;
-import io.trivet.rest.port.Stores;
-import io.trivet.rest.port.Unavailable;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.Copies;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Query;
+import io.trivet.http.backend.UnavailableException;
+import io.trivet.http.backend.WorkerStorageClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What single workers store, asked of them over the bus. */
-final class BusStores implements Stores, Copies {
+final class BusStores implements WorkerStorageClient, Copies {
     private static final long ASK_AGAIN = 20;
     /** One that does not answer by then is asked again together with those that had nothing yet. */
     private static final long LOOK_LIMIT = 500;
@@ -31,10 +31,10 @@ final class BusStores implements Stores, Copies {
 
     private final Desk desk;
     private final Scheduler timing;
-    private final Cluster cluster;
+    private final ClusterInfo cluster;
     private final Directory directory;
 
-    BusStores(Desk desk, Scheduler timing, Cluster cluster, Directory directory) {
+    BusStores(Desk desk, Scheduler timing, ClusterInfo cluster, Directory directory) {
         this.desk = desk;
         this.timing = timing;
         this.cluster = cluster;
@@ -52,19 +52,19 @@ final class BusStores implements Stores, Copies {
     private Future<Integer> partition(Bytes key) {
         return cluster.map()
                 .map(map -> Future.succeededFuture(map.partitionOf(key.array())))
-                .orElseGet(() -> Future.failedFuture(new Unavailable("There is no cluster map yet.")));
+                .orElseGet(() -> Future.failedFuture(new UnavailableException("There is no cluster map yet.")));
     }
 
     private Future<Response> ask(Optional<String> address, Question question, long limit) {
         return address.map(to -> desk.ask(to, question, limit))
                 .orElseGet(() -> Future.failedFuture("it was not heard of lately"))
                 .recover(cause -> Future.failedFuture(
-                        new Unavailable("The worker does not answer: " + cause.getMessage() + ".")));
+                        new UnavailableException("The worker does not answer: " + cause.getMessage() + ".")));
     }
 
     /** Every lane gives a page, and these make one. */
     @Override
-    public Future<Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
+    public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
         Merging merging = new Merging(new Query(Bytes.EMPTY, after, limit, values, PAGE, timeoutMillis));
         Question stored = new Question.StoredPage(after, limit, values);
         List<Future<Void>> pages = new ArrayList<>();
@@ -74,7 +74,7 @@ final class BusStores implements Stores, Copies {
                     .mapEmpty());
         }
         return pages.isEmpty()
-                ? Future.failedFuture(new Unavailable("The worker was not heard of lately."))
+                ? Future.failedFuture(new UnavailableException("The worker was not heard of lately."))
                 : Future.all(pages).map(all -> merging.page());
     }
 

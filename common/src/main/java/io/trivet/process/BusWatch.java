@@ -4,7 +4,7 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.cluster.ClusterMap;
-import io.trivet.rest.port.Cluster;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.watch.Changes;
 import io.trivet.watch.Poll;
 import io.trivet.watch.hub.Leaders;
@@ -14,10 +14,10 @@ import java.util.Optional;
 /** The way from those who watch here to the lanes that lead, over the bus. */
 final class BusWatch implements Leaders {
     private final Desk desk;
-    private final Cluster cluster;
+    private final ClusterInfo cluster;
     private final Directory directory;
 
-    BusWatch(Desk desk, Cluster cluster, Directory directory) {
+    BusWatch(Desk desk, ClusterInfo cluster, Directory directory) {
         this.desk = desk;
         this.cluster = cluster;
         this.directory = directory;

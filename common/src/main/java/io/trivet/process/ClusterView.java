@@ -5,13 +5,13 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.plan.PlanSettings;
 import io.trivet.cluster.plan.Progress;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Role;
-import io.trivet.rest.port.NodeStatus.Vitals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** What this process knows of the cluster, from heartbeats and the map. */
-final class ClusterView implements Cluster {
+final class ClusterView implements ClusterInfo {
     private final Roster roster;
     private final MapExchange maps;
     private final Attendance attendance;
@@ -86,7 +86,7 @@ final class ClusterView implements Cluster {
     }
 
     @Override
-    public Optional<String> keeper() {
+    public Optional<String> activeController() {
         return ActiveController.in(roster).map(Peer::name);
     }
 
@@ -110,14 +110,14 @@ final class ClusterView implements Cluster {
                 role(node.role()),
                 attendance.health(silence),
                 silence,
-                vitals(beat, attendance.health(silence) == Health.DOWN));
+                vitals(beat, attendance.health(silence) == NodeHealth.DOWN));
     }
 
     /** Whoever is down leads nothing any more, whatever it said last. */
-    private static Vitals vitals(Heartbeat beat, boolean down) {
+    private static Stats vitals(Heartbeat beat, boolean down) {
         Heartbeat.Duties duties = down ? Heartbeat.Duties.NONE : beat.duties();
         Heartbeat.StoreReport store = beat.store();
-        return new Vitals(
+        return new Stats(
                 sentence(store),
                 store.micros(),
                 store.keys(),
@@ -130,9 +130,9 @@ final class ClusterView implements Cluster {
 
     private static String sentence(Heartbeat.StoreReport store) {
         if (store.status() == Heartbeat.Status.LEAVING) {
-            return Vitals.LEAVING;
+            return Stats.LEAVING;
         }
-        return store.why().isEmpty() ? Vitals.WELL : store.why();
+        return store.why().isEmpty() ? Stats.OK : store.why();
     }
 
     private static Role role(Heartbeat.Role role) {
@@ -141,7 +141,7 @@ final class ClusterView implements Cluster {
 
     private NodeStatus unheardSelf() {
         NodeStatus.Node node = new NodeStatus.Node(self, OptionalInt.empty(), "", "", "");
-        return new NodeStatus(node, role, Health.UP, 0, Vitals.UNKNOWN);
+        return new NodeStatus(node, role, NodeHealth.UP, 0, Stats.UNKNOWN);
     }
 
     private NodeStatus unheard(String name, OptionalInt number, String url, String zone) {
@@ -150,6 +150,6 @@ final class ClusterView implements Cluster {
                 Role.WORKER,
                 attendance.health(Detector.NEVER_HEARD),
                 NodeStatus.NEVER_HEARD,
-                Vitals.UNKNOWN);
+                Stats.UNKNOWN);
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.process;
 
-import io.trivet.rest.port.NodeStatus.Health;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
 
 /**
  * Tells who is up by how long it has been silent. A process that was frozen itself has heard nobody, which says nothing
@@ -45,10 +45,10 @@ final class Detector {
     }
 
     /** @param silence milliseconds since it was last heard */
-    Health state(long silence, long now) {
+    NodeHealth state(long silence, long now) {
         // Whoever asks right after a freeze may come before the tick that would have noticed it.
         tick(now);
         long counted = Math.min(silence, now - listensSince);
-        return counted >= downAfter ? Health.DOWN : counted >= suspectAfter ? Health.SUSPECT : Health.UP;
+        return counted >= downAfter ? NodeHealth.DOWN : counted >= suspectAfter ? NodeHealth.SUSPECT : NodeHealth.UP;
     }
 }

@@ -8,12 +8,12 @@ import io.trivet.gateway.GatewayRules;
 import io.trivet.gateway.GatewaySettings;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
+import io.trivet.http.HttpApi;
+import io.trivet.http.NodeTelemetry;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.WatchService;
 import io.trivet.node.telemetry.Health;
 import io.trivet.node.telemetry.Metrics;
-import io.trivet.rest.RestApi;
-import io.trivet.rest.Telemetry;
-import io.trivet.rest.port.Ports;
-import io.trivet.rest.port.Watching;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.hub.Hub;
 import io.vertx.core.Context;
@@ -52,7 +52,7 @@ public final class Front {
     private final Health health = new Health();
     private final Metrics metrics;
     private final Hub hub;
-    private final Ports ports;
+    private final Backend ports;
     private final Router router;
     private final HttpServer server;
     private final List<BiConsumer<Submission, Result>> onlookers = new ArrayList<>();
@@ -103,7 +103,7 @@ public final class Front {
         return new Gateway(
                 random.nextInt(),
                 GatewaySettings.DEFAULTS.withDefaultTimeout(
-                        settings.rest().times().timeout()),
+                        settings.rest().timeouts().requestMillis()),
                 new GatewayRules(),
                 membership.timing(),
                 random::nextLong,
@@ -115,28 +115,32 @@ public final class Front {
                 new BusWatch(desk, cluster, membership.directory()),
                 membership.timing(),
                 new WatchRules(),
-                new Hub.Bounds(settings.watch().watchers(), settings.watch().heartbeat()));
+                new Hub.Bounds(settings.watch().maxWatchers(), settings.watch().heartbeatMillis()));
     }
 
-    private Ports connect() {
+    private Backend connect() {
         Scheduler timing = membership.timing();
         BusStores stores = new BusStores(desk, timing, cluster, membership.directory());
-        return new Ports(
+        return new Backend(
                 this::submit,
                 new Lister(desk, timing, cluster, membership.directory(), new LeaderSearch(gateway::submit)),
                 stores,
                 stores,
                 cluster,
                 new BusCommands(desk, membership.roster(), timing, this::leave, () -> leaving),
-                new Telemetry(health, metrics),
+                new NodeTelemetry(health, metrics),
                 timing::wallClockMillis);
     }
 
     private HttpServer server() {
-        RestApi api = new RestApi(
-                vertx, ports, new Watching(hub::watch, settings.watch().backlog()), settings.rest(), desk.memory());
+        HttpApi api = new HttpApi(
+                vertx,
+                ports,
+                new WatchService(hub::watch, settings.watch().backlogBytes()),
+                settings.rest(),
+                desk.memory());
         api.mount(router);
-        return api.server(
+        return api.createServer(
                 router, settings.node().http().host(), settings.node().http().port());
     }
 
@@ -163,7 +167,7 @@ public final class Front {
     }
 
     /** What the HTTP interface goes by, for others that show the same. */
-    public Ports ports() {
+    public Backend ports() {
         return ports;
     }
 

@@ -5,7 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
-import io.trivet.rest.port.Operations;
+import io.trivet.http.backend.Backend;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,9 +22,9 @@ final class LeaderSearch {
     /** Of so many keys for each partition none is in one of them with a probability below 1 in 10^27. */
     private static final int KEYS_TRIED = 64;
 
-    private final Operations gateway;
+    private final Backend.Operations gateway;
 
-    LeaderSearch(Operations gateway) {
+    LeaderSearch(Backend.Operations gateway) {
         this.gateway = gateway;
     }
 

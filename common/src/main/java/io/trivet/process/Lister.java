@@ -5,10 +5,9 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response.Listed;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.Listing;
-import io.trivet.rest.port.Page;
-import io.trivet.rest.port.Unavailable;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.UnavailableException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -22,18 +21,18 @@ import java.util.stream.IntStream;
  * Lists keys of the whole cluster: asks each lane that leads something. What is not answered for is asked again of
  * those who prove to lead it, until all is there.
  */
-final class Lister implements Listing {
+final class Lister implements KeyListing {
     private static final long AGAIN = 50;
     /** How long the first round waits for a lane: one that is frozen is not to use up all the time there is. */
     private static final long PATIENCE = 400;
 
     private final Desk desk;
     private final Scheduler timing;
-    private final Cluster cluster;
+    private final ClusterInfo cluster;
     private final Directory directory;
     private final LeaderSearch search;
 
-    Lister(Desk desk, Scheduler timing, Cluster cluster, Directory directory, LeaderSearch search) {
+    Lister(Desk desk, Scheduler timing, ClusterInfo cluster, Directory directory, LeaderSearch search) {
         this.desk = desk;
         this.timing = timing;
         this.cluster = cluster;
@@ -42,10 +41,10 @@ final class Lister implements Listing {
     }
 
     @Override
-    public Future<Page> page(Query query) {
+    public Future<KeyListing.Page> page(Query query) {
         Optional<ClusterMap> map = cluster.map();
         if (map.isEmpty()) {
-            return Future.failedFuture(new Unavailable("There is no cluster map yet."));
+            return Future.failedFuture(new UnavailableException("There is no cluster map yet."));
         }
         List<Integer> all =
                 IntStream.range(0, map.get().partitions().size()).boxed().toList();
@@ -59,7 +58,7 @@ final class Lister implements Listing {
         private final Query query;
         private final long deadline;
         private final Merging merging;
-        private final Promise<Page> done = Promise.promise();
+        private final Promise<KeyListing.Page> done = Promise.promise();
         private long patience = PATIENCE;
 
         Round(Query query, long deadline) {
@@ -106,7 +105,8 @@ final class Lister implements Listing {
             if (left.isEmpty()) {
                 done.complete(merging.page());
             } else if (timing.nowMillis() + AGAIN >= deadline) {
-                done.fail(new Unavailable(left.size() + " of the partitions have no leader that can list them yet."));
+                done.fail(new UnavailableException(
+                        left.size() + " of the partitions have no leader that can list them yet."));
             } else {
                 patience *= 2;
                 search.find(newestMap(), left, deadline - timing.nowMillis())

@@ -3,9 +3,8 @@ package io.trivet.process;
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
 import io.trivet.core.data.Bytes;
-import io.trivet.rest.port.Item;
-import io.trivet.rest.port.Listing.Query;
-import io.trivet.rest.port.Page;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,33 +35,33 @@ final class Merging {
 
     /** Keeps one page in memory, not one for each lane of the cluster. */
     private void dropBeyondPage() {
-        List<Item> kept = page().items();
+        List<KeyListing.Item> kept = page().items();
         if (!kept.isEmpty() && kept.size() < items.size()) {
             end = Optional.of(kept.get(kept.size() - 1).key());
             items.tailMap(end.get(), false).clear();
         }
     }
 
-    Page page() {
-        List<Item> page = new ArrayList<>();
+    KeyListing.Page page() {
+        List<KeyListing.Item> page = new ArrayList<>();
         int bytes = 0;
         for (Map.Entry<Bytes, Response.Item> entry : items.entrySet()) {
             if (end.isPresent() && entry.getKey().compareTo(end.get()) > 0) {
-                return new Page(page, true);
+                return new KeyListing.Page(page, true);
             }
-            Item item = item(entry.getValue());
+            KeyListing.Item item = item(entry.getValue());
             int size = item.key().length() + (query.values() ? item.size() : 0);
             if (page.size() >= query.limit() || !page.isEmpty() && bytes + size > query.bytes()) {
-                return new Page(page, true);
+                return new KeyListing.Page(page, true);
             }
             page.add(item);
             bytes += size;
         }
-        return new Page(page, end.isPresent());
+        return new KeyListing.Page(page, end.isPresent());
     }
 
-    static Item item(Response.Item item) {
-        return new Item(
+    static KeyListing.Item item(Response.Item item) {
+        return new KeyListing.Item(
                 item.key(),
                 item.etag(),
                 item.version(),

@@ -11,8 +11,8 @@ import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.bus.Topics;
 import io.trivet.cluster.plan.Order;
 import io.trivet.cluster.plan.OrderRefused;
-import io.trivet.rest.port.OrderUnknown;
-import io.trivet.rest.port.Unavailable;
+import io.trivet.http.backend.AdminClient;
+import io.trivet.http.backend.UnavailableException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class BusCommandsTest {
         controller("c1", 90_000);
         controller("c2", 10_000);
         street.pass(1_000);
-        Future<Long> given = commands.give(ORDER, 2_000);
+        Future<Long> given = commands.execute(ORDER, 2_000);
         street.pass(3_000);
         return given;
     }
@@ -75,7 +75,7 @@ final class BusCommandsTest {
     @Test
     void whatNobodyTookWasNotDone() {
         answer = Future.succeededFuture(Foreman.notTaken("This controller does not keep the map at the moment."));
-        assertInstanceOf(Unavailable.class, failure());
+        assertInstanceOf(UnavailableException.class, failure());
     }
 
     @Test
@@ -89,9 +89,9 @@ final class BusCommandsTest {
     @Test
     void withoutAControllerNothingIsDone() {
         street.pass(1_000);
-        Future<Long> given = commands.give(ORDER, 2_000);
+        Future<Long> given = commands.execute(ORDER, 2_000);
         street.pass(3_000);
-        assertInstanceOf(Unavailable.class, given.cause());
+        assertInstanceOf(UnavailableException.class, given.cause());
     }
 
     @Test
@@ -100,7 +100,7 @@ final class BusCommandsTest {
         controller("c2", 10_000);
         street.pass(1_000);
         frozen.freeze(60_000);
-        Future<Long> given = commands.give(ORDER, 5_000);
+        Future<Long> given = commands.execute(ORDER, 5_000);
         street.pass(5_000);
         assertEquals(7, given.result());
         assertEquals(List.of("c2 " + ORDER), asked);
@@ -111,23 +111,23 @@ final class BusCommandsTest {
         Neighbour last = controller("c1", 90_000);
         answer = Future.future(never -> {});
         street.pass(1_000);
-        Future<Long> given = commands.give(ORDER, 5_000);
+        Future<Long> given = commands.execute(ORDER, 5_000);
         street.pass(100);
         assertEquals(List.of("c1 " + ORDER), asked);
         last.leave();
         street.pass(5_000);
-        assertInstanceOf(OrderUnknown.class, given.cause());
+        assertInstanceOf(AdminClient.OutcomeUnknownException.class, given.cause());
     }
 
     @Test
     void whatIsNotAnsweredMayHaveBeenDone() {
         answer = Future.future(never -> {});
-        assertInstanceOf(OrderUnknown.class, failure());
+        assertInstanceOf(AdminClient.OutcomeUnknownException.class, failure());
     }
 
     @Test
     void whatTheControllerDoesNotKnowIsUnknown() {
         answer = Future.succeededFuture(new Ordered(Fate.UNKNOWN, 0, "the leadership is over"));
-        assertInstanceOf(OrderUnknown.class, failure());
+        assertInstanceOf(AdminClient.OutcomeUnknownException.class, failure());
     }
 }

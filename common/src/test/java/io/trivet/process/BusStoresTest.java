@@ -9,8 +9,8 @@ import io.trivet.bus.Question;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.rest.port.Page;
-import io.trivet.rest.port.Unavailable;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.UnavailableException;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,17 +39,18 @@ final class BusStoresTest {
 
     @Test
     void aWorkerThatWasNotHeardIsUnavailableAtOnce() {
-        assertInstanceOf(Unavailable.class, stores.row(9, KEY, LIMIT).cause());
+        assertInstanceOf(UnavailableException.class, stores.row(9, KEY, LIMIT).cause());
         assertInstanceOf(
-                Unavailable.class, stores.page(9, Bytes.EMPTY, 10, false, LIMIT).cause());
+                UnavailableException.class,
+                stores.page(9, Bytes.EMPTY, 10, false, LIMIT).cause());
     }
 
     @Test
     void aWorkerThatDoesNotAnswerIsUnavailableAtItsLimit() {
         gate.workers.get(1).freeze(60_000);
-        Future<Page> page = stores.page(1, Bytes.EMPTY, 10, false, 1_000);
+        Future<KeyListing.Page> page = stores.page(1, Bytes.EMPTY, 10, false, 1_000);
         gate.street.pass(1_100);
-        assertInstanceOf(Unavailable.class, page.cause());
+        assertInstanceOf(UnavailableException.class, page.cause());
     }
 
     @Test

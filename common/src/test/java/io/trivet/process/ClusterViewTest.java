@@ -9,9 +9,9 @@ import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
 import io.trivet.core.data.Ballot;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Vitals;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Stats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class ClusterViewTest {
         return view.nodes().stream().map(node -> node.node().name()).toList();
     }
 
-    private Health health(String name) {
+    private NodeHealth health(String name) {
         return view.nodes().stream()
                 .filter(node -> node.node().name().equals(name))
                 .findFirst()
@@ -60,11 +60,11 @@ final class ClusterViewTest {
 
     @Test
     void theControllerThatKeepsTheMapIsKnownByName() {
-        assertEquals(Optional.empty(), view.keeper());
+        assertEquals(Optional.empty(), view.activeController());
         here.roster().heard(Samples.controller(here, "c1", 1));
-        assertEquals(Optional.of("c1"), view.keeper());
+        assertEquals(Optional.of("c1"), view.activeController());
         here.roster().heard(Samples.controller(here, "c1", 0));
-        assertEquals(Optional.empty(), view.keeper(), "it has left");
+        assertEquals(Optional.empty(), view.activeController(), "it has left");
     }
 
     @Test
@@ -73,7 +73,7 @@ final class ClusterViewTest {
         maps.see(Samples.map(4));
         hear(one, 1, Map.of());
         assertEquals(List.of("w1", "c1", "w0", "w2"), names());
-        assertEquals(NodeStatus.NEVER_HEARD, view.nodes().get(2).heardMillisAgo());
+        assertEquals(NodeStatus.NEVER_HEARD, view.nodes().get(2).heartbeatAgeMillis());
     }
 
     @Test
@@ -84,7 +84,7 @@ final class ClusterViewTest {
         maps.see(map.next()
                 .worker(map.worker(1).orElseThrow().withState(Worker.State.REMOVED))
                 .build());
-        assertEquals(Health.UP, health("w1"));
+        assertEquals(NodeHealth.UP, health("w1"));
         street.pass(2_001);
         assertEquals(List.of("c1", "w0", "w2"), names());
     }
@@ -108,7 +108,7 @@ final class ClusterViewTest {
         StoreReport leaves = new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0);
         Heartbeat last = new Heartbeat(beat.node(), beat.cluster(), beat.life(), 1, beat.duties(), leaves, 0, 0);
         here.roster().heard(last);
-        assertEquals(Vitals.LEAVING, view.nodes().get(1).vitals().store());
+        assertEquals(Stats.LEAVING, view.nodes().get(1).stats().database());
     }
 
     @Test
@@ -117,11 +117,11 @@ final class ClusterViewTest {
         here.roster().heard(Samples.controller(here, "c1", 0));
         hear(one, 1, Map.of());
         street.pass(2_000);
-        assertEquals(Health.SUSPECT, health("w1"));
+        assertEquals(NodeHealth.SUSPECT, health("w1"));
         street.pass(4_000);
-        assertEquals(Health.DOWN, health("w1"));
-        assertEquals(Health.UP, view.self().health());
-        assertEquals(0, view.self().heardMillisAgo());
+        assertEquals(NodeHealth.DOWN, health("w1"));
+        assertEquals(NodeHealth.UP, view.self().health());
+        assertEquals(0, view.self().heartbeatAgeMillis());
     }
 
     @Test
@@ -131,7 +131,7 @@ final class ClusterViewTest {
         street.pass(1_000);
         here.freeze(30_000);
         street.pass(30_000);
-        assertEquals(Health.UP, health("w1"));
+        assertEquals(NodeHealth.UP, health("w1"));
     }
 
     @Test

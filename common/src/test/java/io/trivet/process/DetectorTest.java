@@ -2,7 +2,7 @@ package io.trivet.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.rest.port.NodeStatus.Health;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
 import org.junit.jupiter.api.Test;
 
 final class DetectorTest {
@@ -10,7 +10,7 @@ final class DetectorTest {
 
     private final Detector detector = new Detector(2_000, 6_000, START);
 
-    private Health state(long silence, long afterStart) {
+    private NodeHealth state(long silence, long afterStart) {
         return detector.state(silence, START + afterStart);
     }
 
@@ -23,35 +23,35 @@ final class DetectorTest {
     @Test
     void silenceMakesASuspectAndMoreOfItIsDown() {
         tickUntil(10_000);
-        assertEquals(Health.UP, state(1_999, 10_000));
-        assertEquals(Health.SUSPECT, state(2_000, 10_000));
-        assertEquals(Health.SUSPECT, state(5_999, 10_000));
-        assertEquals(Health.DOWN, state(6_000, 10_000));
+        assertEquals(NodeHealth.UP, state(1_999, 10_000));
+        assertEquals(NodeHealth.SUSPECT, state(2_000, 10_000));
+        assertEquals(NodeHealth.SUSPECT, state(5_999, 10_000));
+        assertEquals(NodeHealth.DOWN, state(6_000, 10_000));
     }
 
     @Test
     void whoWasNeverHeardIsUpUntilItHadTheTimeToBeHeard() {
-        assertEquals(Health.UP, state(Detector.NEVER_HEARD, 0));
+        assertEquals(NodeHealth.UP, state(Detector.NEVER_HEARD, 0));
         tickUntil(2_000);
-        assertEquals(Health.SUSPECT, state(Detector.NEVER_HEARD, 2_000));
+        assertEquals(NodeHealth.SUSPECT, state(Detector.NEVER_HEARD, 2_000));
         tickUntil(6_000);
-        assertEquals(Health.DOWN, state(Detector.NEVER_HEARD, 6_000));
+        assertEquals(NodeHealth.DOWN, state(Detector.NEVER_HEARD, 6_000));
     }
 
     @Test
     void afterAFreezeOfItsOwnEverybodyGetsAFullTimeout() {
         tickUntil(10_000);
         detector.tick(START + 40_000);
-        assertEquals(Health.UP, state(30_000, 40_000));
+        assertEquals(NodeHealth.UP, state(30_000, 40_000));
         detector.tick(START + 41_000);
-        assertEquals(Health.UP, state(31_000, 41_500));
+        assertEquals(NodeHealth.UP, state(31_000, 41_500));
         detector.tick(START + 42_000);
-        assertEquals(Health.SUSPECT, state(32_000, 42_000));
+        assertEquals(NodeHealth.SUSPECT, state(32_000, 42_000));
     }
 
     @Test
     void whoAsksBeforeTheFirstTickAfterAFreezeIsNotToldThatAllAreDown() {
         tickUntil(10_000);
-        assertEquals(Health.UP, state(30_000, 40_000));
+        assertEquals(NodeHealth.UP, state(30_000, 40_000));
     }
 }

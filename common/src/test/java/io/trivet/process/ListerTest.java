@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.gateway.Result;
-import io.trivet.rest.port.Listing.Query;
-import io.trivet.rest.port.Operations;
-import io.trivet.rest.port.Page;
-import io.trivet.rest.port.Unavailable;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Query;
+import io.trivet.http.backend.UnavailableException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -22,18 +22,18 @@ final class ListerTest {
 
     private final Gate gate = new Gate();
 
-    private Future<Page> list() {
+    private Future<KeyListing.Page> list() {
         return list(submission ->
                 Future.succeededFuture(new Result.DidNotHappen(OperationId.NONE, Result.Reason.DEADLINE)));
     }
 
-    private Future<Page> list(Operations reads) {
+    private Future<KeyListing.Page> list(Backend.Operations reads) {
         LeaderSearch search = new LeaderSearch(reads);
         Lister lister = new Lister(gate.desk, gate.here.time(), gate.cluster, gate.directory, search);
         return lister.page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, LIMIT));
     }
 
-    private static List<String> keys(Future<Page> page) {
+    private static List<String> keys(Future<KeyListing.Page> page) {
         return page.result().items().stream()
                 .map(item -> new String(item.key().array()))
                 .toList();
@@ -44,7 +44,7 @@ final class ListerTest {
         gate.leadAll();
         gate.lanes.get(0).store("b", 1);
         gate.lanes.get(1).store("a", 1);
-        Future<Page> page = list();
+        Future<KeyListing.Page> page = list();
         gate.street.pass(10);
         assertEquals(List.of("a", "b"), keys(page));
         gate.lanes.forEach(lane -> assertEquals(1, lane.asked.size()));
@@ -55,7 +55,7 @@ final class ListerTest {
         gate.leadAll();
         gate.lanes.get(2).store("late", 1);
         gate.lanes.get(2).verified.clear();
-        Future<Page> page = list();
+        Future<KeyListing.Page> page = list();
         gate.street.pass(500);
         assertFalse(page.isComplete());
         gate.leadAll();
@@ -68,7 +68,7 @@ final class ListerTest {
     void aLeaderThatFreezesIsNotWaitedForUntilTheEnd() {
         gate.leadAll();
         gate.workers.get(0).freeze(60_000);
-        Future<Page> page = list();
+        Future<KeyListing.Page> page = list();
         gate.street.pass(2_500);
         gate.lanes.get(1).verified.addAll(gate.lanes.get(0).verified);
         gate.lanes.get(1).store("taken over", 1);
@@ -82,7 +82,7 @@ final class ListerTest {
         gate.leadAll();
         gate.workers.get(0).freeze(60_000);
         gate.lanes.get(1).store("taken over", 1);
-        Future<Page> page = list(read -> {
+        Future<KeyListing.Page> page = list(read -> {
             gate.lanes.get(1).verified.add(gate.map.partitionOf(read.key().array()));
             return Future.succeededFuture(new Result.Found(OperationId.NONE, 1, Optional.empty()));
         });
@@ -95,10 +95,10 @@ final class ListerTest {
     void aListWithAHoleIsNoList() {
         gate.leadAll();
         gate.lanes.get(1).verified.clear();
-        Future<Page> page = list();
+        Future<KeyListing.Page> page = list();
         gate.street.pass(LIMIT);
         assertEquals(
                 "2 of the partitions have no leader that can list them yet.",
-                assertInstanceOf(Unavailable.class, page.cause()).getMessage());
+                assertInstanceOf(UnavailableException.class, page.cause()).getMessage());
     }
 }

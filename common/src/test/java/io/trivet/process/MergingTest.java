@@ -9,8 +9,8 @@ import io.trivet.bus.Response.Listed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.rest.port.Listing.Query;
-import io.trivet.rest.port.Page;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Query;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,26 +35,27 @@ final class MergingTest {
                 true);
     }
 
-    private static Page page(Query query, Listed... pages) {
+    private static KeyListing.Page page(Query query, Listed... pages) {
         Merging merging = new Merging(query);
         Stream.of(pages).forEach(merging::add);
         return merging.page();
     }
 
-    private static List<String> keys(Page page) {
+    private static List<String> keys(KeyListing.Page page) {
         return page.items().stream().map(item -> new String(item.key().array())).toList();
     }
 
     @Test
     void keysOfAllComeInOrder() {
-        Page page = page(query(10, false, PLENTY), listed(false, "b", "d"), listed(false, "a", "c"), listed(false));
+        KeyListing.Page page =
+                page(query(10, false, PLENTY), listed(false, "b", "d"), listed(false, "a", "c"), listed(false));
         assertEquals(List.of("a", "b", "c", "d"), keys(page));
         assertFalse(page.more());
     }
 
     @Test
     void nothingBeyondTheEndOfAPageThatWasCutShort() {
-        Page page = page(
+        KeyListing.Page page = page(
                 query(10, false, PLENTY), listed(true, "a", "c"), listed(false, "b", "d"), listed(true, "a2", "e"));
         assertEquals(List.of("a", "a2", "b", "c"), keys(page));
         assertTrue(page.more());
@@ -62,21 +63,21 @@ final class MergingTest {
 
     @Test
     void thereIsMoreWhenOnlyTheLastPageWasCutShortAtItsVeryEnd() {
-        Page page = page(query(10, false, PLENTY), listed(true, "a", "b"));
+        KeyListing.Page page = page(query(10, false, PLENTY), listed(true, "a", "b"));
         assertEquals(List.of("a", "b"), keys(page));
         assertTrue(page.more());
     }
 
     @Test
     void noMoreThanWereAskedFor() {
-        Page page = page(query(2, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
+        KeyListing.Page page = page(query(2, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
         assertEquals(List.of("a", "b"), keys(page));
         assertTrue(page.more());
     }
 
     @Test
     void exactlyAsManyAsWereAskedForAndNoMore() {
-        Page page = page(query(3, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
+        KeyListing.Page page = page(query(3, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
         assertEquals(3, page.items().size());
         assertFalse(page.more());
     }
@@ -84,7 +85,7 @@ final class MergingTest {
     @Test
     void valuesCountByTheirSizeButOneItemIsAlwaysThere() {
         assertEquals(List.of("a", "b"), keys(page(query(10, true, 22), listed(false, "a", "b", "c"))));
-        Page page = page(query(10, true, 3), listed(false, "a", "b"));
+        KeyListing.Page page = page(query(10, true, 3), listed(false, "a", "b"));
         assertEquals(List.of("a"), keys(page));
         assertTrue(page.more());
     }

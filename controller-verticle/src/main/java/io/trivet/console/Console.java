@@ -11,14 +11,14 @@ import io.trivet.console.story.Chronicle;
 import io.trivet.core.Scheduler;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.HttpApiSettings.Access;
+import io.trivet.http.server.AccessGuard;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.RequestFields;
 import io.trivet.process.Front;
-import io.trivet.rest.data.Keys;
-import io.trivet.rest.http.Guard;
-import io.trivet.rest.http.ProblemType;
-import io.trivet.rest.http.Refusal;
-import io.trivet.rest.http.Response;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.RestSettings.Access;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -28,7 +28,7 @@ import io.vertx.ext.web.RoutingContext;
 public final class Console {
     private final ConsoleSettings settings;
     private final Reception reception;
-    private final Cluster cluster;
+    private final ClusterInfo cluster;
     private final KeyReplicas keys;
     private final Audience audience = new Audience();
     private final Traffic traffic = new Traffic();
@@ -38,9 +38,9 @@ public final class Console {
 
     public Console(Vertx vertx, Front front, Access access, ConsoleSettings settings, Scheduler timing) {
         this.settings = settings;
-        this.reception = new Reception(new Guard(access));
+        this.reception = new Reception(new AccessGuard(access));
         this.cluster = front.ports().cluster();
-        this.keys = new KeyReplicas(cluster, front.ports().stores());
+        this.keys = new KeyReplicas(cluster, front.ports().storage());
         this.chronicle = new Chronicle(timing::wallClockMillis);
         this.live = new Live(cluster, audience, traffic, timing, () -> chronicle(timing.nowMillis()));
         this.crew = new Crew(vertx, cluster, front::ownUrl, audience, traffic, timing, access.token());
@@ -51,7 +51,7 @@ public final class Console {
     private void mount(Router router, PageFiles files) {
         router.get("/console/about").handler(reception.json(query -> Future.succeededFuture(settings.toJson())));
         router.get("/console/events").handler(reception.guarded(this::look));
-        router.get("/console/key").handler(reception.json(query -> keys.of(Keys.ofQuery(query))));
+        router.get("/console/key").handler(reception.json(query -> keys.of(RequestFields.keyFromQuery(query))));
         files.mount(router);
     }
 
@@ -67,8 +67,9 @@ public final class Console {
 
     private void look(RoutingContext context) {
         if (audience.isFull()) {
-            Response full =
-                    new Refusal(ProblemType.OVERLOADED, "Too many pages look on. Close one, and try again.").response();
+            ApiResponse full = new ProblemException(
+                            ProblemType.OVERLOADED, "Too many pages look on. Close one, and try again.")
+                    .toResponse();
             Reception.send(context, full);
             return;
         }

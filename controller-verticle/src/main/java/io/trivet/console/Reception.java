@@ -1,11 +1,11 @@
 package io.trivet.console;
 
-import io.trivet.rest.http.Guard;
-import io.trivet.rest.http.ProblemType;
-import io.trivet.rest.http.Query;
-import io.trivet.rest.http.Refusal;
-import io.trivet.rest.http.Response;
-import io.trivet.rest.http.Target;
+import io.trivet.http.server.AccessGuard;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.QueryParameters;
+import io.trivet.http.server.RequestTarget;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 final class Reception {
     private static final Logger LOG = LoggerFactory.getLogger(Reception.class);
 
-    private final Guard guard;
+    private final AccessGuard guard;
 
-    Reception(Guard guard) {
+    Reception(AccessGuard guard) {
         this.guard = guard;
     }
 
@@ -30,7 +30,8 @@ final class Reception {
     Handler<RoutingContext> guarded(Handler<RoutingContext> handler) {
         return context -> {
             try {
-                guard.check(context.request(), Target.parse(context.request().uri()), false);
+                guard.check(
+                        context.request(), RequestTarget.parse(context.request().uri()), false);
                 handler.handle(context);
             } catch (RuntimeException refused) {
                 refuse(context, refused);
@@ -39,30 +40,31 @@ final class Reception {
     }
 
     /** The same, with JSON for an answer. */
-    Handler<RoutingContext> json(Function<Query, Future<JsonObject>> answer) {
-        return guarded(context -> answer.apply(
-                        Query.parse(Target.parse(context.request().uri()).query()))
-                .onSuccess(json -> send(context, Response.json(200, json)))
+    Handler<RoutingContext> json(Function<QueryParameters, Future<JsonObject>> answer) {
+        return guarded(context -> answer.apply(QueryParameters.parse(
+                        RequestTarget.parse(context.request().uri()).query()))
+                .onSuccess(json -> send(context, ApiResponse.json(200, json)))
                 .onFailure(failure -> refuse(context, failure)));
     }
 
     private static void refuse(RoutingContext context, Throwable failure) {
-        if (failure instanceof Refusal refusal) {
-            send(context, refusal.response());
+        if (failure instanceof ProblemException refusal) {
+            send(context, refusal.toResponse());
         } else {
             LOG.error("a request of the console failed by a mistake in the server", failure);
             send(
                     context,
-                    new Refusal(ProblemType.INTERNAL_ERROR, "A mistake in the server: its log says more.").response());
+                    new ProblemException(ProblemType.INTERNAL_ERROR, "A mistake in the server: its log says more.")
+                            .toResponse());
         }
     }
 
-    static void send(RoutingContext context, Response answer) {
+    static void send(RoutingContext context, ApiResponse answer) {
         context.response().setStatusCode(answer.status());
         answer.headers().forEach(header -> context.response().headers().add(header.name(), header.value()));
         context.response()
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
-                .end(Buffer.buffer(answer.content()));
+                .end(Buffer.buffer(answer.body()));
     }
 }

@@ -23,7 +23,7 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "io.vertx.",
             "io.trivet.node.cluster.Joining",
             "io.trivet.node.cluster.PortLimits",
-            "io.trivet.rest.");
+            "io.trivet.http.");
     private static final int ENTRIES_PER_WINDOW = 10;
     private static final long WINDOW_MILLIS = 60_000;
 

@@ -5,12 +5,12 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.rest.data.Etags;
-import io.trivet.rest.data.KnownMap;
-import io.trivet.rest.data.WorkerNames;
-import io.trivet.rest.json.ValueJson;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.Stores;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.Etags;
+import io.trivet.http.service.KnownMap;
+import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,14 +24,14 @@ public final class KeyReplicas {
     private static final long PATIENCE = 1_500;
     private static final int SHOWN = 400;
 
-    private final Cluster cluster;
-    private final Stores stores;
-    private final WorkerNames names;
+    private final ClusterInfo cluster;
+    private final WorkerStorageClient stores;
+    private final ClusterLookup names;
 
-    public KeyReplicas(Cluster cluster, Stores stores) {
+    public KeyReplicas(ClusterInfo cluster, WorkerStorageClient stores) {
         this.cluster = cluster;
         this.stores = stores;
-        this.names = new WorkerNames(cluster);
+        this.names = new ClusterLookup(cluster);
     }
 
     /** Complete also where some do not answer, which is then said of them. */
@@ -45,8 +45,9 @@ public final class KeyReplicas {
         return Future.all(asked)
                 .map(all ->
                         json(key, partition, asked.stream().map(Future::result).toList()))
-                .map(json -> json.put("primary", names.of(assignment.primary())))
-                .onSuccess(json -> cluster.leader(partition).ifPresent(leader -> json.put("leader", names.of(leader))));
+                .map(json -> json.put("primary", names.nameOf(assignment.primary())))
+                .onSuccess(json ->
+                        cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader))));
     }
 
     /** @param silent why it says nothing, if it does not */
@@ -72,7 +73,7 @@ public final class KeyReplicas {
     }
 
     private JsonObject json(Replica replica) {
-        JsonObject json = new JsonObject().put("worker", names.of(replica.worker()));
+        JsonObject json = new JsonObject().put("worker", names.nameOf(replica.worker()));
         replica.silent().ifPresent(why -> json.put("silent", why));
         replica.row().ifPresent(row -> put(json, row));
         return json;
@@ -84,7 +85,7 @@ public final class KeyReplicas {
                 .put("clock", new JsonObject(Map.copyOf(row.state().clock().counts())))
                 .put("written_at", row.state().writtenAt());
         if (row.state().content() instanceof KeyState.Content.Value value) {
-            json.put("etag", Etags.text(row.state().etag()))
+            json.put("etag", Etags.format(row.state().etag()))
                     .put("type", value.mediaType())
                     .put("size", value.bytes().length());
             if (value.bytes().length() <= SHOWN) {

@@ -4,11 +4,11 @@ import io.trivet.cluster.Assignment;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.plan.Progress;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Node;
-import io.trivet.rest.port.NodeStatus.Role;
-import io.trivet.rest.port.NodeStatus.Vitals;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -21,9 +21,9 @@ final class ClusterJson {
     private static final int ROUGHLY = 100;
     private static final int UNLED = -1;
 
-    private final Cluster cluster;
+    private final ClusterInfo cluster;
 
-    ClusterJson(Cluster cluster) {
+    ClusterJson(ClusterInfo cluster) {
         this.cluster = cluster;
     }
 
@@ -35,7 +35,7 @@ final class ClusterJson {
                 .put("waiting", progress.waiting())
                 .put("under_replicated", progress.underReplicated())
                 .put("unavailable", progress.unavailable());
-        cluster.keeper().ifPresent(keeper -> json.put("keeper", keeper));
+        cluster.activeController().ifPresent(keeper -> json.put("keeper", keeper));
         cluster.map()
                 .ifPresent(map -> json.put("id", map.clusterId().toString())
                         .put("map_version", map.version())
@@ -61,11 +61,11 @@ final class ClusterJson {
                 .put("version", node.node().version());
         if (node.role() == Role.WORKER) {
             json.put("stage", stage(node))
-                    .put("store", node.vitals().store())
-                    .put("store_micros", node.vitals().storeMicros() / ROUGHLY * ROUGHLY)
-                    .put("keys", node.vitals().keys())
-                    .put("leads", node.vitals().leads())
-                    .put("behind", node.vitals().behind());
+                    .put("store", node.stats().database())
+                    .put("store_micros", node.stats().commitMicros() / ROUGHLY * ROUGHLY)
+                    .put("keys", node.stats().keys())
+                    .put("leads", node.stats().leaderCount())
+                    .put("behind", node.stats().keysToRepair());
             mapped(node.node())
                     .ifPresent(worker -> json.put("number", worker.number()).put("plan", plan(worker)));
         }
@@ -76,7 +76,7 @@ final class ClusterJson {
         if (node.node().number().isEmpty()) {
             return "starting";
         }
-        return node.vitals().store().equals(Vitals.LEAVING) ? "ending" : "serving";
+        return node.stats().database().equals(Stats.LEAVING) ? "ending" : "serving";
     }
 
     private static String plan(Worker worker) {

@@ -1,7 +1,7 @@
 package io.trivet.console.live;
 
 import io.trivet.core.Scheduler;
-import io.trivet.rest.port.Cluster;
+import io.trivet.http.backend.ClusterInfo;
 import io.vertx.core.json.JsonArray;
 
 /** Looks at the cluster four times a second, and tells the audience what has changed. */
@@ -16,7 +16,7 @@ public final class Live {
     private boolean stopped;
 
     /** @param onLook done at each look, whether or not there is an audience */
-    public Live(Cluster cluster, Audience audience, Traffic traffic, Scheduler timing, Runnable onLook) {
+    public Live(ClusterInfo cluster, Audience audience, Traffic traffic, Scheduler timing, Runnable onLook) {
         this.audience = audience;
         this.cluster = new ClusterJson(cluster);
         this.traffic = traffic;

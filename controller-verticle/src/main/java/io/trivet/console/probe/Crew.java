@@ -5,8 +5,8 @@ import io.trivet.console.live.Audience;
 import io.trivet.console.live.Traffic;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.OperationId;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.NodeStatus;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public final class Crew {
     private static final int MOST_CLIENTS = 8;
 
     private final Vertx vertx;
-    private final Cluster cluster;
+    private final ClusterInfo cluster;
     private final Supplier<String> ownUrl;
     private final Audience audience;
     private final Traffic traffic;
@@ -39,7 +39,7 @@ public final class Crew {
     /** @param ownUrl of this very node, which need not be reachable from here as it is from elsewhere */
     public Crew(
             Vertx vertx,
-            Cluster cluster,
+            ClusterInfo cluster,
             Supplier<String> ownUrl,
             Audience audience,
             Traffic traffic,
@@ -95,7 +95,7 @@ public final class Crew {
             clients.forEach((home, client) -> client.goRound(keys(home, map)));
         }
         nodes.stream()
-                .filter(node -> node.health() == NodeStatus.Health.UP
+                .filter(node -> node.health() == NodeStatus.NodeHealth.UP
                         && !node.node().url().isEmpty())
                 .map(node -> node.node().name())
                 .filter(name -> clients.size() < MOST_CLIENTS && !clients.containsKey(name))

@@ -1,9 +1,9 @@
 package io.trivet.console.story;
 
 import io.trivet.cluster.plan.Progress;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +41,9 @@ final class Changes {
         NodeStatus earlier = before.nodes().get(name);
         if (earlier == null) {
             say(Event.Kind.NEWS, name, name + " has joined the cluster.");
-        } else if (node.role() == Role.CONTROLLER && earlier.health() == Health.UP && node.health() != Health.UP) {
+        } else if (node.role() == Role.CONTROLLER
+                && earlier.health() == NodeHealth.UP
+                && node.health() != NodeHealth.UP) {
             say(Event.Kind.HARM, name, name + " stopped answering; reads and writes do not need it.");
         }
     }

@@ -1,9 +1,9 @@
 package io.trivet.console.story;
 
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Role;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class Chronicle {
     }
 
     /** @param now milliseconds of a clock that never goes back */
-    public void look(Cluster cluster, long now) {
+    public void look(ClusterInfo cluster, long now) {
         if (cluster.map().isPresent()) {
             see(Glance.of(cluster, now));
         }
@@ -70,9 +70,9 @@ public final class Chronicle {
     private void presence(Glance before, Glance glance, NodeStatus node) {
         String name = node.node().name();
         boolean wasUp = Optional.ofNullable(before.nodes().get(name))
-                .map(earlier -> earlier.health() == Health.UP)
+                .map(earlier -> earlier.health() == NodeHealth.UP)
                 .orElse(false);
-        boolean isUp = node.health() == Health.UP;
+        boolean isUp = node.health() == NodeHealth.UP;
         if (wasUp && !isUp) {
             leaves(glance, node);
         } else if (isUp && awaySince.containsKey(name)) {
@@ -82,7 +82,7 @@ public final class Chronicle {
 
     private void leaves(Glance glance, NodeStatus node) {
         String name = node.node().name();
-        long since = glance.at() - Math.max(0, node.heardMillisAgo());
+        long since = glance.at() - Math.max(0, node.heartbeatAgeMillis());
         awaySince.put(name, since);
         comingHome.remove(name);
         if (node.role() == Role.WORKER && node.node().number().isPresent()) {
@@ -125,7 +125,7 @@ public final class Chronicle {
     }
 
     private void note(Glance glance, NodeStatus node) {
-        if (node.heardMillisAgo() != NodeStatus.NEVER_HEARD && node.heardMillisAgo() < FRESH) {
+        if (node.heartbeatAgeMillis() != NodeStatus.NEVER_HEARD && node.heartbeatAgeMillis() < FRESH) {
             node.node().number().ifPresent(number -> led.put(node.node().name(), glance.ledBy(number)));
         }
     }

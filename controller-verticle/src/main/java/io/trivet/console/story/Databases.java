@@ -1,9 +1,9 @@
 package io.trivet.console.story;
 
 import io.trivet.console.story.Changes.Change;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Vitals;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Stats;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,12 +33,12 @@ final class Databases {
     /** A worker tells its number once it serves. */
     private static boolean isServing(NodeStatus node) {
         return node.role() == NodeStatus.Role.WORKER
-                && node.health() == Health.UP
+                && node.health() == NodeHealth.UP
                 && node.node().number().isPresent()
-                && !node.vitals().store().equals(Vitals.LEAVING);
+                && !node.stats().database().equals(Stats.LEAVING);
     }
 
     private static boolean isWell(NodeStatus node) {
-        return isServing(node) && node.vitals().store().equals(Vitals.WELL);
+        return isServing(node) && node.stats().database().equals(Stats.OK);
     }
 }

@@ -4,9 +4,9 @@ import io.trivet.cluster.Assignment;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.plan.Progress;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ record Glance(
         Progress progress,
         Optional<String> keeper) {
 
-    static Glance of(Cluster cluster, long now) {
+    static Glance of(ClusterInfo cluster, long now) {
         List<Assignment> partitions = cluster.map().map(ClusterMap::partitions).orElse(List.of());
         return new Glance(
                 now,
@@ -41,7 +41,7 @@ record Glance(
                 partitions.stream().map(Assignment::primary).toList(),
                 cluster.map().map(Glance::draining).orElse(Map.of()),
                 cluster.progress(),
-                cluster.keeper());
+                cluster.activeController());
     }
 
     /** While a worker is replaced there are two of its name: the one that is up counts, or else the later. */
@@ -52,7 +52,7 @@ record Glance(
     }
 
     private static NodeStatus ofTwo(NodeStatus one, NodeStatus later) {
-        return one.health() == Health.UP && later.health() != Health.UP ? one : later;
+        return one.health() == NodeHealth.UP && later.health() != NodeHealth.UP ? one : later;
     }
 
     private static Map<String, Integer> draining(ClusterMap map) {

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.plan.Progress;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.process.Samples;
-import io.trivet.rest.port.Cluster;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Node;
-import io.trivet.rest.port.NodeStatus.Role;
-import io.trivet.rest.port.NodeStatus.Vitals;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the page is told of w1, which the map knows as worker 1. */
 final class ClusterJsonTest {
-    private record OfOne(NodeStatus self) implements Cluster {
+    private record OfOne(NodeStatus self) implements ClusterInfo {
         @Override
         public Optional<ClusterMap> map() {
             return Optional.of(Samples.map(4));
@@ -36,7 +36,7 @@ final class ClusterJsonTest {
         }
 
         @Override
-        public Optional<String> keeper() {
+        public Optional<String> activeController() {
             return Optional.empty();
         }
 
@@ -47,8 +47,8 @@ final class ClusterJsonTest {
     }
 
     private static JsonObject told(OptionalInt number, String store) {
-        Vitals vitals = new Vitals(store, 900, 0, 0, 1, 0, 0, 0);
-        NodeStatus one = new NodeStatus(new Node("w1", number, "", "", ""), Role.WORKER, Health.UP, 0, vitals);
+        Stats vitals = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
+        NodeStatus one = new NodeStatus(new Node("w1", number, "", "", ""), Role.WORKER, NodeHealth.UP, 0, vitals);
         return new ClusterJson(new OfOne(one)).nodes().getJsonObject(0);
     }
 
@@ -61,7 +61,7 @@ final class ClusterJsonTest {
 
     @Test
     void aWorkerThatEndsIsToldFromOneWithoutADatabase() {
-        assertEquals("ending", told(OptionalInt.of(1), Vitals.LEAVING).getString("stage"));
+        assertEquals("ending", told(OptionalInt.of(1), Stats.LEAVING).getString("stage"));
         assertEquals("serving", told(OptionalInt.of(1), "PostgreSQL is away").getString("stage"));
     }
 }

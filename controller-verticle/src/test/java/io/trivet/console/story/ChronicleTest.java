@@ -3,11 +3,11 @@ package io.trivet.console.story;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.cluster.plan.Progress;
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Node;
-import io.trivet.rest.port.NodeStatus.Role;
-import io.trivet.rest.port.NodeStatus.Vitals;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,16 +27,16 @@ final class ChronicleTest {
     private long now = 10_000;
 
     ChronicleTest() {
-        worker(1, Health.UP, 0, Vitals.WELL);
-        worker(2, Health.UP, 0, Vitals.WELL);
+        worker(1, NodeHealth.UP, 0, Stats.OK);
+        worker(2, NodeHealth.UP, 0, Stats.OK);
     }
 
-    private void worker(int number, Health health, long silence, String store) {
+    private void worker(int number, NodeHealth health, long silence, String store) {
         worker("w" + number, OptionalInt.of(number), health, silence, store);
     }
 
-    private void worker(String name, OptionalInt number, Health health, long silence, String store) {
-        Vitals vitals = new Vitals(store, 900, 0, 0, 1, 0, 0, 0);
+    private void worker(String name, OptionalInt number, NodeHealth health, long silence, String store) {
+        Stats vitals = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
         nodes.put(name, new NodeStatus(new Node(name, number, "", "", ""), Role.WORKER, health, silence, vitals));
     }
 
@@ -75,12 +75,12 @@ final class ChronicleTest {
     @Test
     void tellsOfASilentWorkerWhenTheLastOfItsPartitionsWasTakenOver() {
         look(1, 1, 2, 2);
-        worker(2, Health.UP, 500, Vitals.WELL);
+        worker(2, NodeHealth.UP, 500, Stats.OK);
         look(1, 1, 1, 2);
-        worker(2, Health.SUSPECT, 2_000, Vitals.WELL);
+        worker(2, NodeHealth.SUSPECT, 2_000, Stats.OK);
         look(1, 1, 1, 0);
         assertEquals(1, told().size());
-        worker(2, Health.SUSPECT, 2_250, Vitals.WELL);
+        worker(2, NodeHealth.SUSPECT, 2_250, Stats.OK);
         look(1, 1, 1, 1);
         assertEquals(
                 "w2 stopped answering; the first of its 2 partitions was taken over within 2.0 s, the last within 2.2"
@@ -91,7 +91,7 @@ final class ChronicleTest {
     @Test
     void saysHowFarItIsWhenNobodyTakesOver() {
         look(1, 1, 2, 2);
-        worker(2, Health.DOWN, 9_000, Vitals.WELL);
+        worker(2, NodeHealth.DOWN, 9_000, Stats.OK);
         look(new Progress(0, 0, 0, 1), 1, 1, 1, 0);
         assertEquals("w2 stopped answering; 1 of its 2 partitions have been taken over so far.", told().get(2));
     }
@@ -99,9 +99,9 @@ final class ChronicleTest {
     @Test
     void tellsOfAReturnAndOfLeadershipsThatComeHome() {
         look(1, 1, 2, 2);
-        worker(2, Health.SUSPECT, 2_000, Vitals.WELL);
+        worker(2, NodeHealth.SUSPECT, 2_000, Stats.OK);
         look(1, 1, 1, 1);
-        worker(2, Health.UP, 0, Vitals.WELL);
+        worker(2, NodeHealth.UP, 0, Stats.OK);
         look(1, 1, 1, 1);
         look(1, 1, 2, 2);
         assertEquals(
@@ -111,12 +111,12 @@ final class ChronicleTest {
     @Test
     void tellsOfADatabaseThatFallsSilentAndNotOfOneThatOnlyStarts() {
         look(1, 1, 2, 2);
-        worker(3, Health.UP, 0, "starting");
+        worker(3, NodeHealth.UP, 0, "starting");
         look(1, 1, 2, 2);
-        worker(3, Health.UP, 0, Vitals.WELL);
-        worker(2, Health.UP, 0, "PostgreSQL is away");
+        worker(3, NodeHealth.UP, 0, Stats.OK);
+        worker(2, NodeHealth.UP, 0, "PostgreSQL is away");
         look(1, 1, 2, 2);
-        worker(2, Health.UP, 0, Vitals.WELL);
+        worker(2, NodeHealth.UP, 0, Stats.OK);
         look(1, 1, 2, 2);
         assertEquals(
                 List.of(
@@ -129,8 +129,8 @@ final class ChronicleTest {
     @Test
     void aWorkerThatEndsOrIsStartedAgainHasNotLostItsDatabase() {
         look(1, 1, 2, 2);
-        worker(1, Health.UP, 0, Vitals.LEAVING);
-        worker("w2", OptionalInt.empty(), Health.UP, 0, "it waits for others to vouch for its database");
+        worker(1, NodeHealth.UP, 0, Stats.LEAVING);
+        worker("w2", OptionalInt.empty(), NodeHealth.UP, 0, "it waits for others to vouch for its database");
         look(1, 1, 2, 2);
         assertEquals(1, told().size());
     }

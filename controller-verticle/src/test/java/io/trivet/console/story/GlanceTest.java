@@ -2,19 +2,19 @@ package io.trivet.console.story;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.rest.port.NodeStatus;
-import io.trivet.rest.port.NodeStatus.Health;
-import io.trivet.rest.port.NodeStatus.Node;
-import io.trivet.rest.port.NodeStatus.Role;
-import io.trivet.rest.port.NodeStatus.Vitals;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 final class GlanceTest {
-    private static NodeStatus worker(int number, Health health) {
+    private static NodeStatus worker(int number, NodeHealth health) {
         Node node = new Node("w3", OptionalInt.of(number), "", "", "");
-        return new NodeStatus(node, Role.WORKER, health, 0, Vitals.UNKNOWN);
+        return new NodeStatus(node, Role.WORKER, health, 0, Stats.UNKNOWN);
     }
 
     private static NodeStatus seen(NodeStatus... all) {
@@ -23,8 +23,8 @@ final class GlanceTest {
 
     @Test
     void ofTwoOfANameTheOneThatIsUpCounts() {
-        NodeStatus lost = worker(2, Health.DOWN);
-        NodeStatus itsHeir = worker(4, Health.UP);
+        NodeStatus lost = worker(2, NodeHealth.DOWN);
+        NodeStatus itsHeir = worker(4, NodeHealth.UP);
         assertEquals(itsHeir, seen(lost, itsHeir));
         assertEquals(itsHeir, seen(itsHeir, lost));
     }

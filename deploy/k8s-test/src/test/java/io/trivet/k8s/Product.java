@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class Product {
     private static final Path DEPLOY = Kustomize.TREE.resolve("deploy");
     /** A test holds it to be what the routes are. */
-    private static final String ROUTES = "/io/trivet/rest/openapi.yaml";
+    private static final String ROUTES = "/io/trivet/http/openapi.yaml";
 
     private Product() {}
 

@@ -1,0 +1,179 @@
+package io.trivet.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpObjectDecoder;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import io.trivet.memory.MemoryBudget;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.lang.reflect.Field;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Counts the memory that one HTTP connection takes for headers, and for pipelined requests that wait. Netty parses
+ * these before any request is admitted, and a few kilobytes of short lines become megabytes of objects. A connection
+ * that needs more than is left is closed. A connection with one ordinary request at a time is never closed.
+ */
+final class ConnectionMemory extends ChannelDuplexHandler {
+    /** Each connection may take this much without counting. The number of connections bounds it. */
+    private static final int FREE_BYTES = 4 << 10;
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int BYTES_PER_REQUEST = 512;
+    private static final int BYTES_PER_OBJECT = 128;
+
+    /** Netty does not tell what its decoder holds of an unfinished header. A test fails if these fields change. */
+    private static final List<Field> DECODER_STATE = Stream.of(HttpObjectDecoder.class, ByteToMessageDecoder.class)
+            .flatMap(type -> Stream.of(type.getDeclaredFields()))
+            .filter(field -> Set.of("message", "trailer", "value", "parserScratchBuffer", "cumulation")
+                            .contains(field.getName())
+                    && field.trySetAccessible())
+            .toList();
+
+    private final MemoryBudget memory;
+    private final HttpObjectDecoder decoder;
+
+    /** The size of each request that has not been answered, the oldest first. */
+    private final ArrayDeque<Long> unanswered = new ArrayDeque<>(2);
+
+    private long requestBytes;
+    private long answeredBytes;
+    private long decoderBytes;
+    private long reserved;
+
+    private ConnectionMemory(MemoryBudget memory, HttpObjectDecoder decoder) {
+        this.memory = memory;
+        this.decoder = decoder;
+    }
+
+    static void install(HttpConnection connection, MemoryBudget memory) {
+        ChannelHandlerContext vertx = ((ConnectionBase) connection).channelHandlerContext();
+        if (!vertx.isRemoved()) {
+            vertx.pipeline()
+                    .addBefore(
+                            vertx.name(),
+                            null,
+                            new ConnectionMemory(memory, vertx.pipeline().get(HttpObjectDecoder.class)));
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof HttpRequest) {
+            requestBytes -= answeredBytes;
+            answeredBytes = 0;
+            unanswered.add(0L);
+        }
+        if (!unanswered.isEmpty()) {
+            // The content of the oldest request is read at once, and counted by its ticket.
+            long waiting = unanswered.size() > 1 && message instanceof HttpContent part
+                    ? BYTES_PER_OBJECT + part.content().readableBytes()
+                    : 0;
+            long bytes = size(message) + waiting;
+            unanswered.add(unanswered.removeLast() + bytes);
+            requestBytes += bytes;
+            update(context);
+        }
+        if (context.channel().isOpen()) {
+            context.fireChannelRead(message);
+        } else {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) throws IllegalAccessException {
+        decoderBytes = 0;
+        for (Field field : DECODER_STATE) {
+            decoderBytes += size(field.get(decoder));
+        }
+        update(context);
+        if (!context.channel().isOpen()) {
+            dropUnfinishedHeaders();
+        }
+        context.fireChannelReadComplete();
+    }
+
+    /** Netty keeps a closed connection until it has read from all the others, which may be thousands. */
+    private void dropUnfinishedHeaders() throws IllegalAccessException {
+        for (Field field : DECODER_STATE) {
+            Object held = field.get(decoder);
+            if (held instanceof HttpRequest request) {
+                request.headers().clear();
+            } else if (held instanceof LastHttpContent last) {
+                last.trailingHeaders().clear();
+            }
+        }
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        boolean interim =
+                message instanceof HttpResponse response && response.status().equals(HttpResponseStatus.CONTINUE);
+        boolean endsResponse = message instanceof LastHttpContent && !interim;
+        context.write(message, endsResponse ? promise.unvoid().addListener(sent -> onResponseSent(context)) : promise);
+    }
+
+    /** The connection refers to an answered request until the next one arrives. */
+    private void onResponseSent(ChannelHandlerContext context) {
+        if (!unanswered.isEmpty()) {
+            requestBytes -= answeredBytes;
+            answeredBytes = unanswered.remove();
+            update(context);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        memory.release(reserved);
+        reserved = 0;
+        context.fireChannelInactive();
+    }
+
+    private void update(ChannelHandlerContext context) {
+        long needed = context.channel().isOpen() ? Math.max(0, requestBytes + decoderBytes - FREE_BYTES) : reserved;
+        long more = needed - reserved;
+        if (more > 0 && (needed > MAX_BYTES || memory.used() + more > memory.limit())) {
+            context.close();
+        } else if (more != 0) {
+            memory.reserve(more);
+            reserved = needed;
+        }
+    }
+
+    private static long size(Object held) {
+        if (held instanceof HttpRequest request) {
+            return BYTES_PER_REQUEST + 2L * request.uri().length() + size(request.headers());
+        }
+        if (held instanceof LastHttpContent last) {
+            return size(last.trailingHeaders());
+        }
+        return held instanceof ByteBuf buffer ? buffer.capacity() : held instanceof String text ? text.length() : 0;
+    }
+
+    private static long size(HttpHeaders headers) {
+        long bytes = 0;
+        for (Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence(); all.hasNext(); ) {
+            Map.Entry<CharSequence, CharSequence> header = all.next();
+            bytes += BYTES_PER_OBJECT
+                    + header.getKey().length()
+                    + header.getValue().length();
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,45 @@
+package io.trivet.http.backend;
+
+import io.trivet.node.settings.Configuration;
+import io.trivet.node.settings.Kinds;
+import io.trivet.node.settings.Setting;
+import io.trivet.node.settings.SettingGroup;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How much those may cost who watch.
+ *
+ * @param maxWatchers streams and long polls at a time
+ * @param backlogBytes bytes that may wait for one client
+ * @param heartbeatMillis milliseconds between two signs of life in a stream
+ */
+public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMillis) {
+    public static final WatchSettings DEFAULTS = new WatchSettings(2_000, 1 << 20, 10_000);
+
+    private static final Setting<Integer> MAX_WATCHERS = Setting.of(
+            "MAX_WATCHERS",
+            Kinds.count(1, 1_000_000),
+            "2000",
+            "The maximum number of watch streams and long polls on this node; further ones get" + " 503.");
+    private static final Setting<Long> WATCH_BACKLOG = Setting.of(
+            "WATCH_BACKLOG",
+            Kinds.SIZE.where(size -> size >= 1 << 10 && size <= 1 << 30, "from 1KiB to 1GiB"),
+            "1MiB",
+            "A watch stream is ended when its unread events exceed this size.");
+    private static final Setting<Duration> WATCH_HEARTBEAT = Setting.of(
+            "WATCH_HEARTBEAT",
+            Kinds.DURATION.where(time -> time.toMillis() >= 1_000 && time.toMillis() <= 25_000, "from 1s to 25s"),
+            "10s",
+            "The time between two keep-alive comments in a watch stream.");
+
+    public static final SettingGroup GROUP =
+            new SettingGroup("Watching", List.of(MAX_WATCHERS, WATCH_BACKLOG, WATCH_HEARTBEAT), List.of());
+
+    public static WatchSettings read(Configuration configuration) {
+        return new WatchSettings(
+                configuration.get(MAX_WATCHERS),
+                Math.toIntExact(configuration.get(WATCH_BACKLOG)),
+                configuration.get(WATCH_HEARTBEAT).toMillis());
+    }
+}

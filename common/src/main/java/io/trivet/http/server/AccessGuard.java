@@ -1,0 +1,182 @@
+package io.trivet.http.server;
+
+import io.trivet.http.backend.HttpApiSettings.Access;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Who may call. A page of another site must not write through its visitor's browser, which the Origin field tells; nor
+ * read by having a name of its own resolved to this address, which the Host field tells. And a token, where one is set.
+ */
+public final class AccessGuard {
+    private static final Set<HttpMethod> SAFE_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    private final Set<String> hosts = new HashSet<>();
+    private final Optional<byte[]> token;
+
+    /** Nearly always the same as the time before. */
+    private final AtomicReference<CheckedHost> lastHost =
+            new AtomicReference<>(new CheckedHost("localhost", new Authority("localhost", OptionalInt.empty()), true));
+
+    /** @param requireAllowed whether it is a name of this node */
+    private record CheckedHost(String text, Authority authority, boolean requireAllowed) {}
+
+    public AccessGuard(Access access) {
+        access.hosts().forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
+        this.token = access.token().map(text -> text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** @param isPublic whether this may be called without the token */
+    public void check(HttpServerRequest request, RequestTarget target, boolean isPublic) {
+        Optional<Authority> host = checkHost(request, target);
+        if (!SAFE_METHODS.contains(request.method())) {
+            request.headers().getAll(HttpHeaders.ORIGIN).forEach(origin -> checkOrigin(origin, host));
+        }
+        if (!isPublic) {
+            token.ifPresent(expected -> checkToken(expected, request.headers().getAll(HttpHeaders.AUTHORIZATION)));
+        }
+    }
+
+    private Optional<Authority> checkHost(HttpServerRequest request, RequestTarget target) {
+        List<String> headers = request.headers().getAll(HttpHeaders.HOST);
+        if (headers.size() > 1 || headers.isEmpty() && request.version() != HttpVersion.HTTP_1_0) {
+            throw new ProblemException(ProblemType.MALFORMED_REQUEST, "A request has exactly one Host field.");
+        }
+        Optional<String> requested =
+                target.authority().or(() -> headers.isEmpty() ? Optional.empty() : Optional.of(headers.get(0)));
+        return requested.map(this::requireAllowed);
+    }
+
+    private Authority requireAllowed(String text) {
+        CheckedHost checked = parseHost(text);
+        if (!checked.requireAllowed) {
+            throw new ProblemException(
+                    ProblemType.FOREIGN_HOST,
+                    "This node is not known as '" + checked.authority.host()
+                            + "'. If that is its name, add it to the setting ALLOWED_HOSTS.");
+        }
+        return checked.authority;
+    }
+
+    private CheckedHost parseHost(String text) {
+        CheckedHost last = lastHost.get();
+        if (last.text.equals(text)) {
+            return last;
+        }
+        Authority authority = Authority.parse(text)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemType.MALFORMED_REQUEST, "The host of the request is no host and port."));
+        CheckedHost checked = new CheckedHost(text, authority, isAllowed(authority));
+        lastHost.set(checked);
+        return checked;
+    }
+
+    private boolean isAllowed(Authority requested) {
+        String host = requested.host();
+        return requested.isNumeric()
+                || host.equals("localhost")
+                || host.endsWith(".localhost")
+                || hosts.contains(host)
+                || hosts.contains(Access.ANY_HOST);
+    }
+
+    private static void checkOrigin(String origin, Optional<Authority> host) {
+        int end = origin.indexOf("://");
+        int defaultPort = origin.startsWith("https:") ? HTTPS_PORT : HTTP_PORT;
+        Optional<Authority> page = end < 0 ? Optional.empty() : Authority.parse(origin.substring(end + 3));
+        boolean same = page.isPresent()
+                && host.isPresent()
+                && page.get().host().equals(host.get().host())
+                && page.get().portOr(defaultPort) == host.get().portOr(defaultPort);
+        if (!same) {
+            throw new ProblemException(
+                    ProblemType.FOREIGN_ORIGIN,
+                    "A page of another origin may not change anything here. Leave the Origin field out if you are no"
+                            + " browser.");
+        }
+    }
+
+    private static void checkToken(byte[] expected, List<String> headers) {
+        String scheme = "Bearer ";
+        boolean given = headers.size() == 1 && headers.get(0).regionMatches(true, 0, scheme, 0, scheme.length());
+        String token = given ? headers.get(0).substring(scheme.length()).strip() : "";
+        // Fields are handed out byte by byte, whatever was meant. Takes the same time wherever the first difference is.
+        if (!given || !MessageDigest.isEqual(expected, token.getBytes(StandardCharsets.ISO_8859_1))) {
+            throw new ProblemException(
+                            ProblemType.UNAUTHENTICATED,
+                            "This node wants a token: send it as 'Authorization: Bearer ...'.")
+                    .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
+        }
+    }
+
+    /** A host and perhaps a port, as in a Host field or in the authority of an http URI, which has no user in it. */
+    public record Authority(String host, OptionalInt port) {
+        private static final int MAX_PORT = 65_535;
+
+        public static Optional<Authority> parse(String text) {
+            int colon = text.startsWith("[") ? text.indexOf(':', text.indexOf(']') + 1) : text.indexOf(':');
+            String host = (colon < 0 ? text : text.substring(0, colon)).toLowerCase(Locale.ROOT);
+            String port = colon < 0 ? "" : text.substring(colon + 1);
+            boolean digits = port.length() <= 5 && port.chars().allMatch(c -> c >= '0' && c <= '9');
+            if (!isHost(host) || !digits || !port.isEmpty() && Integer.parseInt(port) > MAX_PORT) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new Authority(host, port.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port))));
+        }
+
+        private static boolean isHost(String host) {
+            if (host.startsWith("[")) {
+                return isNumeric(host);
+            }
+            return !host.isEmpty()
+                    && host.chars()
+                            .allMatch(c ->
+                                    c < 0x7F && (Character.isLetterOrDigit(c) || c == '-' || c == '.' || c == '_'));
+        }
+
+        /** An IP address, version 4 or 6: what no name server can be made to lie about. */
+        public boolean isNumeric() {
+            return isNumeric(host);
+        }
+
+        private static boolean isNumeric(String host) {
+            if (host.startsWith("[")) {
+                return host.length() > 3
+                        && host.endsWith("]")
+                        && host.substring(1, host.length() - 1)
+                                .chars()
+                                .allMatch(c -> Character.digit(c, 16) >= 0 || c == ':' || c == '.');
+            }
+            String[] parts = host.split("\\.", -1);
+            if (parts.length != 4) {
+                return false;
+            }
+            for (String part : parts) {
+                boolean octet =
+                        !part.isEmpty() && part.length() <= 3 && part.chars().allMatch(c -> c >= '0' && c <= '9');
+                if (!octet || Integer.parseInt(part) > 255) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        public int portOr(int defaultPort) {
+            return port.orElse(defaultPort);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.trivet.http.server;
+
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a call is answered. Made and filled by one endpoint for one call. */
+public final class ApiResponse {
+    public static final String JSON = "application/json";
+    public static final String TEXT = "text/plain; charset=utf-8";
+    private static final byte[] EMPTY = new byte[0];
+
+    private final int status;
+    private final List<Header> headers = new ArrayList<>(8);
+    private byte[] body = EMPTY;
+    private Optional<StreamedBody> stream = Optional.empty();
+
+    private ApiResponse(int status) {
+        this.status = status;
+    }
+
+    public static ApiResponse of(int status) {
+        return new ApiResponse(status);
+    }
+
+    public static ApiResponse json(int status, JsonObject body) {
+        return of(status).body(JSON, body.toBuffer().getBytes());
+    }
+
+    public static ApiResponse text(int status, String body) {
+        return of(status).body(TEXT, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public ApiResponse withHeader(CharSequence name, String value) {
+        headers.add(new Header(name, value));
+        return this;
+    }
+
+    public ApiResponse body(String type, byte[] bytes) {
+        body = bytes;
+        return withHeader(HttpHeaders.CONTENT_TYPE, type);
+    }
+
+    /** Content of a length that nobody knows. */
+    public static ApiResponse stream(String type, StreamedBody stream) {
+        ApiResponse response = of(200).withHeader(HttpHeaders.CONTENT_TYPE, type);
+        response.stream = Optional.of(stream);
+        return response;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public List<Header> headers() {
+        return headers;
+    }
+
+    public byte[] body() {
+        return body;
+    }
+
+    Optional<StreamedBody> stream() {
+        return stream;
+    }
+
+    boolean has(CharSequence name) {
+        return header(name).isPresent();
+    }
+
+    public Optional<String> header(CharSequence name) {
+        for (Header header : headers) {
+            if (header.name().equals(name)) {
+                return Optional.of(header.value());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A header field. */
+    public record Header(CharSequence name, String value) {}
+
+    /** Content that comes bit by bit, for as long as the client listens. */
+    public interface StreamedBody {
+        /**
+         * Starts the content. The header is ready.
+         *
+         * @param abort closes the connection and drops its unsent bytes
+         */
+        void start(HttpServerResponse response, Runnable abort);
+
+        /** The client is gone, or wanted the header only. */
+        void close();
+    }
+}

@@ -1,0 +1,73 @@
+package io.trivet.http.server;
+
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Why a call gets no other answer than a problem (RFC 9457). It is thrown while a request is being understood, and what
+ * an endpoint's future fails with; whoever serves the call turns it into the answer. It costs no stack trace.
+ */
+public final class ProblemException extends RuntimeException {
+    private static final String RETRY_AFTER_SECONDS = "1";
+
+    private final ProblemType type;
+    private final List<ApiResponse.Header> headers;
+    private final JsonObject fields;
+
+    private ProblemException(ProblemType type, String detail, List<ApiResponse.Header> headers, JsonObject fields) {
+        super(detail, null, false, false);
+        this.type = type;
+        this.headers = headers;
+        this.fields = fields;
+    }
+
+    /** @param detail a sentence that says what is wrong, and one that says what to do */
+    public ProblemException(ProblemType type, String detail) {
+        this(type, detail, List.of(), new JsonObject());
+    }
+
+    public ProblemType type() {
+        return type;
+    }
+
+    /** The value of one of the header fields that the answer will have. */
+    public Optional<String> header(CharSequence name) {
+        return headers.stream()
+                .filter(header -> header.name().equals(name))
+                .map(ApiResponse.Header::value)
+                .findFirst();
+    }
+
+    public ProblemException withHeader(CharSequence name, String value) {
+        List<ApiResponse.Header> more = new ArrayList<>(headers);
+        more.add(new ApiResponse.Header(name, value));
+        return new ProblemException(type, getMessage(), List.copyOf(more), fields);
+    }
+
+    /** With one more member in the problem itself, for programs. */
+    public ProblemException withField(String name, Object value) {
+        return new ProblemException(type, getMessage(), headers, fields.copy().put(name, value));
+    }
+
+    public JsonObject toJson() {
+        JsonObject problem = new JsonObject()
+                .put("type", type.urn())
+                .put("title", type.title())
+                .put("status", type.status())
+                .put("detail", getMessage());
+        if (type.status() >= 500) {
+            problem.put("outcome", type.isOutcomeUnknown() ? "unknown" : "not-done");
+        }
+        return problem.mergeIn(fields);
+    }
+
+    public ApiResponse toResponse() {
+        ApiResponse response = ApiResponse.of(type.status())
+                .body("application/problem+json", toJson().toBuffer().getBytes());
+        headers.forEach(header -> response.withHeader(header.name(), header.value()));
+        return type.status() == 503 ? response.withHeader(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS) : response;
+    }
+}

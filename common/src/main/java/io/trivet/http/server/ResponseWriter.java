@@ -1,0 +1,205 @@
+package io.trivet.http.server;
+
+import io.netty.channel.Channel;
+import io.trivet.http.backend.HttpApiSettings.Timeouts;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Sends answers, each with the fields that all have. */
+final class ResponseWriter {
+    /** Content that nobody wants is read to its end, so that the connection can be kept, up to this many bytes. */
+    private static final long MAX_DISCARDED_BYTES = 64 << 10;
+
+    private static final int NOT_MODIFIED = 304;
+
+    private static final CharSequence NO_CACHE = HttpHeaders.createOptimized("no-cache");
+    private static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
+    private static final CharSequence CONTENT_TYPE_OPTIONS = HttpHeaders.createOptimized("X-Content-Type-Options");
+    private static final CharSequence NO_SNIFF = HttpHeaders.createOptimized("nosniff");
+    private static final CharSequence SECURITY_POLICY = HttpHeaders.createOptimized("Content-Security-Policy");
+    private static final CharSequence SANDBOX = HttpHeaders.createOptimized("sandbox; default-src 'none'");
+
+    private final Vertx vertx;
+    private final Timeouts timeouts;
+    private final LongSupplier wallClock;
+    private final HttpDate date = new HttpDate();
+
+    ResponseWriter(Vertx vertx, Timeouts timeouts, LongSupplier wallClock) {
+        this.vertx = vertx;
+        this.timeouts = timeouts;
+        this.wallClock = wallClock;
+    }
+
+    /** The future is done when the last byte has left, or never will. */
+    Future<Void> send(HttpServerRequest request, ApiResponse apiResponse) {
+        HttpServerResponse response = request.response();
+        response.setStatusCode(apiResponse.status());
+        apiResponse.headers().forEach(header -> response.headers().add(header.name(), header.value()));
+        addCommonHeaders(response, apiResponse.has(HttpHeaders.ETAG));
+        UnreadBody unread = UnreadBody.of(request);
+        if (unread.closes()) {
+            response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        }
+        Future<Void> sent = end(request, apiResponse);
+        if (unread.exists()) {
+            linger(request, unread.closes());
+        }
+        return sent;
+    }
+
+    /**
+     * A stored page must not run scripts beside the console, whatever its type says; and what was read once is not to
+     * be handed out again by anyone.
+     */
+    private void addCommonHeaders(HttpServerResponse response, boolean hasEtag) {
+        response.headers()
+                .add(HttpHeaders.DATE, date.formatCached(wallClock.getAsLong()))
+                .add(HttpHeaders.CACHE_CONTROL, hasEtag ? NO_CACHE : NO_STORE)
+                .add(CONTENT_TYPE_OPTIONS, NO_SNIFF)
+                .add(SECURITY_POLICY, SANDBOX);
+    }
+
+    private Future<Void> end(HttpServerRequest request, ApiResponse apiResponse) {
+        if (apiResponse.stream().isPresent()) {
+            return stream(request, apiResponse.stream().get());
+        }
+        byte[] body = apiResponse.body();
+        if (request.method().equals(HttpMethod.HEAD)) {
+            // That of a 304 would be the value's, which was not looked at.
+            if (apiResponse.status() != NOT_MODIFIED) {
+                request.response().putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
+            }
+            return request.response().end();
+        }
+        Future<Void> sent = body.length > LargeBody.PIECE_BYTES
+                ? LargeBody.send(request.response(), body)
+                : request.response().end(Buffer.buffer(body));
+        return sent.isComplete()
+                ? sent
+                : sent.timeout(timeouts.bodyMillis(), TimeUnit.MILLISECONDS).onFailure(unread -> abort(request));
+    }
+
+    static boolean hasUnsentResponses(HttpServerRequest request) {
+        Channel channel = ((ConnectionBase) request.connection()).channel();
+        return channel.isOpen()
+                && channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark() - 1_024;
+    }
+
+    /** Closes the connection and drops its unsent bytes. A normal close would wait until the client has read them. */
+    static void abort(HttpServerRequest request) {
+        ((ConnectionBase) request.connection()).channelHandlerContext().close();
+    }
+
+    private static Future<Void> stream(HttpServerRequest request, ApiResponse.StreamedBody stream) {
+        HttpServerResponse response = request.response();
+        if (request.method().equals(HttpMethod.HEAD) || response.closed()) {
+            stream.close();
+            return response.end();
+        }
+        Promise<Void> finished = Promise.promise();
+        response.setChunked(true);
+        response.endHandler(ended -> finished.tryComplete());
+        response.closeHandler(gone -> {
+            stream.close();
+            finished.tryComplete();
+        });
+        stream.start(response, () -> abort(request));
+        return finished.future();
+    }
+
+    /** Closing at once could reset the connection and take the answer with it: the rest is thrown away for a while. */
+    private void linger(HttpServerRequest request, boolean closes) {
+        request.handler(discarded -> {});
+        long timer = vertx.setTimer(
+                timeouts.lingerMillis(), finished -> request.connection().close());
+        request.exceptionHandler(broken -> vertx.cancelTimer(timer));
+        request.endHandler(ended -> {
+            vertx.cancelTimer(timer);
+            if (closes) {
+                request.connection().close();
+            }
+        });
+    }
+
+    /** What becomes of content that was not wanted. */
+    private enum UnreadBody {
+        NONE,
+        DISCARD,
+        CLOSE;
+
+        static UnreadBody of(HttpServerRequest request) {
+            if (request.decoderResult().isFailure()) {
+                return CLOSE;
+            }
+            BodyFraming framing = BodyFraming.of(request);
+            if (framing.isEmpty() || request.isEnded()) {
+                return NONE;
+            }
+            // A client that was refused while it waited for a word to go on may leave its content out; then nobody
+            // could tell where its next request begins.
+            boolean readable =
+                    !framing.expectsContinue() && framing.length() >= 0 && framing.length() <= MAX_DISCARDED_BYTES;
+            return readable ? DISCARD : CLOSE;
+        }
+
+        boolean closes() {
+            return this == CLOSE;
+        }
+
+        boolean exists() {
+            return this != NONE;
+        }
+    }
+
+    /**
+     * Writes a long answer in pieces, each after the one before has left. Written at once, it would be copied into buffers
+     * outside the heap and stay there for as long as the client does not read.
+     */
+    static final class LargeBody {
+        static final int PIECE_BYTES = 64 << 10;
+
+        private final HttpServerResponse response;
+        private final byte[] body;
+        private final Promise<Void> sent = Promise.promise();
+        private int offset;
+
+        private LargeBody(HttpServerResponse response, byte[] body) {
+            this.response = response;
+            this.body = body;
+        }
+
+        static Future<Void> send(HttpServerResponse response, byte[] body) {
+            LargeBody writer = new LargeBody(response, body);
+            writer.response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
+
+            writer.writePieces();
+            return writer.sent.future();
+        }
+
+        private void writePieces() {
+            while (body.length - offset > PIECE_BYTES) {
+                Future<Void> written = response.write(nextPiece());
+                if (!written.succeeded()) {
+                    written.onSuccess(flushed -> writePieces()).onFailure(sent::tryFail);
+                    return;
+                }
+            }
+            response.end(nextPiece()).onSuccess(sent::tryComplete).onFailure(sent::tryFail);
+        }
+
+        private Buffer nextPiece() {
+            int length = Math.min(PIECE_BYTES, body.length - offset);
+            offset += length;
+            return Buffer.buffer(length).appendBytes(body, offset - length, length);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.trivet.http.service;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.function.Function;
+
+/**
+ * Parses long content on a thread of its own, so that the event loop stays responsive. There is only one such thread:
+ * content takes twice its size while it is parsed, and the memory budget counts it once.
+ */
+public final class JsonParserThread {
+    private static final int MAX_INLINE_BYTES = 32 << 10;
+
+    private final WorkerExecutor thread;
+
+    public JsonParserThread(Vertx vertx) {
+        this.thread = vertx.createSharedWorkerExecutor("trivet-json", 1);
+    }
+
+    public <T> Future<T> parse(byte[] body, Function<byte[], T> parser) {
+        return body.length <= MAX_INLINE_BYTES
+                ? Future.succeededFuture(body).map(parser)
+                : thread.executeBlocking(() -> parser.apply(body), false);
+    }
+}

@@ -1,0 +1,89 @@
+package io.trivet.http.service;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.QueryParameters;
+import io.trivet.http.server.StrictDecoding;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Which page of a list is wanted.
+ *
+ * @param after the last key of the page before; empty for the first page
+ */
+public record ListParameters(Bytes after, int limit, boolean values) {
+    /** Tokens are told from what users may take for one; and their form can be changed some day. */
+    private static final byte TOKEN_VERSION = 1;
+
+    public static ListParameters of(QueryParameters query, int defaultLimit, int maxLimit) {
+        return new ListParameters(
+                query.get("after").map(ListParameters::decodeToken).orElse(Bytes.EMPTY),
+                query.get("limit").map(text -> limit(text, maxLimit)).orElse(defaultLimit),
+                query.get("values").map(ListParameters::parseValuesFlag).orElse(false));
+    }
+
+    public KeyListing.Query query(Bytes prefix, int bytes, long timeoutMillis) {
+        return new KeyListing.Query(prefix, after, limit, values, bytes, timeoutMillis);
+    }
+
+    /** As it is given out in {@code next}, and taken in {@code after}. */
+    public static String encodeToken(Bytes lastKey) {
+        byte[] bytes = new byte[lastKey.length() + 1];
+        bytes[0] = TOKEN_VERSION;
+        System.arraycopy(lastKey.array(), 0, bytes, 1, lastKey.length());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    private static Bytes decodeToken(String token) {
+        try {
+            byte[] bytes = Base64.getUrlDecoder().decode(token);
+            boolean valid =
+                    bytes.length > 1 && bytes.length <= RequestFields.MAX_KEY_BYTES + 1 && bytes[0] == TOKEN_VERSION;
+            byte[] key = valid ? Arrays.copyOfRange(bytes, 1, bytes.length) : new byte[0];
+            if (valid && StrictDecoding.isUtf8(key)) {
+                return Bytes.of(key);
+            }
+            throw new IllegalArgumentException("made by somebody else");
+        } catch (IllegalArgumentException noToken) {
+            throw malformed("'after' is the 'next' of the page before, as it was.");
+        }
+    }
+
+    public static int limit(String text, int max) {
+        boolean digits = !text.isEmpty() && text.length() < 10 && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        int limit = digits ? Integer.parseInt(text) : 0;
+        if (limit < 1 || limit > max) {
+            throw malformed("'limit' is an integer between 1 and " + max + ".");
+        }
+        return limit;
+    }
+
+    public static boolean parseValuesFlag(String text) {
+        return switch (text) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw malformed("'values' is true or false.");
+        };
+    }
+
+    /** As many of the first items as fit, one at least: a value may be as large as a page. */
+    public static List<KeyListing.Item> truncate(int bytes, List<KeyListing.Item> items) {
+        long sum = 0;
+        for (int i = 0; i < items.size(); i++) {
+            KeyListing.Item item = items.get(i);
+            sum += item.key().length() + item.value().map(Bytes::length).orElse(0);
+            if (sum > bytes && i > 0) {
+                return items.subList(0, i);
+            }
+        }
+        return items;
+    }
+
+    private static ProblemException malformed(String detail) {
+        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
+    }
+}

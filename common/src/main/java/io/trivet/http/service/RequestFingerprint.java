@@ -1,0 +1,58 @@
+package io.trivet.http.service;
+
+import io.trivet.cluster.KeyHash;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Stamp;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * A hash of what a write is to do, by which a retry is told from another request under the same id. It is the same
+ * whichever face the request came through, and leaves out what does not matter to the effect, such as the timeout.
+ */
+final class RequestFingerprint {
+    private long hash;
+
+    private RequestFingerprint(long seed) {
+        this.hash = seed;
+    }
+
+    static int of(Bytes key, Operation.Action action, Precondition condition) {
+        RequestFingerprint fingerprint = new RequestFingerprint(0).add(key);
+        if (action instanceof Operation.Action.Put put) {
+            fingerprint.add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
+        } else if (action instanceof Operation.Action.Delete) {
+            fingerprint.add(2);
+        } else if (action instanceof Operation.Action.Increment increment) {
+            fingerprint.add(3).add(increment.delta());
+        } else if (action instanceof Operation.Action.Touch touch) {
+            fingerprint.add(4).add(touch.ttlMillis());
+        }
+        fingerprint.add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
+        return (int) (fingerprint.hash ^ fingerprint.hash >>> 32);
+    }
+
+    private RequestFingerprint add(Match match) {
+        if (match instanceof Match.Tags tags) {
+            List<Stamp> stamps = tags.etags();
+            add(1 + stamps.size());
+            stamps.forEach(stamp -> add(stamp.ballot().bits()).add(stamp.step()));
+            return this;
+        }
+        return add(match instanceof Match.Any ? 0 : -1);
+    }
+
+    private RequestFingerprint add(Bytes bytes) {
+        // The length is part of the hash, so two neighbours cannot trade bytes.
+        hash = KeyHash.hash(bytes.array(), 0, bytes.length(), hash);
+        return this;
+    }
+
+    private RequestFingerprint add(long number) {
+        hash = KeyHash.hash(ByteBuffer.allocate(Long.BYTES).putLong(number).array(), 0, Long.BYTES, hash);
+        return this;
+    }
+}

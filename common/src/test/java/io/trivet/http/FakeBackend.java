@@ -1,0 +1,128 @@
+package io.trivet.http;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.http.backend.Copies;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.backend.UnavailableException;
+import io.trivet.http.backend.WorkerStorageClient;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
+
+/**
+ * The ports that are not operations, over the same map in memory. Worker w4 never has anything, and w3 never answers.
+ */
+final class FakeBackend implements KeyListing, WorkerStorageClient, Copies, TelemetrySource {
+    static final int SILENT_WORKER = 2;
+    static final int EMPTY_WORKER = 3;
+
+    final Queue<String> answered = new ConcurrentLinkedQueue<>();
+    final Map<String, LongSupplier> figures = new ConcurrentHashMap<>();
+    volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
+    volatile boolean ready = true;
+    volatile boolean listable = true;
+    volatile Optional<RuntimeException> mistake = Optional.empty();
+    private final InMemoryWorkers workers;
+
+    FakeBackend(InMemoryWorkers workers) {
+        this.workers = workers;
+    }
+
+    @Override
+    public Future<KeyListing.Page> page(Query query) {
+        mistake.ifPresent(thrown -> {
+            throw thrown;
+        });
+        if (!listable) {
+            return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));
+        }
+        List<KeyListing.Item> all = items(query.after(), query.values()).stream()
+                .filter(item -> item.key().text().startsWith(query.prefix().text()))
+                .filter(item -> item.expiresAt() > workers.wallClock())
+                .toList();
+        return Future.succeededFuture(page(all, query.limit()));
+    }
+
+    @Override
+    public Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {
+        return answers(worker).map(yes -> worker == EMPTY_WORKER ? Optional.empty() : workers.row(key));
+    }
+
+    @Override
+    public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
+        return answers(worker)
+                .map(yes -> worker == EMPTY_WORKER ? KeyListing.Page.EMPTY : page(items(after, values), limit));
+    }
+
+    private static Future<Void> answers(int worker) {
+        return worker == SILENT_WORKER
+                ? Future.failedFuture(new UnavailableException("The worker did not answer."))
+                : Future.succeededFuture();
+    }
+
+    private List<KeyListing.Item> items(Bytes after, boolean values) {
+        List<KeyListing.Item> items = new ArrayList<>();
+        for (Map.Entry<Bytes, KeyState> entry : workers.states.entrySet()) {
+            if (entry.getKey().compareTo(after) > 0) {
+                Row row = new Row(entry.getValue().etag(), entry.getValue());
+                KeyListing.Item.of(entry.getKey(), row, values).ifPresent(items::add);
+            }
+        }
+        return items;
+    }
+
+    private static KeyListing.Page page(List<KeyListing.Item> items, int limit) {
+        return items.size() > limit
+                ? new KeyListing.Page(items.subList(0, limit), true)
+                : new KeyListing.Page(items, false);
+    }
+
+    @Override
+    public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
+        if (mistake.isPresent()) {
+            return Future.failedFuture(mistake.get());
+        }
+        return Future.succeededFuture(holders);
+    }
+
+    @Override
+    public Report live() {
+        return new Report(List.of(new Check("event loop", true, "")));
+    }
+
+    @Override
+    public Report ready() {
+        return new Report(List.of(new Check("map", ready, ready ? "" : "No map has been seen yet.")));
+    }
+
+    @Override
+    public String scrape() {
+        return "# TYPE trivet_test gauge\ntrivet_test 1\n";
+    }
+
+    @Override
+    public void gauge(String name, String help, LongSupplier value) {
+        figures.put(name, value);
+    }
+
+    @Override
+    public void counter(String name, String help, LongSupplier value) {
+        figures.put(name, value);
+    }
+
+    @Override
+    public void recordRequest(String route, String method, int status, long nanos) {
+        answered.add(method + " " + route + " " + status);
+    }
+}

@@ -1,0 +1,85 @@
+package io.trivet.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.HttpApiSettings.Timeouts;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Twenty thousand requests with something wrong about them do no harm, and none is answered with a 5xx. */
+class HttpFuzzTest {
+    private static final int REQUESTS = 20_000;
+
+    /** More than the cores, because incomplete requests mostly wait for a timeout. */
+    private static final int CLIENTS = 8;
+
+    private static final long SEED = 42_000_000;
+    private static final byte[] LAST =
+            "\r\n\r\nGET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
+                    .getBytes(StandardCharsets.ISO_8859_1);
+
+    @Test
+    void malformedRequestsDoNoHarm() {
+        ConcurrentHashMap<Integer, Integer> statuses = new ConcurrentHashMap<>();
+        try (HttpTestServer stage =
+                new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Timeouts(5_000, 60, 60, 60_000)))) {
+            ForkJoinPool clients = new ForkJoinPool(CLIENTS);
+            try {
+                clients.submit(() ->
+                                IntStream.range(0, REQUESTS).parallel().forEach(i -> send(stage, SEED + i, statuses)))
+                        .join();
+            } finally {
+                clients.shutdownNow();
+            }
+            assertTrue(statuses.keySet().stream().allMatch(status -> status < 500), () -> "" + new TreeMap<>(statuses));
+            assertTrue(statuses.size() > 11, () -> "too tame: " + new TreeMap<>(statuses));
+            HttpTestServer.awaitThat(() -> stage.api().admission().requests() == 0);
+            assertEquals(0, stage.api().admission().bytes());
+            stage.put("/v1/kv/after", "all is well").is(201);
+            stage.get("/v1/kv/after").is(200).says("all is well");
+        }
+    }
+
+    /** A proxy could take such bytes for part of the previous request (CVE-2026-50020). Empty lines are legal. */
+    @Test
+    void controlCharactersBeforeTheRequestLineAreRejected() {
+        try (HttpTestServer stage = new HttpTestServer(HttpApiSettings.DEFAULTS)) {
+            IntStream.range(0, 128)
+                    .filter(c -> Character.isISOControl(c) && c != '\r' && c != '\n')
+                    .forEach(c -> {
+                        try (RawHttpClient client = stage.connect()) {
+                            client.send((char) c + "GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                            assertEquals(400, client.read().status(), "character " + c);
+                        }
+                    });
+        }
+    }
+
+    /** Whatever the request makes of the one after it, the server ends the connection in the end. */
+    private static void send(HttpTestServer stage, long seed, ConcurrentHashMap<Integer, Integer> statuses) {
+        byte[] request = MalformedRequests.of(seed);
+        try (RawHttpClient client = stage.connect()) {
+            client.trySend(request).trySend(LAST);
+            Optional<Integer> status = client.readStatus();
+            while (status.isPresent()) {
+                statuses.merge(status.get(), 1, Integer::sum);
+                assertTrue(status.get() < 500, () -> "seed " + seed + ": " + text(request));
+                status = client.readStatus();
+            }
+        } catch (RuntimeException failure) {
+            throw new AssertionError("seed " + seed + ": " + text(request), failure);
+        }
+    }
+
+    private static String text(byte[] request) {
+        String text = new String(request, StandardCharsets.ISO_8859_1);
+        return text.substring(0, Math.min(500, text.length()));
+    }
+}

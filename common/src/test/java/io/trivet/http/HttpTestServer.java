@@ -1,0 +1,193 @@
+package io.trivet.http;
+
+import io.trivet.gateway.Gateway;
+import io.trivet.gateway.GatewayRules;
+import io.trivet.gateway.GatewaySettings;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.WatchService;
+import io.trivet.http.backend.WatchSettings;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.node.VertxTiming;
+import io.trivet.watch.WatchRules;
+import io.trivet.watch.hub.Hub;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.Router;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** A real server on a port of its own, before a real gateway, before workers that are a map in memory. */
+final class HttpTestServer implements AutoCloseable {
+    final InMemoryWorkers workers = new InMemoryWorkers(FakeAdminCluster.MAP);
+    final FakeAdminCluster cluster = new FakeAdminCluster();
+    final InMemoryChangeSource leaders = new InMemoryChangeSource();
+    final FakeBackend ports = new FakeBackend(workers);
+    private final Vertx vertx = Vertx.vertx();
+    final MemoryBudget memory = new MemoryBudget(48 << 20);
+    private final int port;
+    private final Promise<Context> context = Promise.promise();
+    private final WatchSettings watch;
+    private HttpApi api;
+    private Hub hub;
+    private RawHttpClient client;
+
+    HttpTestServer() {
+        this(HttpApiSettings.DEFAULTS);
+    }
+
+    HttpTestServer(HttpApiSettings settings) {
+        this(settings, WatchSettings.DEFAULTS);
+    }
+
+    HttpTestServer(HttpApiSettings settings, WatchSettings watch) {
+        this.watch = watch;
+        Promise<HttpServer> listening = Promise.promise();
+        vertx.getOrCreateContext()
+                .runOnContext(turn -> Future.future(done -> listen(settings).onComplete(done))
+                        .map(HttpServer.class::cast)
+                        .onComplete(listening));
+        this.port = await(listening.future()).actualPort();
+        this.client = connect();
+    }
+
+    private Future<HttpServer> listen(HttpApiSettings settings) {
+        Gateway gateway = new Gateway(
+                7,
+                GatewaySettings.DEFAULTS,
+                new GatewayRules(),
+                VertxTiming.here(vertx),
+                new Random(1)::nextLong,
+                workers);
+        gateway.see(FakeAdminCluster.MAP);
+        Backend all = new Backend(gateway::submit, ports, ports, ports, cluster, cluster, ports, workers::wallClock);
+        hub = new Hub(
+                leaders,
+                VertxTiming.here(vertx),
+                new WatchRules(),
+                new Hub.Bounds(watch.maxWatchers(), watch.heartbeatMillis()));
+        workers.onChange = leaders::changed;
+        context.complete(vertx.getOrCreateContext());
+        api = new HttpApi(vertx, all, new WatchService(hub::watch, watch.backlogBytes()), settings, memory);
+        Router router = Router.router(vertx);
+        api.mount(router);
+        return api.createServer(router, "127.0.0.1", 0).listen();
+    }
+
+    static void awaitThat(BooleanSupplier holds) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        while (!holds.getAsBoolean()) {
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("waited in vain");
+            }
+            Thread.onSpinWait();
+        }
+    }
+
+    static <T> T await(Future<T> future) {
+        try {
+            return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    HttpApi api() {
+        return api;
+    }
+
+    Hub hub() {
+        return hub;
+    }
+
+    /** On the event loop that all this lives on. */
+    void run(Runnable task) {
+        Promise<Void> done = Promise.promise();
+        await(context.future()).runOnContext(turn -> {
+            task.run();
+            done.complete();
+        });
+        await(done.future());
+    }
+
+    EventStreamClient watch(String target, String... headers) {
+        return new EventStreamClient(port, target, headers);
+    }
+
+    RawHttpClient connect() {
+        return new RawHttpClient(port);
+    }
+
+    /** Everything of an earlier test is gone. */
+    void reset() {
+        workers.states.clear();
+        workers.mood = InMemoryWorkers.Behavior.WELL;
+        workers.silentAbout = Optional.empty();
+        workers.clockAhead.set(0);
+        ports.answered.clear();
+        client.close();
+        client = connect();
+    }
+
+    RawHttpResponse get(String target, String... headers) {
+        return call("GET", target, "", headers);
+    }
+
+    RawHttpResponse put(String target, String body, String... headers) {
+        return call("PUT", target, body, headers);
+    }
+
+    RawHttpResponse post(String target, String... headers) {
+        return call("POST", target, "", headers);
+    }
+
+    RawHttpResponse delete(String target, String... headers) {
+        return call("DELETE", target, "", headers);
+    }
+
+    RawHttpResponse head(String target, String... headers) {
+        return client.send(request("HEAD", target, new byte[0], headers)).readHead();
+    }
+
+    RawHttpResponse call(String method, String target, String body, String... headers) {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        RawHttpResponse answer =
+                client.send(request(method, target, bytes, headers)).read();
+        if (answer.header("connection").filter("close"::equals).isPresent()) {
+            client.close();
+            client = connect();
+        }
+        return answer;
+    }
+
+    static byte[] request(String method, String target, byte[] body, String... headers) {
+        StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\n");
+        if (String.join("\n", headers).toLowerCase(Locale.ROOT).indexOf("host:") < 0) {
+            head.append("Host: localhost\r\n");
+        }
+        for (String header : headers) {
+            head.append(header).append("\r\n");
+        }
+        if (body.length > 0 || method.equals("PUT") || method.equals("POST")) {
+            head.append("Content-Length: ").append(body.length).append("\r\n");
+        }
+        byte[] bytes = head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
+        byte[] request = Arrays.copyOf(bytes, bytes.length + body.length);
+        System.arraycopy(body, 0, request, bytes.length, body.length);
+        return request;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        await(vertx.close());
+    }
+}

@@ -1,0 +1,111 @@
+package io.trivet.http;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.gateway.NeverSent;
+import io.trivet.gateway.Workers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+
+/** Workers that are one map in memory, and answer as a test wants them to. */
+final class InMemoryWorkers implements Workers {
+    /** How they answer. */
+    enum Behavior {
+        WELL,
+        /** They take nothing, and say nothing. */
+        SILENT,
+        /** They do what is asked, and say nothing. */
+        DOING_SILENTLY,
+        OVERLOADED,
+        /** Nothing reaches them. */
+        AWAY
+    }
+
+    final Map<Bytes, KeyState> states = new ConcurrentSkipListMap<>();
+    final AtomicInteger sends = new AtomicInteger();
+    final AtomicLong clockAhead = new AtomicLong();
+    volatile Behavior mood = Behavior.WELL;
+    volatile Optional<Bytes> silentAbout = Optional.empty();
+    volatile BiConsumer<Bytes, Row> onChange = (key, row) -> {};
+    private final ClusterMap map;
+    private final AtomicLong steps = new AtomicLong();
+
+    InMemoryWorkers(ClusterMap map) {
+        this.map = map;
+    }
+
+    long wallClock() {
+        return System.currentTimeMillis() + clockAhead.get();
+    }
+
+    @Override
+    public Future<ClusterMap> newestMap() {
+        return Future.succeededFuture(map);
+    }
+
+    @Override
+    public Future<OperationResponse> perform(int worker, OperationRequest send) {
+        sends.incrementAndGet();
+        boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
+        return switch (silent ? Behavior.SILENT : mood) {
+            case WELL ->
+                Future.succeededFuture(new OperationResponse(outcome(send.operation(), send.mayBeDuplicate()), 0));
+            case SILENT -> Promise.<OperationResponse>promise().future();
+            case DOING_SILENTLY -> {
+                outcome(send.operation(), send.mayBeDuplicate());
+                yield Promise.<OperationResponse>promise().future();
+            }
+            case OVERLOADED ->
+                Future.succeededFuture(new OperationResponse(Rejected.because(OperationOutcome.Reason.OVERLOADED), 0));
+            case AWAY -> Future.failedFuture(new NeverSent("they are away"));
+        };
+    }
+
+    private OperationOutcome outcome(Operation operation, boolean marked) {
+        Bytes key = operation.key();
+        KeyState before = alive(key);
+        if (operation.isRead()) {
+            int size = before.content().length();
+            if (!((Operation.Action.Get) operation.action()).accepts(size)) {
+                return new OperationOutcome.TooLarge(size);
+            }
+            return new OperationOutcome.Found(before.isPresent() ? row(key) : Optional.empty());
+        }
+        InMemoryOperation application = new InMemoryOperation(before, steps.incrementAndGet(), wallClock());
+        OperationOutcome outcome = application.apply(operation, marked);
+        states.put(key, application.state());
+        if (!application.state().etag().equals(before.etag())) {
+            onChange.accept(key, row(key).orElseThrow());
+        }
+        return outcome;
+    }
+
+    private KeyState alive(Bytes key) {
+        KeyState state = states.getOrDefault(key, InMemoryOperation.NOTHING);
+        return state.isExpired(wallClock()) ? InMemoryOperation.gone(state) : state;
+    }
+
+    /** As it is stored, expired or not. */
+    Optional<Row> row(Bytes key) {
+        return Optional.ofNullable(states.get(key)).map(state -> new Row(stamp(state), state));
+    }
+
+    private Stamp stamp(KeyState state) {
+        return new Stamp(
+                InMemoryOperation.BALLOT, Math.max(steps.get(), state.etag().step()));
+    }
+}

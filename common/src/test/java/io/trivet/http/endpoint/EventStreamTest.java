@@ -1,0 +1,115 @@
+package io.trivet.http.endpoint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.watch.hub.Told;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpServerResponse;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class EventStreamTest {
+    private static final Told LONG = new Told.Mark("x".repeat(100_000));
+
+    private final ManualScheduler timing = new ManualScheduler();
+    private final MemoryBudget memory = new MemoryBudget(4 << 20);
+    private final EventStreamGroup streams = new EventStreamGroup(timing, memory);
+    private final EventEncoder texts = new EventEncoder();
+
+    private final class Client {
+        private final EventStream stream;
+        private final StringBuilder received = new StringBuilder();
+        private Promise<Void> reading = Promise.promise();
+        private int writes;
+        private boolean ended;
+        private boolean aborted;
+
+        Client(int backlog) {
+            stream = new EventStream(texts, streams, backlog);
+            assertFalse(stream.hasRoom(), "it has not begun");
+            reading.complete();
+            ClassLoader loader = HttpServerResponse.class.getClassLoader();
+            stream.start(
+                    (HttpServerResponse)
+                            Proxy.newProxyInstance(loader, new Class<?>[] {HttpServerResponse.class}, this::respond),
+                    () -> aborted = true);
+        }
+
+        Client stopReading() {
+            reading = Promise.promise();
+            return this;
+        }
+
+        private Object respond(Object response, Method method, Object[] arguments) {
+            ended = method.getName().equals("end");
+            received.append(ended ? "" : arguments[0]);
+            writes++;
+            return reading.future();
+        }
+    }
+
+    @Test
+    void hasRoomOnlyWhileTheClientReads() {
+        Client client = new Client(10).stopReading();
+        assertTrue(client.stream.hasRoom());
+        client.stream.told(new Told.Alive());
+        assertFalse(client.stream.hasRoom());
+        client.reading.complete();
+        assertTrue(client.stream.hasRoom());
+    }
+
+    @Test
+    void sendsATextThatIsLongerThanTheBacklog() {
+        Client client = new Client(10).stopReading();
+        client.stream.told(LONG);
+        client.stream.told(new Told.Alive());
+        client.reading.complete();
+        assertEquals("retry: 1000\n\n" + texts.encode(LONG) + ": alive\n\n", client.received.toString());
+    }
+
+    @Test
+    void finishesTheCurrentEventBeforeItEndsASlowStream() {
+        Client client = new Client(10).stopReading();
+        client.stream.told(LONG);
+        client.stream.told(LONG);
+        client.reading.complete();
+        assertEquals("retry: 1000\n\n" + texts.encode(LONG) + EventEncoder.TOO_SLOW, client.received.toString());
+        assertTrue(client.ended);
+        assertEquals(0, memory.used());
+    }
+
+    @Test
+    void disconnectsOnlySlowClientsWhenMemoryIsShort() {
+        Client slow = new Client(1 << 30).stopReading();
+        Client fast = new Client(1 << 30);
+        for (int i = 0; i < 20; i++) {
+            Told told = new Told.Mark("x".repeat(100_000));
+            fast.stream.told(told);
+            slow.stream.told(told);
+        }
+        assertTrue(slow.aborted);
+        assertEquals(13 + 20 * texts.encode(LONG).length(), fast.received.length());
+        assertEquals(0, memory.used());
+    }
+
+    @Test
+    void manyStreamsShareOneTextAndGetSeveralEventsInOneWrite() {
+        List<Client> clients =
+                IntStream.range(0, 100).mapToObj(i -> new Client(1 << 20)).toList();
+        Told told = new Told.Mark("x".repeat(5_000));
+        for (int i = 0; i < 3; i++) {
+            clients.forEach(client -> client.stream.told(told));
+        }
+        assertTrue(memory.used() < 20_000, "bytes: " + memory.used());
+        timing.advance(1_000);
+        clients.forEach(client -> assertEquals(2, client.writes));
+        assertEquals(0, memory.used());
+    }
+}

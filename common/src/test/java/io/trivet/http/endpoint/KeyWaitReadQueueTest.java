@@ -1,0 +1,113 @@
+package io.trivet.http.endpoint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.watch.hub.Told;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class KeyWaitReadQueueTest {
+    private static final int MOST = 64;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final KeyWaitReadQueue reads = new KeyWaitReadQueue(vertx);
+    private final List<Promise<ApiResponse>> open = new ArrayList<>();
+
+    @AfterEach
+    void close() throws Exception {
+        vertx.close().await(20, TimeUnit.SECONDS);
+    }
+
+    private Future<ApiResponse> readForLong() {
+        return reads.read(() -> {
+            Promise<ApiResponse> answer = Promise.promise();
+            open.add(answer);
+            return answer.future();
+        });
+    }
+
+    private <T> T onLoop(java.util.concurrent.Callable<Future<T>> task) throws Exception {
+        Promise<T> done = Promise.promise();
+        vertx.getOrCreateContext()
+                .runOnContext(turn -> Future.succeededFuture()
+                        .compose(now -> {
+                            try {
+                                return task.call();
+                            } catch (Exception e) {
+                                return Future.failedFuture(e);
+                            }
+                        })
+                        .onComplete(done));
+        return done.future().await(20, TimeUnit.SECONDS);
+    }
+
+    /** Would each begin the next within itself, no stack would be deep enough. */
+    @Test
+    void veryManyMayBeOverAsSoonAsTheyBegin() throws Exception {
+        AtomicInteger answered = new AtomicInteger();
+        onLoop(() -> {
+            for (int i = 0; i < MOST; i++) {
+                readForLong();
+            }
+            for (int i = 0; i < 100_000; i++) {
+                reads.read(KeyWaitEndpoint.LongPoll::notReadInTime).onFailure(late -> answered.incrementAndGet());
+            }
+            assertEquals(0, answered.get());
+            open.get(0).complete(ApiResponse.of(200));
+            return Future.succeededFuture();
+        });
+        assertEquals(100_000, answered.get());
+    }
+
+    /** Nor with one that was never set: Vert.x counts them from 0. */
+    @Test
+    void whoIsAnsweredEndsNobodyElsesTimer() throws Exception {
+        long first = vertx.setPeriodic(60_000, tick -> {});
+        onLoop(() -> {
+            KeyWaitEndpoint.LongPoll wait = new KeyWaitEndpoint.LongPoll(
+                    vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+            Future<ApiResponse> answer = wait.respondWithin(60_000);
+            wait.readKey();
+            return answer;
+        });
+        assertTrue(vertx.cancelTimer(first));
+    }
+
+    /** What it waits for may be among that. */
+    @Test
+    void whoWaitsForAKeyLooksWhenChangesAreMissing() throws Exception {
+        ApiResponse response = onLoop(() -> {
+            KeyWaitEndpoint.LongPoll wait = new KeyWaitEndpoint.LongPoll(
+                    vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+            Future<ApiResponse> answer = wait.respondWithin(60_000);
+            wait.onEvent(new Told.Missing());
+            return answer;
+        });
+        assertEquals(200, response.status());
+    }
+
+    @Test
+    void whatTakesLongKeepsNobodyFromBeingRead() throws Exception {
+        ApiResponse response = onLoop(() -> {
+            for (int i = 0; i < MOST; i++) {
+                readForLong();
+            }
+            Future<ApiResponse> other = reads.read(() -> Future.succeededFuture(ApiResponse.of(200)));
+            assertFalse(other.isComplete());
+            return other;
+        });
+        assertEquals(200, response.status());
+        assertEquals(MOST, open.size());
+    }
+}

@@ -1,0 +1,106 @@
+package io.trivet.http.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** ETags and fingerprints. */
+class EtagAndFingerprintTest {
+    private static final Stamp STAMP = new Stamp(Ballot.of(3, 7, 2), 41);
+
+    private static String opaque(Stamp stamp) {
+        String text = Etags.format(stamp);
+        return text.substring(1, text.length() - 1);
+    }
+
+    @Test
+    void aTagIsTheStampItWasMadeOf() {
+        Random random = new Random(1);
+        for (int i = 0; i < 1_000; i++) {
+            Stamp stamp = new Stamp(new Ballot(random.nextLong()), random.nextLong());
+            assertEquals(Optional.of(stamp), Etags.toStamp(opaque(stamp)));
+            assertTrue(Etags.format(stamp).matches("\"[A-Za-z0-9_-]{22}\""));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "a", "AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAB", "AAAAAAAAAAAAAAAAAAAAAA==", "*"})
+    void otherTagsAreNobodys(String opaque) {
+        assertEquals(Optional.empty(), Etags.toStamp(opaque));
+    }
+
+    @Test
+    void aTagThatDecodesAlikeIsAnotherTag() {
+        String opaque = opaque(STAMP);
+        // The last character holds four bits that decoding ignores.
+        for (char last : "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".toCharArray()) {
+            String other = opaque.substring(0, 21) + last;
+            assertEquals(
+                    other.equals(opaque),
+                    Etags.toStamp(other).filter(STAMP::equals).isPresent(),
+                    other);
+        }
+    }
+
+    @Test
+    void requestsThatDifferHaveFingerprintsThatDiffer() {
+        List<Integer> prints = new ArrayList<>();
+        for (String key : new String[] {"a", "b"}) {
+            for (Operation.Action action : new Operation.Action[] {
+                put("x", "t", 0),
+                put("y", "t", 0),
+                put("x", "u", 0),
+                put("x", "t", 1),
+                put("", "xt", 0),
+                new Operation.Action.Delete(),
+                new Operation.Action.Increment(1),
+                new Operation.Action.Increment(-1),
+                new Operation.Action.Touch(1),
+                new Operation.Action.Touch(2)
+            }) {
+                for (Precondition condition : new Precondition[] {
+                    Precondition.NONE,
+                    Precondition.ifAbsent(),
+                    Precondition.ifPresent(),
+                    Precondition.ifMatch(STAMP),
+                    Precondition.ifMatch(new Stamp(STAMP.ballot(), 1)),
+                    new Precondition(
+                            Precondition.Match.NOT_GIVEN,
+                            Precondition.ifMatch(STAMP).ifMatch(),
+                            0),
+                    new Precondition(new Precondition.Match.Tags(List.of()), Precondition.Match.NOT_GIVEN, 0),
+                    Precondition.ifNextVersion(1)
+                }) {
+                    prints.add(RequestFingerprint.of(Bytes.utf8(key), action, condition));
+                }
+            }
+        }
+        assertEquals(prints.size(), new HashSet<>(prints).size());
+    }
+
+    @Test
+    void theSameRequestHasTheSameFingerprint() {
+        int first = RequestFingerprint.of(Bytes.utf8("a"), put("x", "t", 5), Precondition.ifMatch(STAMP));
+        assertEquals(first, RequestFingerprint.of(Bytes.utf8("a"), put("x", "t", 5), Precondition.ifMatch(STAMP)));
+        assertNotEquals(0, first);
+    }
+
+    private static Operation.Action put(String value, String type, long ttl) {
+        return new Operation.Action.Put(Bytes.utf8(value), type, ttl);
+    }
+}
