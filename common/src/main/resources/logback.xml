@@ -3,7 +3,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
 
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
-    <filter class="io.trivet.node.telemetry.LogRateLimit"/>
+    <filter class="io.trivet.telemetry.LogRateLimit"/>
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp{NONE}%n</pattern>
     </encoder>

@@ -2,8 +2,8 @@ package io.trivet.http;
 
 import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
-import io.trivet.node.telemetry.Health;
-import io.trivet.node.telemetry.Metrics;
+import io.trivet.telemetry.HealthChecks;
+import io.trivet.telemetry.Metrics;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -16,12 +16,12 @@ import java.util.function.LongSupplier;
 public final class NodeTelemetry implements TelemetrySource {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
-    private final Health health;
+    private final HealthChecks health;
     private final Metrics metrics;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
     private final Queue<LongSupplier> sources = new ConcurrentLinkedQueue<>();
 
-    public NodeTelemetry(Health health, Metrics metrics) {
+    public NodeTelemetry(HealthChecks health, Metrics metrics) {
         this.health = health;
         this.metrics = metrics;
     }
@@ -30,12 +30,12 @@ public final class NodeTelemetry implements TelemetrySource {
 
     @Override
     public Report live() {
-        return report(health.live());
+        return report(health.liveness());
     }
 
     @Override
     public Report ready() {
-        return report(health.ready());
+        return report(health.readiness());
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class NodeTelemetry implements TelemetrySource {
     public void counter(String name, String help, LongSupplier value) {
         // The meter holds its source weakly; what the supplier looks at lives as long as this does.
         sources.add(value);
-        metrics.counted(name, help, value, LongSupplier::getAsLong);
+        metrics.functionCounter(name, help, value, LongSupplier::getAsLong);
     }
 
     private Timer timer(RequestLabels labels) {
@@ -75,10 +75,10 @@ public final class NodeTelemetry implements TelemetrySource {
                 Integer.toString(labels.status));
     }
 
-    private static Report report(Health.Report report) {
+    private static Report report(HealthChecks.Report report) {
         return new Report(report.checks().stream()
                 .map(check -> new Check(
-                        check.name(), check.trouble().isEmpty(), check.trouble().orElse("")))
+                        check.name(), check.problem().isEmpty(), check.problem().orElse("")))
                 .toList());
     }
 }

@@ -3,7 +3,7 @@ package io.trivet.node;
 import io.trivet.node.cluster.ClusterLink;
 import io.trivet.node.cluster.LinkCounters;
 import io.trivet.node.cluster.Roster;
-import io.trivet.node.telemetry.Metrics;
+import io.trivet.telemetry.Metrics;
 
 /** What Prometheus is told of a process' place in the cluster. */
 public final class ClusterMetrics {
@@ -11,12 +11,12 @@ public final class ClusterMetrics {
 
     public static void bind(Metrics metrics, ClusterLink link, Roster roster) {
         LinkCounters counters = link.counters();
-        metrics.counted(
+        metrics.functionCounter(
                 "cluster.joins", "Times that this node has joined the cluster", counters, LinkCounters::sessions);
-        metrics.counted("cluster.messages.sent", "Messages sent to other nodes", counters, LinkCounters::sent);
-        metrics.counted(
+        metrics.functionCounter("cluster.messages.sent", "Messages sent to other nodes", counters, LinkCounters::sent);
+        metrics.functionCounter(
                 "cluster.messages.received", "Messages received from other nodes", counters, LinkCounters::received);
-        metrics.counted(
+        metrics.functionCounter(
                 "cluster.messages.dropped",
                 "Received messages that were dropped as late, malformed or too many",
                 counters,

@@ -1,9 +1,9 @@
 package io.trivet.node;
 
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -22,19 +22,23 @@ public record HttpSettings(
 
     private static final Setting<String> HTTP_HOST = Setting.of(
             "HTTP_HOST",
-            Kinds.TEXT,
+            SettingType.TEXT,
             "127.0.0.1",
             "The address that HTTP listens on. The default allows only this machine; `0.0.0.0`" + " allows all.");
     private static final Setting<Integer> HTTP_PORT =
-            Setting.of("HTTP_PORT", Kinds.PORT_OR_ANY, "8000", "The port that HTTP listens on.");
+            Setting.of("HTTP_PORT", SettingType.PORT_OR_ANY, "8000", "The port that HTTP listens on.");
     private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
-            "PUBLIC_URL", Kinds.URL, "The URL at which clients reach this node, if it differs from its host and port.");
+            "PUBLIC_URL",
+            SettingType.URL,
+            "The URL at which clients reach this node, if it differs from its host and port.");
     private static final Setting<Optional<String>> TOKEN = Setting.optional(
-                    "TOKEN", Kinds.TEXT, "If set, requests need the header `Authorization: Bearer` with this token.")
+                    "TOKEN",
+                    SettingType.TEXT,
+                    "If set, requests need the header `Authorization: Bearer` with this token.")
             .asSecret();
     private static final Setting<List<String>> ALLOWED_HOSTS = Setting.of(
             "ALLOWED_HOSTS",
-            Kinds.listOf(Kinds.TEXT),
+            SettingType.listOf(SettingType.TEXT),
             "localhost",
             "The names allowed in the `Host` header, besides IP addresses; `*` allows all. This"
                     + " protects against DNS rebinding.");

@@ -1,11 +1,11 @@
 package io.trivet.node;
 
 import io.trivet.node.cluster.ClusterSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
-import io.trivet.node.telemetry.LogFormat;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
+import io.trivet.telemetry.Logging;
 import java.util.List;
 
 /**
@@ -13,17 +13,18 @@ import java.util.List;
  *
  * @param zone where it stands: copies are spread over zones first
  */
-public record NodeSettings(String name, String zone, LogFormat logFormat, HttpSettings http, ClusterSettings cluster) {
+public record NodeSettings(
+        String name, String zone, Logging.Format logFormat, HttpSettings http, ClusterSettings cluster) {
     private static final Setting<String> NAME = Setting.required(
-            "NAME", Kinds.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
+            "NAME", SettingType.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
     private static final Setting<String> ZONE = Setting.of(
             "ZONE",
-            Kinds.NAME,
+            SettingType.NAME,
             "default",
             "The failure domain of this node, such as a rack. The replicas of a key are spread" + " over the zones.");
-    private static final Setting<LogFormat> LOG_FORMAT = Setting.of(
+    private static final Setting<Logging.Format> LOG_FORMAT = Setting.of(
             "LOG_FORMAT",
-            Kinds.oneOf(LogFormat.class),
+            SettingType.oneOf(Logging.Format.class),
             "text",
             "The format of the log: lines of text, or one JSON object per line.");
 

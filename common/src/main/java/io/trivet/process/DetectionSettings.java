@@ -1,10 +1,9 @@
 package io.trivet.process;
 
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Rule;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
 
@@ -15,20 +14,20 @@ import java.util.List;
  */
 public record DetectionSettings(long suspectAfter, long downAfter, long replaceAfter) {
     private static final Setting<Duration> SUSPECT_AFTER = Setting.of(
-            "SUSPECT_AFTER", Kinds.DURATION, "2s", "A node that is silent for this long is shown as `SUSPECT`.");
-    private static final Setting<Duration> DOWN_AFTER =
-            Setting.of("DOWN_AFTER", Kinds.DURATION, "6s", "A node that is silent for this long counts as `DOWN`.");
+            "SUSPECT_AFTER", SettingType.DURATION, "2s", "A node that is silent for this long is shown as `SUSPECT`.");
+    private static final Setting<Duration> DOWN_AFTER = Setting.of(
+            "DOWN_AFTER", SettingType.DURATION, "6s", "A node that is silent for this long counts as `DOWN`.");
     private static final Setting<Duration> REPLACE_AFTER = Setting.of(
             "REPLACE_AFTER",
-            Kinds.DURATION,
+            SettingType.DURATION,
             "5m",
             "When a worker is `DOWN` for this long, its replicas are rebuilt on other workers."
                     + " Use the same value on all nodes.");
-    private static final Rule IN_ORDER = new Rule(
+    private static final SettingGroup.Rule IN_ORDER = new SettingGroup.Rule(
             List.of(SUSPECT_AFTER, DOWN_AFTER),
             settings -> settings.get(SUSPECT_AFTER).toMillis() >= 1_000
                     && settings.get(SUSPECT_AFTER).compareTo(settings.get(DOWN_AFTER)) < 0,
-            "SUSPECT_AFTER has to be at least 1s, since nodes are heard twice a second, and shorter than DOWN_AFTER.");
+            "SUSPECT_AFTER must be at least 1s (two heartbeats) and shorter than DOWN_AFTER.");
 
     public static final SettingGroup GROUP =
             new SettingGroup("Failure detection", List.of(SUSPECT_AFTER, DOWN_AFTER, REPLACE_AFTER), List.of(IN_ORDER));

@@ -12,8 +12,8 @@ import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.WatchService;
-import io.trivet.node.telemetry.Health;
-import io.trivet.node.telemetry.Metrics;
+import io.trivet.telemetry.HealthChecks;
+import io.trivet.telemetry.Metrics;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.hub.Hub;
 import io.vertx.core.Context;
@@ -49,7 +49,7 @@ public final class Front {
     private final Gateway gateway;
     private final Attendance attendance;
     private final ClusterView cluster;
-    private final Health health = new Health();
+    private final HealthChecks health = new HealthChecks();
     private final Metrics metrics;
     private final Hub hub;
     private final Backend ports;
@@ -93,7 +93,8 @@ public final class Front {
                 .number()
                 .ifPresent(number -> gateway.heard(number, beat.duties().leads())));
         warmUp();
-        health.readyIf("staying", () -> leaving ? Optional.of("this process is about to end") : Optional.empty());
+        health.addReadinessCheck(
+                "staying", () -> leaving ? Optional.of("this process is about to end") : Optional.empty());
         ProcessFigures.register(metrics, gateway, membership, desk);
         metrics.gauge("watchers", "Streams of changes and long polls", hub, Hub::watchers);
     }
@@ -195,7 +196,7 @@ public final class Front {
                         cluster.map().orElseThrow(),
                         partitions().limit(reads).boxed().toList(),
                         millis));
-        health.readyIf("cluster", () -> membership.trouble().or(warmUp::trouble));
+        health.addReadinessCheck("cluster", () -> membership.trouble().or(warmUp::trouble));
         warmUp.start();
     }
 
@@ -231,7 +232,7 @@ public final class Front {
         return gateway;
     }
 
-    public Health health() {
+    public HealthChecks health() {
         return health;
     }
 

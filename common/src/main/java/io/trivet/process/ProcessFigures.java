@@ -7,7 +7,7 @@ import io.trivet.bus.Relays;
 import io.trivet.gateway.Gateway;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.node.ClusterMetrics;
-import io.trivet.node.telemetry.Metrics;
+import io.trivet.telemetry.Metrics;
 import java.util.Locale;
 
 /** The figures that every process has. */
@@ -37,7 +37,7 @@ public final class ProcessFigures {
     /** What a desk has counted. */
     public static void of(Metrics metrics, String name, DeskCounters counters) {
         for (Count count : Count.values()) {
-            metrics.counted(
+            metrics.functionCounter(
                     "bus." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),
                     "What was said to other desks and heard of them",
                     counters,

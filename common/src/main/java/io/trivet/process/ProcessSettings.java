@@ -3,8 +3,8 @@ package io.trivet.process;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.node.NodeSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.SettingGroup;
 import java.util.ArrayList;
 import java.util.List;
 

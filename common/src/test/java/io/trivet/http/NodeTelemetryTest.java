@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.http.backend.TelemetrySource.Check;
 import io.trivet.http.backend.TelemetrySource.Report;
-import io.trivet.node.telemetry.Health;
-import io.trivet.node.telemetry.Metrics;
+import io.trivet.telemetry.HealthChecks;
+import io.trivet.telemetry.Metrics;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the HTTP interface says of itself, in the figures of the process. */
 class NodeTelemetryTest {
-    private final Health health = new Health();
+    private final HealthChecks health = new HealthChecks();
     private final NodeTelemetry telemetry = new NodeTelemetry(health, new Metrics("w1"));
 
     @Test
@@ -44,7 +44,7 @@ class NodeTelemetryTest {
 
     @Test
     void checksAreToldAsTheyAre() {
-        health.liveIf("loop", Optional::empty).readyIf("map", () -> Optional.of("No map yet."));
+        health.addLivenessCheck("loop", Optional::empty).addReadinessCheck("map", () -> Optional.of("No map yet."));
         assertEquals(new Report(List.of(new Check("loop", true, ""))), telemetry.live());
         assertEquals(new Report(List.of(new Check("map", false, "No map yet."))), telemetry.ready());
     }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.node.cluster.ClusterSettings;
-import io.trivet.node.settings.BadSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Endpoint;
-import io.trivet.node.telemetry.LogFormat;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.HostPort;
+import io.trivet.settings.InvalidSettingsException;
+import io.trivet.telemetry.Logging;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ final class NodeSettingsTest {
         NodeSettings settings = read(Map.of("TRIVET_NAME", "w1"));
         assertEquals("w1", settings.name());
         assertEquals("default", settings.zone());
-        assertEquals(LogFormat.TEXT, settings.logFormat());
+        assertEquals(Logging.Format.TEXT, settings.logFormat());
         assertEquals(
                 new HttpSettings(
                         "127.0.0.1", 8000, "127.0.0.1", Optional.empty(), Optional.empty(), List.of("localhost")),
@@ -35,7 +35,7 @@ final class NodeSettingsTest {
                         "trivet",
                         "127.0.0.1",
                         5701,
-                        List.of(new Endpoint("127.0.0.1", 5701)),
+                        List.of(new HostPort("127.0.0.1", 5701)),
                         0,
                         Duration.ofSeconds(5)),
                 settings.cluster());
@@ -43,10 +43,11 @@ final class NodeSettingsTest {
 
     @Test
     void theClusterNeedsAnAddressThatOthersCanReach() {
-        BadSettings refused = assertThrows(
-                BadSettings.class, () -> read(Map.of("TRIVET_NAME", "w1", "TRIVET_CLUSTER_HOST", "0.0.0.0")));
+        InvalidSettingsException refused = assertThrows(
+                InvalidSettingsException.class,
+                () -> read(Map.of("TRIVET_NAME", "w1", "TRIVET_CLUSTER_HOST", "0.0.0.0")));
         assertEquals(
-                List.of("CLUSTER_HOST is told to the other members, so it has to be one address that they can reach."),
+                List.of("CLUSTER_HOST cannot be a wildcard address. Use an address that other nodes can reach."),
                 refused.problems());
     }
 

@@ -1,10 +1,9 @@
 package io.trivet.console;
 
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Rule;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
@@ -20,24 +19,24 @@ import java.util.Optional;
 public record ConsoleSettings(Optional<URI> switchboard, Optional<String> key, Optional<String> command) {
     private static final Setting<Optional<URI>> SWITCHBOARD = Setting.optional(
             "CONSOLE_SWITCHBOARD",
-            Kinds.URL,
+            SettingType.URL,
             "The URL of the service that pauses, kills and starts nodes for the console's"
                     + " buttons. `deploy/local` sets it.");
     private static final Setting<Optional<String>> SWITCHBOARD_KEY = Setting.optional(
                     "CONSOLE_SWITCHBOARD_KEY",
-                    Kinds.TEXT,
+                    SettingType.TEXT,
                     "The secret for `CONSOLE_SWITCHBOARD`. Every user of this controller's console" + " receives it.")
             .asSecret();
     private static final Setting<Optional<String>> COMMAND = Setting.optional(
             "CONSOLE_COMMAND",
-            Kinds.TEXT,
+            SettingType.TEXT,
             "Without `CONSOLE_SWITCHBOARD`, the console shows commands instead of buttons. This"
                     + " is their prefix, such as `docker compose`.");
-    private static final Rule KEY_FITS = new Rule(
+    private static final SettingGroup.Rule KEY_FITS = new SettingGroup.Rule(
             List.of(SWITCHBOARD, SWITCHBOARD_KEY),
             settings -> settings.get(SWITCHBOARD).isPresent()
                     == settings.get(SWITCHBOARD_KEY).isPresent(),
-            "CONSOLE_SWITCHBOARD and CONSOLE_SWITCHBOARD_KEY are set together or not at all.");
+            "CONSOLE_SWITCHBOARD and CONSOLE_SWITCHBOARD_KEY belong together. Set both or neither.");
 
     public static final SettingGroup GROUP =
             new SettingGroup("Console", List.of(SWITCHBOARD, SWITCHBOARD_KEY, COMMAND), List.of(KEY_FITS));

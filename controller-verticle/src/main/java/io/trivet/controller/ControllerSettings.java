@@ -2,12 +2,11 @@ package io.trivet.controller;
 
 import io.trivet.cluster.plan.PlanSettings;
 import io.trivet.console.ConsoleSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Rule;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
 import io.trivet.process.ProcessSettings;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,61 +15,61 @@ import java.util.Optional;
 record ControllerSettings(ProcessSettings process, Founding founding, PlanSettings plan, ConsoleSettings console) {
     private static final Setting<List<String>> MAP_VOTERS = Setting.required(
             "MAP_VOTERS",
-            Kinds.listOf(Kinds.NAME),
+            SettingType.listOf(SettingType.NAME),
             "The names of the workers that store the cluster map: three or five, or one for"
                     + " development. The cluster is bootstrapped only when all of them are up.");
     private static final Setting<Integer> BOOTSTRAP_WORKERS = Setting.of(
             "BOOTSTRAP_WORKERS",
-            Kinds.count(0, 10_000),
+            SettingType.integer(0, 10_000),
             "0",
             "The number of workers to wait for at the first start, so that partitions are spread"
                     + " over all of them.");
     private static final Setting<Duration> BOOTSTRAP_TIMEOUT = Setting.of(
             "BOOTSTRAP_TIMEOUT",
-            Kinds.DURATION,
+            SettingType.DURATION,
             "30s",
             "The longest wait for `BOOTSTRAP_WORKERS` once all map voters are up.");
     private static final Setting<Integer> PARTITIONS = Setting.of(
             "PARTITIONS",
             // A cluster map must fit into one frame of the event bus.
-            Kinds.count(1, 65_536),
+            SettingType.integer(1, 65_536),
             "128",
             "The number of partitions. It cannot be changed after the first start.");
     private static final Setting<Integer> REPLICAS = Setting.of(
             "REPLICAS",
-            Kinds.count(1, 7),
+            SettingType.integer(1, 7),
             "3",
             "The number of workers that store each key: 1, 3, 5 or 7. You can change it in a"
                     + " running cluster. Use the same value on all controllers.");
     private static final Setting<Integer> MAX_PARTITION_MOVES = Setting.of(
             "MAX_PARTITION_MOVES",
-            Kinds.count(1, 10_000),
+            SettingType.integer(1, 10_000),
             "32",
             "The maximum number of partitions that move between workers at the same time.");
     private static final Setting<Optional<Integer>> WRITE_QUORUM = Setting.optional(
             "WRITE_QUORUM",
-            Kinds.count(1, 7),
+            SettingType.integer(1, 7),
             "Only a check: the controller does not start unless this is the majority of"
                     + " `REPLICAS`. Writes always need that majority.");
 
-    private static final Rule QUORUM_IS_MAJORITY = new Rule(
+    private static final SettingGroup.Rule QUORUM_IS_MAJORITY = new SettingGroup.Rule(
             List.of(REPLICAS, WRITE_QUORUM),
             settings -> settings.get(WRITE_QUORUM)
                     .filter(quorum -> quorum != settings.get(REPLICAS) / 2 + 1)
                     .isEmpty(),
-            "WRITE_QUORUM is not the majority of REPLICAS. Fewer, and two writes need not meet on any worker, so that "
-                    + "one could be lost; more, and one worker that is away stops all writes. Leave WRITE_QUORUM out.");
-    private static final Rule REPLICAS_ARE_ODD = new Rule(
+            "WRITE_QUORUM must be the smallest majority of REPLICAS. A smaller quorum can lose writes, and "
+                    + "a larger quorum tolerates fewer failures. Remove WRITE_QUORUM from the settings.");
+    private static final SettingGroup.Rule REPLICAS_ARE_ODD = new SettingGroup.Rule(
             List.of(REPLICAS),
             settings -> settings.get(REPLICAS) % 2 == 1,
-            "REPLICAS is even: the last one would make each write wait for one worker more and survive no more "
+            "REPLICAS is even. The extra replica would slow down writes without tolerating more "
                     + "failures. Use an odd number.");
-    private static final Rule ELECTORS_ARE_ODD = new Rule(
+    private static final SettingGroup.Rule ELECTORS_ARE_ODD = new SettingGroup.Rule(
             List.of(MAP_VOTERS),
             settings -> List.of(1, 3, 5).contains(settings.get(MAP_VOTERS).size())
                     && settings.get(MAP_VOTERS).stream().distinct().count()
                             == settings.get(MAP_VOTERS).size(),
-            "MAP_VOTERS has to name one, three or five different workers.");
+            "MAP_VOTERS must name one, three or five different workers.");
 
     static final SettingGroup GROUP = new SettingGroup(
             "Controller",

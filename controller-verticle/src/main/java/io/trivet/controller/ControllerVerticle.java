@@ -1,9 +1,9 @@
 package io.trivet.controller;
 
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.SettingGroup;
 import io.trivet.process.Halt;
 import io.trivet.process.Startup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.SettingGroup;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.node.settings.BadSettings;
-import io.trivet.node.settings.Configuration;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class ControllerSettingsTest {
 
     private static String refused(JsonObject json) {
         List<String> problems =
-                assertThrows(BadSettings.class, () -> read(json)).problems();
+                assertThrows(InvalidSettingsException.class, () -> read(json)).problems();
         assertEquals(1, problems.size(), problems.toString());
         return problems.get(0);
     }
@@ -38,15 +38,15 @@ final class ControllerSettingsTest {
     void withoutElectorsNothingStarts() {
         JsonObject json = json();
         json.remove("MAP_VOTERS");
-        assertTrue(refused(json).startsWith("MAP_VOTERS has to be set"));
+        assertTrue(refused(json).startsWith("MAP_VOTERS is required"));
     }
 
     @Test
     void aQuorumThatIsNotTheMajorityIsRefusedWithTheReason() {
         String tooFew = refused(json().put("REPLICAS", 3).put("WRITE_QUORUM", 1));
-        assertTrue(tooFew.contains("two writes need not meet"), tooFew);
+        assertTrue(tooFew.contains("smaller quorum can lose writes"), tooFew);
         String tooMany = refused(json().put("REPLICAS", 5).put("WRITE_QUORUM", 5));
-        assertTrue(tooMany.contains("one worker that is away stops all writes"), tooMany);
+        assertTrue(tooMany.contains("larger quorum tolerates fewer failures"), tooMany);
         assertEquals(
                 5,
                 read(json().put("REPLICAS", 5).put("WRITE_QUORUM", 3))
@@ -62,7 +62,7 @@ final class ControllerSettingsTest {
     @Test
     void electorsAreOneThreeOrFiveAndDifferent() {
         for (String electors : List.of("w1,w2", "w1,w2,w3,w4", "w1,w2,w2", "w1,w2,w3,w4,w5,w6,w7")) {
-            assertTrue(refused(json().put("MAP_VOTERS", electors)).startsWith("MAP_VOTERS has to name"), electors);
+            assertTrue(refused(json().put("MAP_VOTERS", electors)).startsWith("MAP_VOTERS must name"), electors);
         }
         assertEquals(
                 List.of("w1"), read(json().put("MAP_VOTERS", "w1")).founding().electors());
@@ -71,6 +71,6 @@ final class ControllerSettingsTest {
     @Test
     void aNodeThatIsSilentCannotBeDownBeforeItIsSuspect() {
         String order = refused(json().put("SUSPECT_AFTER", "6s").put("DOWN_AFTER", "6s"));
-        assertTrue(order.startsWith("SUSPECT_AFTER has to be"), order);
+        assertTrue(order.startsWith("SUSPECT_AFTER must be"), order);
     }
 }

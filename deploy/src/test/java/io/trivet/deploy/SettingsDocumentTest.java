@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.controller.ControllerVerticle;
-import io.trivet.node.settings.SettingGroup;
-import io.trivet.node.settings.SettingsTable;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingsTable;
 import io.trivet.worker.WorkerVerticle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,15 +3,18 @@ package io.trivet.worker;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.wire.RowCodec;
 import io.trivet.cluster.ClusterMap;
+import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.MonitoredStorage;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.PostgresStore;
-import io.trivet.worker.store.StoreFailure;
+import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -21,33 +24,33 @@ import java.util.Set;
  * is lost both are thrown away and made anew, so nothing that was held in memory outlives the connection it rests on.
  */
 final class Lane {
-    private static final Set<StoreFailure.Kind> FOR_GOOD =
-            Set.of(StoreFailure.Kind.NOT_OURS, StoreFailure.Kind.DAMAGED);
+    private static final Set<StoreException.Kind> FATAL =
+            Set.of(StoreException.Kind.NOT_OURS, StoreException.Kind.DAMAGED);
     /** Not to serve. */
-    private static final int NOBODY = -1;
+    private static final int NOT_SERVING = -1;
 
-    private final LaneHome home;
-    private final MemberPeers peers;
-    private final ReadErrors readErrors;
+    private final LaneEnvironment environment;
+    private final LaneReplicaClient replicaClient;
+    private final DiskErrors readErrors;
     private final SecureRandom random = new SecureRandom();
     private Optional<Connection> connection = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
-    private String trouble = "it waits for others to vouch for its database";
-    private int number = NOBODY;
+    private String problem = "it waits for others to vouch for its database";
+    private int workerNumber = NOT_SERVING;
     private boolean connecting;
     private boolean stopped;
 
-    Lane(LaneHome home, MemberPeers peers) {
-        this.home = home;
-        this.peers = peers;
-        this.readErrors = new ReadErrors(home.access().timing());
+    Lane(LaneEnvironment environment, LaneReplicaClient replicaClient) {
+        this.environment = environment;
+        this.replicaClient = replicaClient;
+        this.readErrors = new DiskErrors(environment.storeContext().scheduler());
     }
 
     /** Serves as this worker, and goes on connecting until it is paused or stopped. */
-    void serve(int asNumber) {
-        leave("it serves as another");
-        trouble = "it has not connected to its PostgreSQL yet";
-        number = asNumber;
+    void serve(int worker) {
+        disconnect("it serves as another");
+        problem = "it has not connected to its PostgreSQL yet";
+        workerNumber = worker;
         if (!connecting) {
             connect();
         }
@@ -55,177 +58,179 @@ final class Lane {
 
     /** Answers nothing more until it is told as whom to serve. */
     void pause(String why) {
-        leave(why);
-        trouble = why;
-        number = NOBODY;
+        disconnect(why);
+        problem = why;
+        workerNumber = NOT_SERVING;
     }
 
     /** The connection goes, too: over the same one the next replica would not know of a promise that is under way. */
-    private Future<Void> leave(String why) {
+    private Future<Void> disconnect(String why) {
         Optional<Connection> last = connection;
         connection = Optional.empty();
-        last.ifPresent(present -> present.close(why));
-        return last.map(present -> present.store.close()).orElse(Future.succeededFuture());
+        last.ifPresent(current -> current.close(why));
+        return last.map(current -> current.store.close()).orElse(Future.succeededFuture());
     }
 
     private void connect() {
-        connecting = !stopped && number != NOBODY;
+        connecting = !stopped && workerNumber != NOT_SERVING;
         if (connecting) {
             PostgresStore.connect(
-                            home.access(),
-                            home.index(),
-                            home.lanes(),
-                            home.beats().life())
-                    .onSuccess(this::connected)
-                    .onFailure(this::failed);
+                            environment.storeContext(),
+                            environment.index(),
+                            environment.lanes(),
+                            environment.commitCounter().lineage())
+                    .onSuccess(this::onConnected)
+                    .onFailure(this::onFailure);
         }
     }
 
-    private void connected(PostgresStore store) {
+    private void onConnected(PostgresStore store) {
         connecting = false;
-        if (stopped || number == NOBODY) {
+        if (stopped || workerNumber == NOT_SERVING) {
             store.close();
             return;
         }
-        home.beats().reached(home.index(), store.beat());
+        environment.commitCounter().update(environment.index(), store.commitCount());
         Connection fresh = new Connection(store);
         connection = Optional.of(fresh);
-        open(fresh);
+        openReplicas(fresh);
     }
 
-    private void open(Connection present) {
-        int as = number;
+    private void openReplicas(Connection current) {
+        int worker = workerNumber;
         // Giving up leaderships does not help while the other replicas are just as slow.
-        MonitoredStorage watched = new MonitoredStorage(
-                present.store,
-                home.access().timing(),
-                () -> Math.max(home.tuning().stall(), peers.adaptiveTimeoutMillis()),
-                present);
-        present.watched = Optional.of(watched);
-        LaneReplicas.open(host(as), watched, RowCodec.PACKING, home::owns).onSuccess(replica -> {
-            if (isPresent(present)) {
-                present.replica = Optional.of(replica);
-                trouble = "";
-                peers.serve(as, replica);
-                home.listener().serves(home.index());
-                map.ifPresent(replica::applyMap);
-            }
-        });
+        MonitoredStorage monitor = new MonitoredStorage(
+                current.store,
+                environment.storeContext().scheduler(),
+                () -> Math.max(environment.tuning().stallMillis(), replicaClient.adaptiveTimeoutMillis()),
+                current);
+        current.monitor = Optional.of(monitor);
+        LaneReplicas.open(replicaEnvironment(worker), monitor, RowCodec.PACKING, environment::owns)
+                .onSuccess(replicas -> {
+                    if (isCurrent(current)) {
+                        current.replicas = Optional.of(replicas);
+                        problem = "";
+                        replicaClient.setLocalReplicas(worker, replicas);
+                        environment.events().onConnected(environment.index());
+                        map.ifPresent(replicas::applyMap);
+                    }
+                });
     }
 
-    private ReplicaEnvironment host(int as) {
+    private ReplicaEnvironment replicaEnvironment(int worker) {
         return new ReplicaEnvironment(
-                as,
-                home.session(),
-                peers,
-                home.access().timing(),
+                worker,
+                environment.session(),
+                replicaClient,
+                environment.storeContext().scheduler(),
                 random::nextLong,
-                home.tuning().settings(),
+                environment.tuning().consensus(),
                 new Rules(),
-                home.listener());
+                environment.events());
     }
 
-    private boolean isPresent(Connection one) {
-        return connection.filter(present -> present == one).isPresent();
+    private boolean isCurrent(Connection candidate) {
+        return connection.filter(current -> current == candidate).isPresent();
     }
 
-    private void lost(Connection one, Throwable cause) {
-        if (isPresent(one)) {
-            leave("the store is lost");
-            failed(readErrors.judged(cause));
+    private void lost(Connection candidate, Throwable cause) {
+        if (isCurrent(candidate)) {
+            disconnect("the store is lost");
+            onFailure(readErrors.escalate(cause));
         }
     }
 
-    private void failed(Throwable cause) {
-        trouble = Optional.ofNullable(cause.getMessage()).orElseGet(cause::toString);
-        if (cause instanceof StoreFailure failure && FOR_GOOD.contains(failure.kind())) {
+    private void onFailure(Throwable cause) {
+        problem = Optional.ofNullable(cause.getMessage()).orElseGet(cause::toString);
+        if (cause instanceof StoreException failure && FATAL.contains(failure.kind())) {
             stopped = true;
-            home.listener().mustStop(failure);
+            environment.events().onFatalError(failure);
         } else if (!stopped) {
             connecting = true;
-            home.listener().away(home.index(), trouble);
-            home.access().timing().schedule(home.tuning().reconnect(), this::connect);
+            environment.events().onDisconnected(environment.index(), problem);
+            environment.storeContext().scheduler().schedule(environment.tuning().reconnectMillis(), this::connect);
         }
     }
 
     // ---------------------------------------------------------------- for those who ask
 
     /** The replica, while it can answer. */
-    Optional<LaneReplicas> replica() {
-        return connection.flatMap(present -> present.replica);
+    Optional<LaneReplicas> replicas() {
+        return connection.flatMap(current -> current.replicas);
     }
 
     Optional<PostgresStore> store() {
-        return connection.map(present -> present.store);
+        return connection.map(current -> current.store);
     }
 
-    Status state() {
-        return replica().isEmpty() ? Status.AWAY : isStalled() ? Status.SLOW : Status.WELL;
+    Status status() {
+        return replicas().isEmpty() ? Status.AWAY : isStalled() ? Status.SLOW : Status.WELL;
     }
 
     private boolean isStalled() {
         return connection
-                .flatMap(present -> present.watched)
+                .flatMap(current -> current.monitor)
                 .filter(MonitoredStorage::isStalled)
                 .isPresent();
     }
 
     /** Why it is not well, or nothing. */
-    String trouble() {
-        return state() == Status.SLOW ? stalled() : trouble;
+    String problem() {
+        return status() == Status.SLOW ? stalled() : problem;
     }
 
     private String stalled() {
-        return "its PostgreSQL has not answered for " + home.tuning().stall() + " ms";
+        return "its PostgreSQL has not answered for " + environment.tuning().stallMillis() + " ms";
     }
 
     Optional<ClusterMap> map() {
         return map;
     }
 
-    int number() {
-        return number;
+    int workerNumber() {
+        return workerNumber;
     }
 
     boolean owns(int partition) {
-        return home.owns(partition);
+        return environment.owns(partition);
     }
 
     // ---------------------------------------------------------------- what the process tells it
 
     /** A chosen map. */
-    void see(ClusterMap newest) {
+    void updateMap(ClusterMap newest) {
         map = Optional.of(newest);
-        replica().ifPresent(replica -> replica.applyMap(newest));
+        replicas().ifPresent(replicas -> replicas.applyMap(newest));
     }
 
     /** Writes down, by the fenced connection, what the process has seen. */
-    void remember(Optional<ClusterMap> newest, Collection<DatabaseLineage> seen) {
-        connection.ifPresent(present -> present.store.remember(newest, seen).onFailure(cause -> lost(present, cause)));
+    void saveLastSeen(Optional<ClusterMap> newest, Collection<DatabaseLineage> seen) {
+        connection.ifPresent(
+                current -> current.store.saveLastSeen(newest, seen).onFailure(cause -> lost(current, cause)));
     }
 
     /** Asks its database something: one that is not used fails nobody, and would seem well for ever. */
     void probe() {
-        connection.filter(present -> !present.probing).ifPresent(present -> {
-            present.probing = true;
-            present.store
+        connection.filter(current -> !current.probing).ifPresent(current -> {
+            current.probing = true;
+            current.store
                     .checkFence()
-                    .onFailure(cause -> lost(present, cause))
-                    .onComplete(answer -> present.probing = false);
+                    .onFailure(cause -> lost(current, cause))
+                    .onComplete(answer -> current.probing = false);
         });
     }
 
     /** Gives up what it leads and takes no more; completes when the connection is closed. */
     Future<Void> stop() {
         stopped = true;
-        return leave("this worker stops");
+        return disconnect("this worker stops");
     }
 
     /** What there is while the database can be used. */
     private final class Connection implements MonitoredStorage.Listener {
         private final PostgresStore store;
-        private Optional<MonitoredStorage> watched = Optional.empty();
-        private Optional<LaneReplicas> replica = Optional.empty();
+        private Optional<MonitoredStorage> monitor = Optional.empty();
+        private Optional<LaneReplicas> replicas = Optional.empty();
         private boolean probing;
 
         Connection(PostgresStore store) {
@@ -233,8 +238,8 @@ final class Lane {
         }
 
         void close(String why) {
-            replica.ifPresent(open -> open.close(why));
-            replica = Optional.empty();
+            replicas.ifPresent(open -> open.close(why));
+            replicas = Optional.empty();
         }
 
         @Override
@@ -244,17 +249,46 @@ final class Lane {
 
         @Override
         public void onStalled() {
-            if (isPresent(this)) {
-                home.listener().stalls(home.index(), Lane.this.stalled());
-                replica.ifPresent(open -> open.resign("the database does not answer"));
+            if (isCurrent(this)) {
+                environment.events().onStalled(environment.index(), Lane.this.stalled());
+                replicas.ifPresent(open -> open.resign("the database does not answer"));
             }
         }
 
         @Override
         public void onRecovered() {
-            if (isPresent(this)) {
-                home.listener().answers(home.index());
+            if (isCurrent(this)) {
+                environment.events().onStallEnded(environment.index());
             }
+        }
+    }
+
+    /**
+     * Tells a disk that is away for a moment from one that has lost what lies there: after each new connection that one
+     * fails again where it is read, and a lane would be given back its partitions for a second or two, for ever.
+     */
+    static final class DiskErrors {
+        static final int LIMIT = 10;
+        static final long WINDOW_MILLIS = 600_000;
+
+        private final Scheduler scheduler;
+        private final ArrayDeque<Long> errorTimes = new ArrayDeque<>();
+
+        DiskErrors(Scheduler scheduler) {
+            this.scheduler = scheduler;
+        }
+
+        /** @param cause why a lane that had served was lost */
+        Throwable escalate(Throwable cause) {
+            if (!(cause instanceof StoreException failure) || failure.kind() != Kind.DISK_ERROR) {
+                return cause;
+            }
+            errorTimes.removeIf(at -> scheduler.nowMillis() - at > WINDOW_MILLIS);
+            errorTimes.add(scheduler.nowMillis());
+            return errorTimes.size() < LIMIT
+                    ? cause
+                    : new StoreException(
+                            Kind.DAMAGED, "its database cannot be read any more: " + cause.getMessage(), cause);
         }
     }
 }

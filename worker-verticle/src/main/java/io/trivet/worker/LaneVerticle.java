@@ -7,9 +7,9 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
 import io.trivet.node.VertxTiming;
-import io.trivet.node.telemetry.Metrics;
 import io.trivet.process.Membership;
 import io.trivet.process.ProcessFigures;
+import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -22,49 +22,52 @@ import java.util.function.Supplier;
 
 /** Gives a lane its event loop and its desk. Nothing in here is shared with another lane. */
 final class LaneVerticle extends VerticleBase {
-    private static final long REPORT_EVERY = 200;
-    private static final long PROBE_EVERY = 1_000;
+    private static final long REPORT_INTERVAL_MILLIS = 200;
+    private static final long PROBE_INTERVAL_MILLIS = 1_000;
 
     private final int index;
     private final Membership membership;
     private final Metrics metrics;
-    private final Function<Scheduler, LaneHome> home;
-    private final Consumer<LaneReport> reports;
-    private final Supplier<Future<Void>> farewell;
-    private LaneHome at;
+    private final Function<Scheduler, LaneEnvironment> environmentFactory;
+    private final Consumer<LaneStatus> statusListener;
+    private final Supplier<Future<Void>> beforeStop;
+    private LaneEnvironment environment;
     private Lane lane;
-    private LaneDesk answering;
+    private LaneRpcHandler handler;
 
-    /** @param farewell what has to be done before any lane of the worker ends */
+    /** @param beforeStop what has to be done before any lane of the worker ends */
     LaneVerticle(
             int index,
             Membership membership,
             Metrics metrics,
-            Function<Scheduler, LaneHome> home,
-            Consumer<LaneReport> reports,
-            Supplier<Future<Void>> farewell) {
+            Function<Scheduler, LaneEnvironment> environmentFactory,
+            Consumer<LaneStatus> statusListener,
+            Supplier<Future<Void>> beforeStop) {
         this.index = index;
         this.membership = membership;
         this.metrics = metrics;
-        this.home = home;
-        this.reports = reports;
-        this.farewell = farewell;
+        this.environmentFactory = environmentFactory;
+        this.statusListener = statusListener;
+        this.beforeStop = beforeStop;
     }
 
     @Override
     public Future<?> start() {
-        Scheduler timing = VertxTiming.here(vertx);
-        at = home.apply(timing);
-        MemberPeers peers = new MemberPeers(at.directory(), timing, at.tuning().answer());
-        lane = new Lane(at, peers);
-        answering = new LaneDesk(
-                lane, new Listings(lane, new LaneReads(timing)), at.listener().lookout());
-        at.listener().lookout().over(lane::replica);
-        Desk desk = membership.seat(Topics.lane(index), context, timing, this::standing, answering);
-        peers.sit(desk);
-        ProcessFigures.of(metrics, desk.name(), desk.counters());
-        vertx.setPeriodic(REPORT_EVERY, tick -> reports.accept(report()));
-        vertx.setPeriodic(PROBE_EVERY, tick -> lane.probe());
+        Scheduler scheduler = VertxTiming.here(vertx);
+        environment = environmentFactory.apply(scheduler);
+        LaneReplicaClient replicaClient = new LaneReplicaClient(
+                environment.directory(), scheduler, environment.tuning().responseTimeoutMillis());
+        lane = new Lane(environment, replicaClient);
+        handler = new LaneRpcHandler(
+                lane,
+                new LaneKeyListing(lane, new LaneReads(scheduler)),
+                environment.events().changeFeed());
+        environment.events().changeFeed().over(lane::replicas);
+        Desk endpoint = membership.seat(Topics.lane(index), context, scheduler, this::senderState, handler);
+        replicaClient.setEndpoint(endpoint);
+        ProcessFigures.of(metrics, endpoint.name(), endpoint.counters());
+        vertx.setPeriodic(REPORT_INTERVAL_MILLIS, tick -> statusListener.accept(status()));
+        vertx.setPeriodic(PROBE_INTERVAL_MILLIS, tick -> lane.probe());
         return Future.succeededFuture();
     }
 
@@ -72,31 +75,33 @@ final class LaneVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         Promise<Void> stopped = Promise.promise();
-        farewell.get().onComplete(over -> run(() -> lane.stop().onComplete(stopped)));
+        beforeStop.get().onComplete(done -> run(() -> lane.stop().onComplete(stopped)));
         return stopped.future();
     }
 
     /** Only what is durable is told of the database. */
-    private Standing standing() {
-        lane.store().ifPresent(store -> at.beats().reached(index, store.beat()));
-        return new Standing(Optional.of(at.beats().life()), membership.maps().version());
+    private Standing senderState() {
+        lane.store().ifPresent(store -> environment.commitCounter().update(index, store.commitCount()));
+        return new Standing(
+                Optional.of(environment.commitCounter().lineage()),
+                membership.maps().version());
     }
 
-    private LaneReport report() {
-        Map<Integer, Ballot> leads =
-                lane.replica().map(replica -> replica.leaderBallots()).orElse(Map.of());
-        List<Leader> leaders = leads.keySet().stream()
-                .flatMap(partition -> lane.replica().flatMap(replica -> replica.activeLeader(partition)).stream())
+    private LaneStatus status() {
+        Map<Integer, Ballot> leaderships =
+                lane.replicas().map(replicas -> replicas.leaderBallots()).orElse(Map.of());
+        List<Leader> leaders = leaderships.keySet().stream()
+                .flatMap(partition -> lane.replicas().flatMap(replicas -> replicas.activeLeader(partition)).stream())
                 .toList();
-        return new LaneReport(
-                lane.state(),
-                lane.trouble(),
-                leads,
-                at.listener().synced(),
+        return new LaneStatus(
+                lane.status(),
+                lane.problem(),
+                leaderships,
+                environment.events().synced(),
                 (int) leaders.stream().filter(Leader::isVerified).count(),
                 leaders.stream().mapToInt(Leader::missedKeyCount).sum(),
-                lane.store().map(store -> store.figures()),
-                answering.takeHeard());
+                lane.store().map(store -> store.stats()),
+                handler.drainSeenLineages());
     }
 
     // ---------------------------------------------------------------- from any thread
@@ -106,7 +111,7 @@ final class LaneVerticle extends VerticleBase {
         context.runOnContext(turn -> task.run());
     }
 
-    void tell(Consumer<Lane> what) {
-        run(() -> what.accept(lane));
+    void execute(Consumer<Lane> task) {
+        run(() -> task.accept(lane));
     }
 }

@@ -5,13 +5,13 @@ package io.trivet.worker;
  * overloaded and nobody is frozen. Replacing leaders or repeating requests would then only add to the load.
  */
 final class ReplicaLatency {
-    private static final long WINDOW = 1_000;
-    private static final int TIMES_THE_MEAN = 5;
+    private static final long WINDOW_MILLIS = 1_000;
+    private static final int MEAN_MULTIPLIER = 5;
 
-    private static final long MAX_PATIENCE = 2_000;
+    private static final long MAX_EXPECTED_MILLIS = 2_000;
 
     /** A later answer comes from a replica that was frozen, and says nothing about load. */
-    private static final long MAX_LATENCY = 4_000;
+    private static final long MAX_SAMPLE_MILLIS = 4_000;
 
     private Window current = new Window(Long.MIN_VALUE / 2);
     private Window previous = current;
@@ -19,31 +19,31 @@ final class ReplicaLatency {
     private static final class Window {
         private final long start;
         private long millis;
-        private int answers;
+        private int responses;
 
         Window(long start) {
             this.start = start;
         }
     }
 
-    void answered(long askedAt, long now) {
-        if (now - askedAt < MAX_LATENCY) {
-            moveTo(now);
-            current.millis += now - askedAt;
-            current.answers++;
+    void record(long sentAt, long now) {
+        if (now - sentAt < MAX_SAMPLE_MILLIS) {
+            advance(now);
+            current.millis += now - sentAt;
+            current.responses++;
         }
     }
 
     /** Milliseconds within which a healthy replica answers at the present load; 0 without recent answers. */
-    long patience(long now) {
-        moveTo(now);
-        long mean = (current.millis + previous.millis) / Math.max(1, current.answers + previous.answers);
-        return Math.min(MAX_PATIENCE, TIMES_THE_MEAN * mean);
+    long expectedMillis(long now) {
+        advance(now);
+        long mean = (current.millis + previous.millis) / Math.max(1, current.responses + previous.responses);
+        return Math.min(MAX_EXPECTED_MILLIS, MEAN_MULTIPLIER * mean);
     }
 
-    private void moveTo(long now) {
-        if (now - current.start >= WINDOW) {
-            previous = now - current.start < 2 * WINDOW ? current : new Window(now);
+    private void advance(long now) {
+        if (now - current.start >= WINDOW_MILLIS) {
+            previous = now - current.start < 2 * WINDOW_MILLIS ? current : new Window(now);
             current = new Window(now);
         }
     }

@@ -1,12 +1,11 @@
 package io.trivet.worker;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kind;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
 import io.trivet.process.ProcessSettings;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import io.trivet.watch.leader.WatchBounds;
 import io.trivet.worker.store.StoreSettings;
 import io.vertx.pgclient.PgConnectOptions;
@@ -19,92 +18,93 @@ import java.util.UUID;
  * What a worker has to know besides what every process has.
  *
  * @param lanes how many event loops with a PostgreSQL connection of their own
- * @param watched how much is kept in mind for those who watch
- * @param disowned the identity that its database is to give up, if it has it
+ * @param watchLimits how much is kept in mind for those who watch
+ * @param identityToReset the identity that its database is to give up, if it has it
  */
 record WorkerSettings(
-        ProcessSettings process,
+        ProcessSettings server,
         PgConnectOptions postgres,
         StoreSettings store,
         int lanes,
-        LaneHome.Tuning tuning,
-        WatchBounds watched,
-        Optional<UUID> disowned) {
-    private static final Kind<UUID> IDENTITY = new Kind<>("a UUID", UUID::fromString);
-    private static final long RECONNECT = 250;
-    private static final long ANSWER = 15_000;
+        LaneEnvironment.Tuning tuning,
+        WatchBounds watchLimits,
+        Optional<UUID> identityToReset) {
+    private static final SettingType<UUID> IDENTITY = new SettingType<>("a UUID", UUID::fromString);
+    private static final long RECONNECT_MILLIS = 250;
+    private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
 
     /** Full caches and a full memory budget must fit the heap together. */
-    private static final int KNOWN_PART_OF_HEAP = 16;
+    private static final int PARTITION_CACHE_HEAP_DIVISOR = 16;
 
-    private static final int PACKED_PART_OF_HEAP = 4;
+    private static final int WORKER_CACHE_HEAP_DIVISOR = 4;
 
     private static final Setting<String> POSTGRES_HOST =
-            Setting.of("POSTGRES_HOST", Kinds.TEXT, "127.0.0.1", "The host of this worker's PostgreSQL server.");
+            Setting.of("POSTGRES_HOST", SettingType.TEXT, "127.0.0.1", "The host of this worker's PostgreSQL server.");
     private static final Setting<Integer> POSTGRES_PORT =
-            Setting.of("POSTGRES_PORT", Kinds.PORT, "5432", "The port of PostgreSQL.");
+            Setting.of("POSTGRES_PORT", SettingType.PORT, "5432", "The port of PostgreSQL.");
     private static final Setting<String> POSTGRES_DATABASE = Setting.of(
             "POSTGRES_DATABASE",
-            Kinds.TEXT,
+            SettingType.TEXT,
             "trivet",
             "The database of this worker. Never share it with another worker, copy it, or restore"
                     + " it from a backup.");
-    private static final Setting<String> POSTGRES_USER =
-            Setting.of("POSTGRES_USER", Kinds.TEXT, "trivet", "The PostgreSQL user, which must own the database.");
+    private static final Setting<String> POSTGRES_USER = Setting.of(
+            "POSTGRES_USER", SettingType.TEXT, "trivet", "The PostgreSQL user, which must own the database.");
     private static final Setting<String> POSTGRES_PASSWORD = Setting.of(
-                    "POSTGRES_PASSWORD", Kinds.TEXT, "trivet", "The password of the PostgreSQL user.")
+                    "POSTGRES_PASSWORD", SettingType.TEXT, "trivet", "The password of the PostgreSQL user.")
             .asSecret();
     private static final Setting<Boolean> POSTGRES_ALLOW_DATA_LOSS = Setting.of(
             "POSTGRES_ALLOW_DATA_LOSS",
-            Kinds.FLAG,
+            SettingType.BOOLEAN,
             "false",
             "Accepts a server with `fsync`, `full_page_writes` or `synchronous_commit` off. A"
                     + " crash can then lose confirmed writes. Use it only for tests.");
     private static final Setting<Integer> STORAGE_THREADS = Setting.of(
             "STORAGE_THREADS",
-            Kinds.count(1, 64),
+            SettingType.integer(1, 64),
             "1",
             "The number of event loops that serve partitions, each with three PostgreSQL"
                     + " connections. Use one for every two cores of this worker.");
     private static final Setting<Duration> STALL_LIMIT = Setting.of(
             "STALL_LIMIT",
-            Kinds.DURATION.where(time -> time.toMillis() >= 50 && time.toMillis() <= 10_000, "from 50ms to 10s"),
+            SettingType.DURATION.where(
+                    time -> time.toMillis() >= 50 && time.toMillis() <= 10_000, "a duration from 50ms to 10s"),
             "300ms",
             "If PostgreSQL commits nothing for this long, other workers become leaders. Raise it" + " on slow disks.");
     private static final Setting<Integer> PARTITION_CACHE_KEYS = Setting.of(
             "PARTITION_CACHE_KEYS",
-            Kinds.count(100, 10_000_000),
+            SettingType.integer(100, 10_000_000),
             "500",
             "The number of recently used keys that a leader caches for each partition.");
     private static final Setting<Long> PARTITION_CACHE_SIZE = Setting.of(
             "PARTITION_CACHE_SIZE",
-            Kinds.SIZE.where(size -> size >= 1 << 10, "of 1KiB or more"),
+            SettingType.SIZE.where(size -> size >= 1 << 10, "a size of at least 1KiB"),
             "1MiB",
             "The memory for cached values, for each partition. All partitions together get 1/16" + " of the heap.");
     private static final Setting<Long> WORKER_CACHE_SIZE = Setting.of(
             "WORKER_CACHE_SIZE",
-            Kinds.SIZE,
+            SettingType.SIZE,
             "64MiB",
             "The memory for a second, compact cache of keys that the partition caches have"
                     + " evicted. It is never more than a quarter of the heap.");
     private static final Setting<Duration> PURGE_AFTER = Setting.of(
             "PURGE_AFTER",
-            Kinds.DURATION.where(time -> time.toMillis() >= 1_000, "of a second or more"),
+            SettingType.DURATION.where(time -> time.toMillis() >= 1_000, "a duration of at least 1s"),
             "10m",
             "The time for which the tombstone of a deleted key is kept.");
     private static final Setting<Integer> WATCH_HISTORY_KEYS = Setting.of(
             "WATCH_HISTORY_KEYS",
-            Kinds.count(1, 1_000_000),
+            SettingType.integer(1, 1_000_000),
             "1000",
             "The number of changed keys that a leader remembers for each partition, so that" + " watches can resume.");
     private static final Setting<Long> WATCH_HISTORY_SIZE = Setting.of(
             "WATCH_HISTORY_SIZE",
-            Kinds.SIZE.where(size -> size >= 1 << 10 && size <= 64 << 20, "from 1KiB to 64MiB"),
+            SettingType.SIZE.where(size -> size >= 1 << 10 && size <= 64 << 20, "a size from 1KiB to 64MiB"),
             "256KiB",
             "The memory for the changes that a leader remembers, for each partition.");
     private static final Setting<Long> WATCH_VALUE_SIZE = Setting.of(
             "WATCH_VALUE_SIZE",
-            Kinds.SIZE.where(size -> size >= 0 && size <= 256 << 10, "of at most 256KiB"),
+            SettingType.SIZE.where(size -> size >= 0 && size <= 256 << 10, "a size from 0B to 256KiB"),
             "4KiB",
             "The largest value that a watch event contains. For a larger value, the event has" + " only the size.");
     private static final Setting<Optional<UUID>> NEW_IDENTITY = Setting.optional(
@@ -141,10 +141,13 @@ record WorkerSettings(
         return new WorkerSettings(
                 ProcessSettings.read(configuration),
                 postgres(configuration),
-                configuration.get(POSTGRES_ALLOW_DATA_LOSS) ? store.trustingUnsafeServer() : store,
+                configuration.get(POSTGRES_ALLOW_DATA_LOSS) ? store.allowingDataLoss() : store,
                 configuration.get(STORAGE_THREADS),
-                new LaneHome.Tuning(
-                        configuration.get(STALL_LIMIT).toMillis(), RECONNECT, ANSWER, protocol(configuration)),
+                new LaneEnvironment.Tuning(
+                        configuration.get(STALL_LIMIT).toMillis(),
+                        RECONNECT_MILLIS,
+                        RESPONSE_TIMEOUT_MILLIS,
+                        consensus(configuration)),
                 new WatchBounds(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
@@ -161,7 +164,7 @@ record WorkerSettings(
                 .setPassword(configuration.get(POSTGRES_PASSWORD));
     }
 
-    private static ConsensusSettings protocol(Configuration configuration) {
+    private static ConsensusSettings consensus(Configuration configuration) {
         long heap = Runtime.getRuntime().maxMemory();
         ConsensusSettings.Times times = ConsensusSettings.Times.DEFAULT;
         ConsensusSettings.Retention horizons = ConsensusSettings.Retention.DEFAULT;
@@ -183,8 +186,8 @@ record WorkerSettings(
                         sizes.recentIds(),
                         configuration.get(PARTITION_CACHE_KEYS),
                         configuration.get(PARTITION_CACHE_SIZE),
-                        heap / KNOWN_PART_OF_HEAP / configuration.get(STORAGE_THREADS),
-                        Math.min(configuration.get(WORKER_CACHE_SIZE), heap / PACKED_PART_OF_HEAP)
+                        heap / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
+                        Math.min(configuration.get(WORKER_CACHE_SIZE), heap / WORKER_CACHE_HEAP_DIVISOR)
                                 / configuration.get(STORAGE_THREADS),
                         sizes.pendingOperations(),
                         sizes.missedKeys(),

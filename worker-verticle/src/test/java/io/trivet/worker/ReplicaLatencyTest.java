@@ -9,16 +9,16 @@ class ReplicaLatencyTest {
 
     @Test
     void patienceGrowsWithSlowAnswersAndEndsSoonAfterThem() {
-        latency.answered(0, 100);
-        latency.answered(0, 300);
-        assertEquals(1_000, latency.patience(1_500));
-        assertEquals(0, latency.patience(2_500));
+        latency.record(0, 100);
+        latency.record(0, 300);
+        assertEquals(1_000, latency.expectedMillis(1_500));
+        assertEquals(0, latency.expectedMillis(2_500));
     }
 
     @Test
     void ignoresTheAnswersOfAReplicaThatWasFrozen() {
-        latency.answered(0, 10_000);
-        latency.answered(9_998, 10_000);
-        assertEquals(10, latency.patience(10_000));
+        latency.record(0, 10_000);
+        latency.record(9_998, 10_000);
+        assertEquals(10, latency.expectedMillis(10_000));
     }
 }

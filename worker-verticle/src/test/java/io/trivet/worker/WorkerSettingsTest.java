@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.node.settings.BadSettings;
-import io.trivet.node.settings.Configuration;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
 import java.util.List;
@@ -30,7 +30,7 @@ final class WorkerSettingsTest {
 
     private static String refused(JsonObject json) {
         List<String> problems =
-                assertThrows(BadSettings.class, () -> read(json)).problems();
+                assertThrows(InvalidSettingsException.class, () -> read(json)).problems();
         assertEquals(1, problems.size(), problems.toString());
         return problems.get(0);
     }
@@ -39,12 +39,12 @@ final class WorkerSettingsTest {
     void aNameIsEnough() {
         WorkerSettings settings = read(json());
         assertEquals(1, settings.lanes());
-        assertEquals(300, settings.tuning().stall());
-        assertEquals(500, settings.tuning().settings().limits().cachedKeys());
-        assertEquals(64 << 20, settings.tuning().settings().limits().packedBytes());
-        assertEquals(600_000, settings.tuning().settings().times().retention().purgeGraceMillis());
-        assertEquals(Optional.empty(), settings.disowned());
-        assertFalse(settings.store().trustsUnsafeServer());
+        assertEquals(300, settings.tuning().stallMillis());
+        assertEquals(500, settings.tuning().consensus().limits().cachedKeys());
+        assertEquals(64 << 20, settings.tuning().consensus().limits().packedBytes());
+        assertEquals(600_000, settings.tuning().consensus().times().retention().purgeGraceMillis());
+        assertEquals(Optional.empty(), settings.identityToReset());
+        assertFalse(settings.store().allowDataLoss());
     }
 
     @Test
@@ -65,12 +65,12 @@ final class WorkerSettingsTest {
     @Test
     void thePasswordIsNotForTheLog() {
         Configuration configuration = configuration(json().put("POSTGRES_PASSWORD", "secret"));
-        assertFalse(configuration.given(WorkerSettings.GROUPS).containsValue("secret"));
+        assertFalse(configuration.explicitValues(WorkerSettings.GROUPS).containsValue("secret"));
     }
 
     @Test
     void anUnsafeServerIsTrustedOnlyWhenThatIsSaid() {
-        assertTrue(read(json().put("POSTGRES_ALLOW_DATA_LOSS", true)).store().trustsUnsafeServer());
+        assertTrue(read(json().put("POSTGRES_ALLOW_DATA_LOSS", true)).store().allowDataLoss());
     }
 
     @Test
@@ -78,14 +78,14 @@ final class WorkerSettingsTest {
         UUID identity = new UUID(1, 2);
         assertEquals(
                 Optional.of(identity),
-                read(json().put("NEW_IDENTITY", identity.toString())).disowned());
+                read(json().put("NEW_IDENTITY", identity.toString())).identityToReset());
         assertTrue(refused(json().put("NEW_IDENTITY", "w1")).contains("is not a UUID"));
     }
 
     @Test
     void timesAndCountsThatMakeNoSenseAreRefused() {
-        assertTrue(refused(json().put("STALL_LIMIT", "10ms")).contains("from 50ms to 10s"));
-        assertTrue(refused(json().put("PURGE_AFTER", "0s")).contains("of a second or more"));
+        assertTrue(refused(json().put("STALL_LIMIT", "10ms")).contains("a duration from 50ms to 10s"));
+        assertTrue(refused(json().put("PURGE_AFTER", "0s")).contains("a duration of at least 1s"));
         assertTrue(refused(json().put("STORAGE_THREADS", 0)).contains("a number from 1 to 64"));
     }
 }

@@ -3,12 +3,10 @@ package io.trivet.http.backend;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.node.HttpSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kind;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Rule;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,18 +15,19 @@ import java.util.Optional;
 
 /** The limits of the HTTP interface, and who may use it. */
 public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts, Access access) {
-    private static final Kind<Long> VALUE_SIZE =
-            Kinds.SIZE.where(size -> size > 0 && size <= 2 << 20, "of at most 2MiB");
-    private static final Kind<Long> BATCH_SIZE =
-            Kinds.SIZE.where(size -> size > 0 && size <= 64 << 20, "of at most 64MiB");
-    private static final Kind<Long> POSITIVE_SIZE = Kinds.SIZE.where(size -> size > 0, "above 0");
-    private static final Kind<Duration> TIMEOUT =
-            Kinds.DURATION.where(time -> time.toMillis() >= 100 && time.toMillis() <= 30_000, "from 100ms to 30s");
-    private static final Kind<Duration> AT_LEAST_A_SECOND =
-            Kinds.DURATION.where(time -> time.toMillis() >= 1_000, "of at least 1s");
+    private static final SettingType<Long> VALUE_SIZE =
+            SettingType.SIZE.where(size -> size > 0 && size <= 2 << 20, "a size from 1B to 2MiB");
+    private static final SettingType<Long> BATCH_SIZE =
+            SettingType.SIZE.where(size -> size > 0 && size <= 64 << 20, "a size from 1B to 64MiB");
+    private static final SettingType<Long> POSITIVE_SIZE =
+            SettingType.SIZE.where(size -> size > 0, "a positive size such as 64KiB or 4MiB");
+    private static final SettingType<Duration> TIMEOUT = SettingType.DURATION.where(
+            time -> time.toMillis() >= 100 && time.toMillis() <= 30_000, "a duration from 100ms to 30s");
+    private static final SettingType<Duration> AT_LEAST_A_SECOND =
+            SettingType.DURATION.where(time -> time.toMillis() >= 1_000, "a duration of at least 1s");
 
-    private static final Kind<Duration> LONGER_THAN_ANY_REQUEST =
-            Kinds.DURATION.where(time -> time.toMillis() > 30_000, "above 30s, for which a call may wait");
+    private static final SettingType<Duration> LONGER_THAN_ANY_REQUEST = SettingType.DURATION.where(
+            time -> time.toMillis() > 30_000, "a duration above 30s (the longest request timeout)");
 
     private static final Setting<Long> MAX_VALUE_SIZE =
             Setting.of("MAX_VALUE_SIZE", VALUE_SIZE, "1MiB", "The largest value that is stored.");
@@ -36,7 +35,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             "MAX_BATCH_SIZE", BATCH_SIZE, "8MiB", "The largest batch, and the largest JSON that holds a value.");
     private static final Setting<Integer> MAX_REQUESTS = Setting.of(
             "MAX_REQUESTS",
-            Kinds.count(1, 1_000_000),
+            SettingType.integer(1, 1_000_000),
             "4096",
             "The maximum number of concurrent requests for keys; further ones get 503. The actual"
                     + " limit starts at 256. It rises while requests are fast, and falls as low as 32 while"
@@ -49,12 +48,12 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                     + " never more than a fifth of the heap.");
     private static final Setting<Integer> MAX_CONNECTIONS = Setting.of(
             "MAX_CONNECTIONS",
-            Kinds.count(1, 1_000_000),
+            SettingType.integer(1, 1_000_000),
             "4096",
             "The maximum number of HTTP connections; further ones are closed.");
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",
-            Kinds.count(1, 1_000_000),
+            SettingType.integer(1, 1_000_000),
             "How many connections one IP address may hold; further ones are closed. The default is half of"
                     + " `MAX_CONNECTIONS`. Loopback addresses are exempt. Raise it if all clients come through one"
                     + " proxy.");
@@ -68,18 +67,18 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
     private static final Setting<Duration> IDLE_TIMEOUT = Setting.of(
             "IDLE_TIMEOUT", LONGER_THAN_ANY_REQUEST, "60s", "A connection that is idle for this long is closed.");
 
-    private static final Rule SIZES_FIT = new Rule(
+    private static final SettingGroup.Rule SIZES_FIT = new SettingGroup.Rule(
             List.of(MAX_VALUE_SIZE, MAX_BATCH_SIZE, MAX_REQUEST_BYTES),
             settings -> settings.get(MAX_VALUE_SIZE) <= settings.get(MAX_BATCH_SIZE)
                     && settings.get(MAX_BATCH_SIZE) <= settings.get(MAX_REQUEST_BYTES),
-            "MAX_VALUE_SIZE is at most MAX_BATCH_SIZE, and that at most MAX_REQUEST_BYTES: what is allowed by one has"
-                    + " to fit into the next.");
+            "MAX_VALUE_SIZE must not exceed MAX_BATCH_SIZE,"
+                    + " and MAX_BATCH_SIZE must not exceed MAX_REQUEST_BYTES.");
 
-    private static final Rule BATCH_FITS_HEAP = new Rule(
+    private static final SettingGroup.Rule BATCH_FITS_HEAP = new SettingGroup.Rule(
             List.of(MAX_BATCH_SIZE),
             settings -> settings.get(MAX_BATCH_SIZE)
                     <= Priority.BULK.of(MemoryBudget.ofHeap().limit()),
-            "MAX_BATCH_SIZE is more than 7.5 % of the heap, so such a batch would always be refused."
+            "MAX_BATCH_SIZE is more than 7.5 % of the heap, so such a batch would always be rejected."
                     + " Lower it, or give Java more memory with -Xmx.");
 
     public static final SettingGroup GROUP = new SettingGroup(

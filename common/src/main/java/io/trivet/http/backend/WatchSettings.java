@@ -1,9 +1,9 @@
 package io.trivet.http.backend;
 
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,17 +19,18 @@ public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMil
 
     private static final Setting<Integer> MAX_WATCHERS = Setting.of(
             "MAX_WATCHERS",
-            Kinds.count(1, 1_000_000),
+            SettingType.integer(1, 1_000_000),
             "2000",
             "The maximum number of watch streams and long polls on this node; further ones get" + " 503.");
     private static final Setting<Long> WATCH_BACKLOG = Setting.of(
             "WATCH_BACKLOG",
-            Kinds.SIZE.where(size -> size >= 1 << 10 && size <= 1 << 30, "from 1KiB to 1GiB"),
+            SettingType.SIZE.where(size -> size >= 1 << 10 && size <= 1 << 30, "a size from 1KiB to 1GiB"),
             "1MiB",
             "A watch stream is ended when its unread events exceed this size.");
     private static final Setting<Duration> WATCH_HEARTBEAT = Setting.of(
             "WATCH_HEARTBEAT",
-            Kinds.DURATION.where(time -> time.toMillis() >= 1_000 && time.toMillis() <= 25_000, "from 1s to 25s"),
+            SettingType.DURATION.where(
+                    time -> time.toMillis() >= 1_000 && time.toMillis() <= 25_000, "a duration from 1s to 25s"),
             "10s",
             "The time between two keep-alive comments in a watch stream.");
 

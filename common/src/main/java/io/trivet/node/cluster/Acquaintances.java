@@ -5,7 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ final class Acquaintances {
 
     private Acquaintances() {}
 
-    static List<Endpoint> of(HazelcastInstance hazelcast) {
+    static List<HostPort> of(HazelcastInstance hazelcast) {
         try {
             // Known inside only.
             TcpIpJoiner joiner = (TcpIpJoiner)
@@ -31,11 +31,11 @@ final class Acquaintances {
     }
 
     /** @param met when each of them left or was heard of, by the time of day; in the far future for who is there */
-    static List<Endpoint> lately(Map<Address, Long> met, long now) {
+    static List<HostPort> lately(Map<Address, Long> met, long now) {
         return met.entrySet().stream()
                 .filter(entry -> entry.getValue() >= now - REMEMBERED)
                 .map(Map.Entry::getKey)
-                .map(address -> new Endpoint(address.getHost(), address.getPort()))
+                .map(address -> new HostPort(address.getHost(), address.getPort()))
                 .toList();
     }
 }

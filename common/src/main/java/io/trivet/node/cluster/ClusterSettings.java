@@ -1,12 +1,10 @@
 package io.trivet.node.cluster;
 
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.Endpoint;
-import io.trivet.node.settings.Kind;
-import io.trivet.node.settings.Kinds;
-import io.trivet.node.settings.Rule;
-import io.trivet.node.settings.Setting;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.HostPort;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,29 +18,29 @@ import java.util.List;
  * @param evictAfter how long a process may be silent before the others drop its event bus addresses
  */
 public record ClusterSettings(
-        String name, String host, int port, List<Endpoint> members, int busPort, Duration evictAfter) {
-    private static final Kind<Duration> EVICTION = Kinds.DURATION.where(
+        String name, String host, int port, List<HostPort> members, int busPort, Duration evictAfter) {
+    private static final SettingType<Duration> EVICTION = SettingType.DURATION.where(
             time -> time.toSeconds() >= 5 && time.toSeconds() <= 60 && time.toMillisPart() == 0,
-            "of whole seconds, from 5s to 60s");
+            "a duration from 5s to 60s, in whole seconds");
 
-    private static final Setting<String> CLUSTER_NAME =
-            Setting.of("CLUSTER_NAME", Kinds.NAME, "trivet", "Only nodes with the same cluster name join each other.");
+    private static final Setting<String> CLUSTER_NAME = Setting.of(
+            "CLUSTER_NAME", SettingType.NAME, "trivet", "Only nodes with the same cluster name join each other.");
     private static final Setting<String> CLUSTER_HOST = Setting.of(
             "CLUSTER_HOST",
-            Kinds.TEXT,
+            SettingType.TEXT,
             "127.0.0.1",
             "The address at which this node listens for other nodes. It is also announced to" + " them.");
-    private static final Setting<Integer> CLUSTER_PORT =
-            Setting.of("CLUSTER_PORT", Kinds.PORT, "5701", "The port on which nodes find each other (Hazelcast).");
-    private static final Setting<List<Endpoint>> SEED_NODES = Setting.of(
+    private static final Setting<Integer> CLUSTER_PORT = Setting.of(
+            "CLUSTER_PORT", SettingType.PORT, "5701", "The port on which nodes find each other (Hazelcast).");
+    private static final Setting<List<HostPort>> SEED_NODES = Setting.of(
             "SEED_NODES",
-            Kinds.listOf(Kinds.ENDPOINT),
+            SettingType.listOf(SettingType.HOST_PORT),
             "127.0.0.1:5701",
             "The nodes to contact first, each with its `CLUSTER_PORT`. List all controllers and a"
                     + " few workers. A host name stands for all its addresses.");
     private static final Setting<Integer> BUS_PORT = Setting.of(
             "BUS_PORT",
-            Kinds.PORT_OR_ANY,
+            SettingType.PORT_OR_ANY,
             "0",
             "The port for messages between nodes (the event bus). Set it if a firewall needs a" + " fixed port.");
     private static final Setting<Duration> EVICT_AFTER = Setting.of(
@@ -52,14 +50,14 @@ public record ClusterSettings(
             "A node that is silent for this long must join the cluster again. Raise it only on"
                     + " machines that stall. Use the same value on all nodes.");
 
-    private static final Rule HOST_IS_ONE = new Rule(
+    private static final SettingGroup.Rule HOST_IS_ONE = new SettingGroup.Rule(
             List.of(CLUSTER_HOST),
             settings -> !List.of("0.0.0.0", "::", "[::]").contains(settings.get(CLUSTER_HOST)),
-            "CLUSTER_HOST is told to the other members, so it has to be one address that they can reach.");
-    private static final Rule PORTS_DIFFER = new Rule(
+            "CLUSTER_HOST cannot be a wildcard address. Use an address that other nodes can reach.");
+    private static final SettingGroup.Rule PORTS_DIFFER = new SettingGroup.Rule(
             List.of(CLUSTER_PORT, BUS_PORT),
             settings -> !settings.get(CLUSTER_PORT).equals(settings.get(BUS_PORT)),
-            "CLUSTER_PORT and BUS_PORT are the same: they are two listeners and need two ports.");
+            "CLUSTER_PORT and BUS_PORT are the same. Use two different ports.");
 
     public static final SettingGroup GROUP = new SettingGroup(
             "Cluster",

@@ -1,7 +1,7 @@
 package io.trivet.node.cluster;
 
 import com.hazelcast.internal.nio.Protocols;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -24,7 +24,7 @@ final class Greeting {
     private Greeting() {}
 
     /** Waits up to {@code limit} milliseconds until every node that accepts a connection has answered. */
-    static void awaitAnswers(List<Endpoint> nodes, int limit) {
+    static void awaitAnswers(List<HostPort> nodes, int limit) {
         greet(nodes, CONNECT_LIMIT, limit);
     }
 
@@ -33,12 +33,12 @@ final class Greeting {
      *
      * @param limit milliseconds for the connection, and again for the answer
      */
-    static List<Endpoint> withoutTheSilent(List<Endpoint> members, int limit) {
+    static List<HostPort> withoutTheSilent(List<HostPort> members, int limit) {
         return greet(members, limit, limit);
     }
 
-    private static List<Endpoint> greet(List<Endpoint> members, int connectLimit, int limit) {
-        List<CompletableFuture<Optional<Endpoint>>> greeted = members.stream()
+    private static List<HostPort> greet(List<HostPort> members, int connectLimit, int limit) {
+        List<CompletableFuture<Optional<HostPort>>> greeted = members.stream()
                 .map(member -> CompletableFuture.supplyAsync(
                         () -> Optional.of(member).filter(each -> !isSilent(each, connectLimit, limit)),
                         Greeting::onAThread))
@@ -53,7 +53,7 @@ final class Greeting {
         thread.start();
     }
 
-    private static boolean isSilent(Endpoint member, int connectLimit, int limit) {
+    private static boolean isSilent(HostPort member, int connectLimit, int limit) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(member.host(), member.port()), connectLimit);
             socket.setSoTimeout(limit);

@@ -3,7 +3,7 @@ package io.trivet.node.cluster;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -45,7 +45,7 @@ final class Joining {
     private final BorrowedTransport transport;
 
     /** Whom the last session has met. SEED_NODES may reach none of them: then it was they who found this process. */
-    private List<Endpoint> met = List.of();
+    private List<HostPort> met = List.of();
 
     /** Only the first attempt waits. A frozen node looks like a starting node, and must not delay every rejoin. */
     private int startupWait = STARTUP_WAIT;
@@ -94,7 +94,7 @@ final class Joining {
         }
     }
 
-    private static boolean isElsewhere(Endpoint member) {
+    private static boolean isElsewhere(HostPort member) {
         try {
             return !OwnAddress.of(member.host()).isOnlyHere();
         } catch (UnknownHostException e) {

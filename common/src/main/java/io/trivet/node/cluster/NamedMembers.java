@@ -1,7 +1,7 @@
 package io.trivet.node.cluster;
 
 import com.hazelcast.config.TcpIpConfig;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -29,7 +29,7 @@ final class NamedMembers extends TcpIpConfig {
     /** For so long whom the last session has met is asked too. Hazelcast itself remembers those that it has joined. */
     private static final long ACQUAINTED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final List<Endpoint> names;
+    private final List<HostPort> names;
     private final JoinAttempt attempt;
     private final long begun = System.nanoTime();
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
@@ -39,7 +39,7 @@ final class NamedMembers extends TcpIpConfig {
      * To found a cluster, Hazelcast wants the consent of everybody who takes a connection; and that a frozen process
      * does, but it never answers. So after an attempt that failed whoever is silent is left out, for as long as it is.
      */
-    NamedMembers(List<Endpoint> names, JoinAttempt attempt) {
+    NamedMembers(List<HostPort> names, JoinAttempt attempt) {
         this.names = names;
         this.attempt = attempt;
     }
@@ -47,14 +47,14 @@ final class NamedMembers extends TcpIpConfig {
     /** On threads of Hazelcast that may wait for a name server, and for whoever is greeted. */
     @Override
     public List<String> getMembers() {
-        List<Endpoint> met = System.nanoTime() - begun < ACQUAINTED_NANOS ? attempt.met() : List.of();
-        List<Endpoint> all = Stream.concat(names.stream(), met.stream())
+        List<HostPort> met = System.nanoTime() - begun < ACQUAINTED_NANOS ? attempt.met() : List.of();
+        List<HostPort> all = Stream.concat(names.stream(), met.stream())
                 .flatMap(this::addresses)
                 .distinct()
                 .toList();
         awaitStartingNodes(all);
-        List<Endpoint> asked = attempt.again() ? Greeting.withoutTheSilent(all, PATIENCE) : all;
-        return asked.stream().map(Endpoint::toString).toList();
+        List<HostPort> asked = attempt.again() ? Greeting.withoutTheSilent(all, PATIENCE) : all;
+        return asked.stream().map(HostPort::toString).toList();
     }
 
     /**
@@ -62,17 +62,17 @@ final class NamedMembers extends TcpIpConfig {
      * s, but its sender waits 10 s for the answer and rejects all other claims meanwhile. This node already answers
      * when Hazelcast asks for the seed nodes, so two nodes never wait for each other.
      */
-    private void awaitStartingNodes(List<Endpoint> seeds) {
+    private void awaitStartingNodes(List<HostPort> seeds) {
         if (attempt.startupWait() > 0 && !waited.getAndSet(true)) {
             Greeting.awaitAnswers(seeds, attempt.startupWait());
         }
     }
 
-    private Stream<Endpoint> addresses(Endpoint name) {
+    private Stream<HostPort> addresses(HostPort name) {
         try {
             InetAddress[] found = InetAddress.getAllByName(name.host());
             unknown.remove(name.host());
-            return Arrays.stream(found).map(address -> new Endpoint(text(address), name.port()));
+            return Arrays.stream(found).map(address -> new HostPort(text(address), name.port()));
         } catch (UnknownHostException away) {
             // Nobody is there yet, or the name server is away: either may end. Said once, not at every look.
             if (unknown.add(name.host())) {

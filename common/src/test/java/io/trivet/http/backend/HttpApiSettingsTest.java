@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.node.NodeSettings;
-import io.trivet.node.settings.BadSettings;
-import io.trivet.node.settings.Configuration;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.InvalidSettingsException;
+import io.trivet.settings.SettingGroup;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,9 +58,9 @@ class HttpApiSettingsTest {
 
     @Test
     void whatDoesNotFitTogetherStopsTheStart() {
-        assertThrows(BadSettings.class, () -> read(Map.of("TRIVET_MAX_BATCH_SIZE", "512KiB")));
-        assertThrows(BadSettings.class, () -> read(Map.of("TRIVET_MAX_REQUEST_BYTES", "1MiB")));
-        assertThrows(BadSettings.class, () -> read(Map.of("TRIVET_REQUEST_TIMEOUT", "1m")));
-        assertThrows(BadSettings.class, () -> read(Map.of("TRIVET_IDLE_TIMEOUT", "30s")));
+        assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_MAX_BATCH_SIZE", "512KiB")));
+        assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_MAX_REQUEST_BYTES", "1MiB")));
+        assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_REQUEST_TIMEOUT", "1m")));
+        assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_IDLE_TIMEOUT", "30s")));
     }
 }

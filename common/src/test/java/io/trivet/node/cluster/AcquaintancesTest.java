@@ -3,7 +3,7 @@ package io.trivet.node.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.hazelcast.cluster.Address;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 final class AcquaintancesTest {
     private static final long NOW = 1_800_000_000_000L;
 
-    private static List<Endpoint> met(long at) throws UnknownHostException {
+    private static List<HostPort> met(long at) throws UnknownHostException {
         return Acquaintances.lately(Map.of(new Address("192.0.2.5", 5701), at), NOW);
     }
 
     @Test
     void whoIsThereOrWasHeardOfLatelyIsAskedAgain() throws UnknownHostException {
-        List<Endpoint> known = List.of(new Endpoint("192.0.2.5", 5701));
+        List<HostPort> known = List.of(new HostPort("192.0.2.5", 5701));
         assertEquals(known, met(Long.MAX_VALUE));
         assertEquals(known, met(NOW - 60_000));
     }

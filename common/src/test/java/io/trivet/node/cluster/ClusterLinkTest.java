@@ -14,7 +14,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.multimap.MultiMap;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -40,7 +40,7 @@ final class ClusterLinkTest {
     private static final Buffer HELLO = Buffer.buffer("hello");
 
     private final List<ClusterLink> links = new ArrayList<>();
-    private final List<Endpoint> members = new ArrayList<>();
+    private final List<HostPort> members = new ArrayList<>();
     private Vertx local;
 
     /** What happened to one of the links. */
@@ -73,8 +73,8 @@ final class ClusterLinkTest {
     @BeforeEach
     void choosePorts() throws IOException {
         local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-        members.add(new Endpoint("127.0.0.1", FreePort.choose()));
-        members.add(new Endpoint("127.0.0.1", FreePort.choose()));
+        members.add(new HostPort("127.0.0.1", FreePort.choose()));
+        members.add(new HostPort("127.0.0.1", FreePort.choose()));
     }
 
     @AfterEach

@@ -3,7 +3,7 @@ package io.trivet.node.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -55,7 +55,7 @@ class ClusterPortsTest {
         do {
             busPort = FreePort.choose();
         } while (busPort == clusterPort);
-        List<Endpoint> seeds = List.of(new Endpoint("127.0.0.1", clusterPort));
+        List<HostPort> seeds = List.of(new HostPort("127.0.0.1", clusterPort));
         link = new ClusterLink(
                 "n",
                 new ClusterSettings("ports", "127.0.0.1", clusterPort, seeds, busPort, Duration.ofSeconds(5)),

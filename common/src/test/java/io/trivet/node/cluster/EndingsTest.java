@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** Three members of Hazelcast, the first of which watches the others. */
 @Timeout(60)
 final class EndingsTest {
-    private final List<Endpoint> endpoints = new ArrayList<>();
+    private final List<HostPort> endpoints = new ArrayList<>();
     private final List<HazelcastInstance> members = new ArrayList<>();
     private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
     private Vertx vertx;
@@ -29,7 +29,7 @@ final class EndingsTest {
     @BeforeEach
     void startThree() throws Exception {
         for (int i = 0; i < 3; i++) {
-            endpoints.add(new Endpoint("127.0.0.1", FreePort.choose()));
+            endpoints.add(new HostPort("127.0.0.1", FreePort.choose()));
         }
         for (int i = 0; i < 3; i++) {
             members.add(start(i));

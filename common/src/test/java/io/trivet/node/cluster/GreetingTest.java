@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 final class GreetingTest {
     private static final JoinAttempt LONG_STARTUP_WAIT = new JoinAttempt(false, List.of(), 70_000);
 
-    private static Endpoint at(int port) {
-        return new Endpoint("127.0.0.1", port);
+    private static HostPort at(int port) {
+        return new HostPort("127.0.0.1", port);
     }
 
     /** As the system of a frozen process does: whoever connects is taken, and nobody ever looks at it. */
@@ -32,9 +32,9 @@ final class GreetingTest {
 
     @Test
     void whoTakesConnectionsAndSaysNothingIsLeftOut() throws IOException {
-        Endpoint nobody = at(FreePort.choose());
+        HostPort nobody = at(FreePort.choose());
         try (ServerSocket frozen = frozen()) {
-            List<Endpoint> all = List.of(at(frozen.getLocalPort()), nobody);
+            List<HostPort> all = List.of(at(frozen.getLocalPort()), nobody);
             assertEquals(List.of(nobody), Greeting.withoutTheSilent(all, 100));
         }
     }
@@ -42,7 +42,7 @@ final class GreetingTest {
     @Test
     void onlyTheFirstAttemptAsksWhoIsFrozen() throws IOException {
         try (ServerSocket frozen = frozen()) {
-            Endpoint member = at(frozen.getLocalPort());
+            HostPort member = at(frozen.getLocalPort());
             assertEquals(List.of(member.toString()), new NamedMembers(List.of(member), JoinAttempt.FIRST).getMembers());
             assertEquals(
                     List.of(), new NamedMembers(List.of(member), new JoinAttempt(true, List.of(), 0)).getMembers());
@@ -53,7 +53,7 @@ final class GreetingTest {
     void joiningWaitsOnceForASeedNodeThatIsStillStarting() throws Exception {
         try (ServerSocket starting = frozen()) {
             starting.setSoTimeout(30_000);
-            Endpoint seed = at(starting.getLocalPort());
+            HostPort seed = at(starting.getLocalPort());
             NamedMembers seeds = new NamedMembers(List.of(seed), LONG_STARTUP_WAIT);
             CompletableFuture<List<String>> found = CompletableFuture.supplyAsync(seeds::getMembers);
             try (Socket greeting = starting.accept()) {
@@ -69,7 +69,7 @@ final class GreetingTest {
     /** The node is its own seed node here, so it would time out if it waited before it could answer. */
     @Test
     void aMemberOfHazelcastAnswers() throws IOException {
-        Endpoint self = at(FreePort.choose());
+        HostPort self = at(FreePort.choose());
         ClusterSettings settings =
                 new ClusterSettings("test", self.host(), self.port(), List.of(self), 0, Duration.ofSeconds(5));
         HazelcastInstance member = Hazelcast.newHazelcastInstance(

@@ -3,7 +3,7 @@ package io.trivet.node.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,8 +159,8 @@ final class NamedMembersTest {
 
     @Test
     void namesThatDoNotResolveAreLeftOutAndNumbersAreTaken() {
-        List<Endpoint> names =
-                List.of(new Endpoint("no-such-name.invalid", 1), new Endpoint("127.0.0.1", 2), new Endpoint("::1", 3));
+        List<HostPort> names =
+                List.of(new HostPort("no-such-name.invalid", 1), new HostPort("127.0.0.1", 2), new HostPort("::1", 3));
         List<String> found = new NamedMembers(names, JoinAttempt.FIRST).getMembers();
         assertEquals(List.of("127.0.0.1:2", "[0:0:0:0:0:0:0:1]:3"), found);
     }

@@ -1,6 +1,6 @@
 package io.trivet.node.cluster;
 
-import io.trivet.node.settings.Endpoint;
+import io.trivet.settings.HostPort;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.BufferedReader;
@@ -22,8 +22,8 @@ public final class TestProcess {
     static final String TOLD = "@ ";
 
     public static void main(String[] args) throws IOException {
-        Endpoint self = endpoint(args[1]);
-        List<Endpoint> members =
+        HostPort self = endpoint(args[1]);
+        List<HostPort> members =
                 Arrays.stream(args[2].split(",")).map(TestProcess::endpoint).toList();
         ClusterSettings settings =
                 new ClusterSettings("test", self.host(), self.port(), members, 0, Duration.ofSeconds(5));
@@ -34,9 +34,9 @@ public final class TestProcess {
         Runtime.getRuntime().halt(0);
     }
 
-    private static Endpoint endpoint(String text) {
+    private static HostPort endpoint(String text) {
         int colon = text.lastIndexOf(':');
-        return new Endpoint(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+        return new HostPort(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
     }
 
     /** Of processor time that Hazelcast's threads for its connections have used. */

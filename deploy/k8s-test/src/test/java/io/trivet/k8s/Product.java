@@ -3,7 +3,7 @@ package io.trivet.k8s;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.trivet.controller.ControllerVerticle;
-import io.trivet.node.settings.SettingGroup;
+import io.trivet.settings.SettingGroup;
 import io.trivet.worker.WorkerVerticle;
 import java.io.IOException;
 import java.io.InputStream;

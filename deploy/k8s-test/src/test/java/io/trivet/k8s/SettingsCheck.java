@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.trivet.node.settings.BadSettings;
-import io.trivet.node.settings.Configuration;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class SettingsCheck implements Check {
             Map<String, String> environment = environment(all, workload);
             try {
                 Configuration.read(new JsonObject(), environment, Product.settings(workload.name()));
-            } catch (BadSettings bad) {
+            } catch (InvalidSettingsException bad) {
                 bad.problems().forEach(problem -> problems.unless(false, "%s: %s", workload.name(), problem));
             }
             port(workload, "http", environment.getOrDefault("TRIVET_HTTP_PORT", "8000"), problems);

@@ -12,7 +12,7 @@ final class Clocks {
     private Clocks() {}
 
     /** All that the number does not say. A local count of zero is not the same as none. */
-    static Optional<String> others(VectorClock clock) {
+    static Optional<String> otherClocksJson(VectorClock clock) {
         Map<String, Long> counts = clock.counts();
         boolean local = counts.size() == 1 && clock.count(VectorClock.LOCAL) > 0;
         if (counts.isEmpty() || local) {

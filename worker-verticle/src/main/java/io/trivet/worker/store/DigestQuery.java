@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The digests of a partition's buckets, one partition in a query. */
-final class DigestQuery implements Query<Integer, List<Long>> {
+final class DigestQuery implements FencedQuery<Integer, List<Long>> {
     @Override
     public String sql() {
         return FENCED + """
@@ -20,12 +20,12 @@ final class DigestQuery implements Query<Integer, List<Long>> {
     }
 
     @Override
-    public void parameters(List<Integer> questions, Tuple into) {
-        into.addValue(questions.get(0));
+    public void bind(List<Integer> requests, Tuple parameters) {
+        parameters.addValue(requests.get(0));
     }
 
     @Override
-    public List<List<Long>> answers(List<Integer> questions, RowSet<Row> found) {
+    public List<List<Long>> results(List<Integer> requests, RowSet<Row> found) {
         Long[] buckets = new Long[RowDigest.BUCKETS];
         Arrays.fill(buckets, 0L);
         for (Row row : found) {

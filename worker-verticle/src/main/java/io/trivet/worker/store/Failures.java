@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.worker.store.StoreFailure.Kind;
+import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.VertxException;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgException;
@@ -22,66 +22,69 @@ final class Failures {
 
     private Failures() {}
 
-    static StoreFailure of(Throwable cause) {
-        if (cause instanceof StoreFailure failure) {
+    static StoreException from(Throwable cause) {
+        if (cause instanceof StoreException failure) {
             return failure;
         }
         if (cause instanceof PgException error) {
-            return of(error);
+            return from(error);
         }
         if (cause instanceof RuntimeException && !(cause instanceof VertxException)) {
-            return new StoreFailure(Kind.REFUSED, "what PostgreSQL answered makes no sense: " + cause, cause);
+            return new StoreException(
+                    Kind.STATEMENT_FAILED, "what PostgreSQL answered makes no sense: " + cause, cause);
         }
-        return new StoreFailure(Kind.AWAY, "PostgreSQL cannot be reached: " + why(cause), cause);
+        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL cannot be reached: " + describe(cause), cause);
     }
 
-    private static StoreFailure of(PgException error) {
+    private static StoreException from(PgException error) {
         String state = String.valueOf(error.getSqlState());
         if (state.equals(LOCK_TIMEOUT)) {
-            return new StoreFailure(Kind.AWAY, "another session holds a lock in this database and does not end", error);
+            return new StoreException(
+                    Kind.UNAVAILABLE, "another session holds a lock in this database and does not end", error);
         }
         if (state.equals(DISK_FULL)) {
-            return new StoreFailure(Kind.REFUSED, "PostgreSQL's disk is full: " + error.getErrorMessage(), error);
+            return new StoreException(
+                    Kind.STATEMENT_FAILED, "PostgreSQL's disk is full: " + error.getErrorMessage(), error);
         }
         if (DAMAGE.contains(state)) {
-            return new StoreFailure(
+            return new StoreException(
                     Kind.DAMAGED, "its database is damaged: " + error.getErrorMessage() + " (" + state + ")", error);
         }
-        String sentence = "PostgreSQL says: " + error.getErrorMessage() + " (" + state + ")";
+        String message = "PostgreSQL says: " + error.getErrorMessage() + " (" + state + ")";
         if (state.equals(DISK_ERROR)) {
-            return new StoreFailure(Kind.UNREADABLE, sentence, error);
+            return new StoreException(Kind.DISK_ERROR, message, error);
         }
-        boolean away = state.startsWith(CONNECTION) || state.startsWith(SHUTDOWN);
-        return new StoreFailure(away ? Kind.AWAY : Kind.REFUSED, sentence, error);
+        boolean unavailable = state.startsWith(CONNECTION) || state.startsWith(SHUTDOWN);
+        return new StoreException(unavailable ? Kind.UNAVAILABLE : Kind.STATEMENT_FAILED, message, error);
     }
 
-    private static String why(Throwable cause) {
+    private static String describe(Throwable cause) {
         return cause instanceof TimeoutException ? "it does not answer" : String.valueOf(cause.getMessage());
     }
 
-    static StoreFailure unreachable(PgConnectOptions server, Throwable cause) {
-        StoreFailure failure = of(cause);
-        String why = cause instanceof PgException ? failure.getMessage() : why(cause);
+    static StoreException unreachable(PgConnectOptions server, Throwable cause) {
+        StoreException failure = from(cause);
+        String why = cause instanceof PgException ? failure.getMessage() : describe(cause);
         String where = server.getHost() + ":" + server.getPort() + "/" + server.getDatabase();
         // It may be a library's, and come back with its package.
         boolean mayComeBack = cause instanceof PgException error && FILE_MISSING.equals(error.getSqlState());
-        Kind kind = mayComeBack ? Kind.AWAY : failure.kind();
-        return new StoreFailure(kind, "cannot connect to " + where + ": " + why, cause);
+        Kind kind = mayComeBack ? Kind.UNAVAILABLE : failure.kind();
+        return new StoreException(kind, "cannot connect to " + where + ": " + why, cause);
     }
 
-    static StoreFailure silent(long seconds) {
-        return new StoreFailure(Kind.AWAY, "PostgreSQL has not answered for " + seconds + " s");
+    static StoreException timedOut(long seconds) {
+        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL has not answered for " + seconds + " s");
     }
 
-    static StoreFailure closed() {
-        return new StoreFailure(Kind.AWAY, "the connection to PostgreSQL was closed");
+    static StoreException closed() {
+        return new StoreException(Kind.UNAVAILABLE, "the connection to PostgreSQL was closed");
     }
 
-    static StoreFailure fenced() {
-        return new StoreFailure(Kind.FENCED, "another connection has taken this lane over");
+    static StoreException fenced() {
+        return new StoreException(Kind.FENCED, "another connection has taken this lane over");
     }
 
-    static StoreFailure outOfOrder() {
-        return new StoreFailure(Kind.REFUSED, "PostgreSQL has answered in another order than it was asked");
+    static StoreException outOfOrder() {
+        return new StoreException(Kind.STATEMENT_FAILED, "PostgreSQL has answered in another order than it was asked");
     }
 }

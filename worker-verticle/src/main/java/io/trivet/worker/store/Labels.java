@@ -2,31 +2,31 @@ package io.trivet.worker.store;
 
 /** What our sessions call themselves in the server, so that a successor finds those it has to end. */
 final class Labels {
-    private static final String ALL = "trivet ";
+    private static final String LABEL_PREFIX = "trivet ";
 
-    static final String ANCHOR = ALL + "anchor";
+    static final String LOCK_LABEL = LABEL_PREFIX + "anchor";
 
     private Labels() {}
 
-    static String commits(int lane) {
-        return lane(lane) + "commits";
+    static String commitLabel(int lane) {
+        return lanePrefix(lane) + "commits";
     }
 
-    static String reads(int lane) {
-        return lane(lane) + "reads";
+    static String readLabel(int lane) {
+        return lanePrefix(lane) + "reads";
     }
 
-    static String scans(int lane) {
-        return lane(lane) + "scans";
+    static String scanLabel(int lane) {
+        return lanePrefix(lane) + "scans";
     }
 
     /** What all sessions of a lane begin with. */
-    static String lane(int lane) {
-        return ALL + "lane " + lane + " ";
+    static String lanePrefix(int lane) {
+        return LABEL_PREFIX + "lane " + lane + " ";
     }
 
     /** What all sessions of a worker begin with. */
     static String worker() {
-        return ALL;
+        return LABEL_PREFIX;
     }
 }

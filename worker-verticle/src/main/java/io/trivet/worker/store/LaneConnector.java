@@ -25,20 +25,24 @@ import java.util.concurrent.TimeUnit;
 final class LaneConnector {
     private static final String RAISE = "update fences set fence = fence + 1 where lane = $1 returning fence, beat";
 
-    static final List<String> OF_COMMITS =
-            List.of(UpsertSql.OF_ROWS, UpsertSql.OF_ALL, Removals.SQL, Sweep.SQL, Remember.SQL);
+    static final List<String> COMMIT_STATEMENTS = List.of(
+            UpsertSql.ROWS_SQL,
+            UpsertSql.ROWS_AND_STATES_SQL,
+            DeleteStatement.SQL,
+            DroppedRowCleanup.DeletePage.SQL,
+            LastSeenStatement.SQL);
 
     /** A server that vanished answers no more, and nothing else would tell: whoever wants the lane tries again. */
-    private static final long LIMIT_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
-    private final Access access;
+    private final StoreContext context;
     private final int lane;
     private final DatabaseLineage known;
     private final List<PgConnection> opened = new ArrayList<>();
-    private boolean givenUp;
+    private boolean aborted;
 
-    LaneConnector(Access access, int lane, DatabaseLineage known) {
-        this.access = access;
+    LaneConnector(StoreContext context, int lane, DatabaseLineage known) {
+        this.context = context;
         this.lane = lane;
         this.known = known;
     }
@@ -46,66 +50,70 @@ final class LaneConnector {
     /** All that a store is made of. */
     record Connected(
             Fence fence,
-            DatabaseLineage found,
+            DatabaseLineage lineage,
             List<PgConnection> connections,
             Map<String, PreparedStatement> commits,
-            Map<String, PreparedStatement> rows,
+            Map<String, PreparedStatement> reads,
             Map<String, PreparedStatement> scans,
-            Map<Integer, Partitions.Memory> memories) {}
+            Map<Integer, AcceptorStateTable.PartitionState> acceptorStates) {}
 
     Future<Connected> connect() {
-        return open(Labels.commits(lane), access.settings().inFlight())
+        return open(Labels.commitLabel(lane), context.settings().maxInFlight())
                 .compose(this::connect)
-                .timeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .recover(cause -> {
-                    givenUp = true;
-                    opened.forEach(Connections::close);
-                    return Future.failedFuture(Failures.of(cause));
+                    aborted = true;
+                    opened.forEach(PostgresConnections::close);
+                    return Future.failedFuture(Failures.from(cause));
                 });
     }
 
     private Future<Connected> connect(PgConnection commits) {
-        return ServerCheck.check(commits, access.settings().trustsUnsafeServer())
-                .compose(checked -> LifeQuery.own(commits, known))
-                .compose(own -> Predecessors.end(commits, Labels.lane(lane)))
-                .compose(ended -> Room.ensure(commits))
+        return PostgresServerCheck.requireDurability(commits, context.settings().allowDataLoss())
+                .compose(checked -> LineageQuery.requireSameDatabase(commits, known))
+                .compose(own -> SessionTakeover.terminateSessions(commits, Labels.lanePrefix(lane)))
+                .compose(ended -> Room.requireDiskSpace(commits))
                 .compose(room -> raise(commits))
-                .compose(fence -> LifeQuery.own(commits, known).compose(found -> prepare(commits, fence, found)));
+                .compose(fence -> LineageQuery.requireSameDatabase(commits, known)
+                        .compose(lineage -> prepare(commits, fence, lineage)));
     }
 
     private Future<Fence> raise(PgConnection commits) {
-        return commits.preparedQuery(RAISE).execute(Tuple.of(lane)).map(found -> {
-            if (found.size() == 0) {
-                throw new StoreFailure(StoreFailure.Kind.NOT_OURS, "its database knows no lane " + lane);
+        return commits.preparedQuery(RAISE).execute(Tuple.of(lane)).map(lineage -> {
+            if (lineage.size() == 0) {
+                throw new StoreException(StoreException.Kind.NOT_OURS, "its database knows no lane " + lane);
             }
-            Row row = found.iterator().next();
+            Row row = lineage.iterator().next();
             return new Fence(lane, row.getLong("fence"), row.getLong("beat"));
         });
     }
 
-    private Future<Connected> prepare(PgConnection commits, Fence fence, DatabaseLineage found) {
-        Future<Map<String, PreparedStatement>> forCommits = Connections.prepare(commits, OF_COMMITS);
-        Future<Map<String, PreparedStatement>> forRows = open(Labels.reads(lane), Queries.OF_ROWS.size())
-                .compose(connection -> Connections.prepare(connection, Queries.OF_ROWS));
-        Future<Map<String, PreparedStatement>> forScans = open(Labels.scans(lane), Queries.OF_SCANS.size())
-                .compose(connection -> Connections.prepare(connection, Queries.OF_SCANS));
-        return Future.join(forCommits, forRows, forScans)
-                .compose(all -> new Asker(forScans.result(), fence).ask(new RecoverQuery(), List.of(FenceQuery.ASKED)))
-                .map(memories -> new Connected(
+    private Future<Connected> prepare(PgConnection commits, Fence fence, DatabaseLineage lineage) {
+        Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
+        Future<Map<String, PreparedStatement>> forReads = open(
+                        Labels.readLabel(lane), StoreQueries.READ_STATEMENTS.size())
+                .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.READ_STATEMENTS));
+        Future<Map<String, PreparedStatement>> forScans = open(
+                        Labels.scanLabel(lane), StoreQueries.SCAN_STATEMENTS.size())
+                .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.SCAN_STATEMENTS));
+        return Future.join(forCommits, forReads, forScans)
+                .compose(all -> new FencedQuery.Executor(forScans.result(), fence)
+                        .execute(new AcceptorStateTable.LoadQuery(), List.of(Fence.Check.ASKED)))
+                .map(acceptorStates -> new Connected(
                         fence,
-                        found,
+                        lineage,
                         List.copyOf(opened),
                         forCommits.result(),
-                        forRows.result(),
+                        forReads.result(),
                         forScans.result(),
-                        memories.get(0)));
+                        acceptorStates.get(0)));
     }
 
     private Future<PgConnection> open(String label, int pipelined) {
-        return Connections.open(access, label, pipelined).onSuccess(connection -> {
+        return PostgresConnections.open(context, label, pipelined).onSuccess(connection -> {
             opened.add(connection);
-            if (givenUp) {
-                Connections.close(connection);
+            if (aborted) {
+                PostgresConnections.close(connection);
             }
         });
     }

@@ -15,22 +15,22 @@ import java.util.Optional;
  * Keys with values, in key order over several partitions: one page in a query. Tombstones, floors and what has expired
  * are not on it.
  */
-final class ListQuery implements Query<ListQuery.Wanted, Listed> {
+final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.ListPage> {
     /** Above every key: keys have at most 1,024 bytes. */
     private static final byte[] END = end();
 
-    /** @param bytes of values after which a page ends, if values are wanted */
-    record Wanted(
+    /** @param maxBytes of values after which a page ends, if values are wanted */
+    record Request(
             List<Integer> partitions,
             Bytes prefix,
             Bytes after,
             int limit,
-            boolean values,
-            long bytes,
-            long wallClock) {}
+            boolean withValues,
+            long maxBytes,
+            long expiryCutoff) {}
 
     private static byte[] end() {
-        byte[] end = new byte[PostgresStore.LONGEST_KEY + 1];
+        byte[] end = new byte[PostgresStore.MAX_KEY_BYTES + 1];
         Arrays.fill(end, (byte) 0xFF);
         return end;
     }
@@ -59,56 +59,57 @@ final class ListQuery implements Query<ListQuery.Wanted, Listed> {
     }
 
     @Override
-    public void parameters(List<Wanted> questions, Tuple into) {
-        Wanted wanted = questions.get(0);
-        byte[] from = PageQuery.from(wanted.after);
-        byte[] prefix = wanted.prefix.array();
-        into.addValue(wanted.partitions.toArray(Integer[]::new))
+    public void bind(List<Request> requests, Tuple parameters) {
+        Request request = requests.get(0);
+        byte[] from = KeyPageQuery.successor(request.after);
+        byte[] prefix = request.prefix.array();
+        parameters
+                .addValue(request.partitions.toArray(Integer[]::new))
                 .addValue(Buffer.buffer(Arrays.compareUnsigned(from, prefix) > 0 ? from : prefix))
-                .addValue(Buffer.buffer(behind(prefix)))
-                .addValue(wanted.limit + 1L)
-                .addValue(wanted.wallClock)
-                .addValue(wanted.values)
-                .addValue(wanted.bytes);
+                .addValue(Buffer.buffer(prefixEnd(prefix)))
+                .addValue(request.limit + 1L)
+                .addValue(request.expiryCutoff)
+                .addValue(request.withValues)
+                .addValue(request.maxBytes);
     }
 
     /** The first key behind all that have this prefix. */
-    static byte[] behind(byte[] prefix) {
+    static byte[] prefixEnd(byte[] prefix) {
         for (int last = prefix.length - 1; last >= 0; last--) {
             if (prefix[last] != (byte) 0xFF) {
-                byte[] behind = Arrays.copyOf(prefix, last + 1);
-                behind[last]++;
-                return behind;
+                byte[] prefixEnd = Arrays.copyOf(prefix, last + 1);
+                prefixEnd[last]++;
+                return prefixEnd;
             }
         }
         return END.clone();
     }
 
     @Override
-    public List<Listed> answers(List<Wanted> questions, RowSet<Row> found) {
-        Wanted wanted = questions.get(0);
+    public List<PostgresStore.ListPage> results(List<Request> requests, RowSet<Row> found) {
+        Request request = requests.get(0);
         List<Response.Item> items = new ArrayList<>(found.size());
         for (Row row : found) {
             if (row.getValue(0) == null) {
                 break;
             }
-            boolean full = wanted.values && row.getLong("bytes_before") >= wanted.bytes;
-            if (full || items.size() == wanted.limit) {
-                return List.of(new Listed(items, true));
+            boolean full = request.withValues && row.getLong("bytes_before") >= request.maxBytes;
+            if (full || items.size() == request.limit) {
+                return List.of(new PostgresStore.ListPage(items, true));
             }
-            items.add(item(row, wanted.values));
+            items.add(item(row, request.withValues));
         }
-        return List.of(new Listed(items, false));
+        return List.of(new PostgresStore.ListPage(items, false));
     }
 
     private static Response.Item item(Row row, boolean withValue) {
         return new Response.Item(
-                Rows.bytes(row, 0),
-                Rows.stamp(row, 1),
+                RowColumns.bytes(row, 0),
+                RowColumns.stamp(row, 1),
                 row.getLong("version"),
-                Rows.expiry(row, 4),
+                RowColumns.expiry(row, 4),
                 row.getLong("written_at"),
-                Rows.text(row, 6),
+                RowColumns.text(row, 6),
                 row.getInteger("size"),
                 withValue ? Optional.of(Bytes.of(row.getBuffer("value").getBytes())) : Optional.empty());
     }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.bus.Response;
 import io.trivet.bus.Topics;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -21,38 +22,42 @@ import java.util.function.Supplier;
  */
 public final class PostgresStore implements ReplicaStorage {
     /** In bytes. A longer key might not fit into the index, and a row that cannot be stored would stop its lane. */
-    public static final int LONGEST_KEY = 1_024;
+    public static final int MAX_KEY_BYTES = 1_024;
 
-    private static final int LEAST_PAGE = 2;
-    private static final long LIST_BYTES = 1 << 20;
+    private static final int MIN_PAGE_SIZE = 2;
+    private static final long MAX_LIST_BYTES = 1 << 20;
     /** Milliseconds by which the clocks of two leaders may differ, generously. */
-    private static final long CLOCKS_APART = 60_000;
+    private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
-    private final Access access;
+    private final StoreContext context;
     private final int lane;
     private final int lanes;
-    private final DatabaseLineage found;
+    private final DatabaseLineage lineageAtConnect;
     private final List<PgConnection> connections;
     private final Fence fence;
-    private final Queries queries;
-    private final Pipeline pipeline;
-    private final Partitions partitions;
-    private final Sweeper sweeper;
-    private Optional<StoreFailure> failure = Optional.empty();
+    private final StoreQueries queries;
+    private final CommitPipeline pipeline;
+    private final AcceptorStateTable acceptorStates;
+    private final DroppedRowCleanup cleanup;
+    private Optional<StoreException> failure = Optional.empty();
 
-    private PostgresStore(Access access, int lane, int lanes, LaneConnector.Connected connected) {
-        this.access = access;
+    private PostgresStore(StoreContext context, int lane, int lanes, LaneConnector.Connected connected) {
+        this.context = context;
         this.lane = lane;
         this.lanes = lanes;
-        this.found = connected.found();
+        this.lineageAtConnect = connected.lineage();
         this.connections = connected.connections();
         this.fence = connected.fence();
-        this.queries = new Queries(connected.rows(), connected.scans(), fence, access, this::fail);
-        this.pipeline = new Pipeline(connected.commits(), fence, access, this::fail);
-        this.partitions = Partitions.of(connected.memories(), this::isOwn);
-        this.sweeper = new Sweeper(access.timing(), access.settings().sweepRows(), partitions.emptied(), pipeline::add);
+        this.queries = new StoreQueries(connected.reads(), connected.scans(), fence, context, this::fail);
+        this.pipeline = new CommitPipeline(connected.commits(), fence, context, this::fail);
+        this.acceptorStates = AcceptorStateTable.of(connected.acceptorStates(), this::isOwn);
+        this.cleanup = new DroppedRowCleanup(
+                context.scheduler(),
+                context.settings().cleanupRows(),
+                acceptorStates.clearedPartitions(),
+                pipeline::add);
         connections.forEach(connection -> connection.closeHandler(closed -> fail(Failures.closed())));
-        sweeper.start();
+        cleanup.start();
     }
 
     /**
@@ -62,26 +67,26 @@ public final class PostgresStore implements ReplicaStorage {
      * @param lanes of this process: partition {@code p} is of lane {@code p mod lanes}, and -1 of lane 0
      * @param known this process' own start, with the highest beat that it has told anybody
      */
-    public static Future<PostgresStore> connect(Access access, int lane, int lanes, DatabaseLineage known) {
-        return new LaneConnector(access, lane, known)
+    public static Future<PostgresStore> connect(StoreContext context, int lane, int lanes, DatabaseLineage known) {
+        return new LaneConnector(context, lane, known)
                 .connect()
-                .map(connected -> new PostgresStore(access, lane, lanes, connected));
+                .map(connected -> new PostgresStore(context, lane, lanes, connected));
     }
 
     // ---------------------------------------------------------------- facts
 
     /** How far the database had lived when this store had taken its fence. */
-    public DatabaseLineage found() {
-        return found;
+    public DatabaseLineage lineageAtConnect() {
+        return lineageAtConnect;
     }
 
     /** This lane's beat as of the last statement that has committed: it may be told to others. */
-    public long beat() {
-        return fence.reached();
+    public long commitCount() {
+        return fence.commitCount();
     }
 
-    public StoreFigures figures() {
-        return pipeline.figures();
+    public Stats stats() {
+        return pipeline.stats();
     }
 
     // ---------------------------------------------------------------- what changes something
@@ -90,44 +95,45 @@ public final class PostgresStore implements ReplicaStorage {
     public Future<CommitResult> commit(Write write) {
         requireOwn(write.partition());
         requireStorable(write);
-        return alive(() -> write.removal().isPresent() ? remove(write) : upsert(write));
+        return unlessFailed(() -> write.removal().isPresent() ? remove(write) : upsert(write));
     }
 
     private Future<CommitResult> upsert(Write write) {
-        Optional<Upserts> open = pipeline.last()
-                .filter(Upserts.class::isInstance)
-                .map(Upserts.class::cast)
-                .filter(last -> last.takes(write));
-        Upserts upserts = open.orElseGet(() -> new Upserts(partitions, access.settings()));
-        Future<CommitResult> committed = upserts.add(write);
+        Optional<UpsertStatement> open = pipeline.lastWaiting()
+                .filter(UpsertStatement.class::isInstance)
+                .map(UpsertStatement.class::cast)
+                .filter(last -> last.canAdd(write));
+        UpsertStatement statement = open.orElseGet(() -> new UpsertStatement(acceptorStates, context.settings()));
+        Future<CommitResult> committed = statement.add(write);
         if (open.isEmpty()) {
-            pipeline.add(upserts);
+            pipeline.add(statement);
         }
         if (write.clearRows()) {
-            int alive = partitions.memory(write.partition()).fill();
-            committed.onSuccess(done -> sweeper.emptied(write.partition(), alive));
+            int generation = acceptorStates.get(write.partition()).generation();
+            committed.onSuccess(done -> cleanup.onCleared(write.partition(), generation));
         }
         return committed;
     }
 
     private Future<CommitResult> remove(Write write) {
-        Optional<Removals> open = pipeline.last()
-                .filter(Removals.class::isInstance)
-                .map(Removals.class::cast)
-                .filter(last -> last.takes(write));
-        Removals removals = open.orElseGet(() -> new Removals(access.settings().batchRows()));
+        Optional<DeleteStatement> open = pipeline.lastWaiting()
+                .filter(DeleteStatement.class::isInstance)
+                .map(DeleteStatement.class::cast)
+                .filter(last -> last.canAdd(write));
+        DeleteStatement statement =
+                open.orElseGet(() -> new DeleteStatement(context.settings().batchRows()));
         if (open.isEmpty()) {
-            pipeline.add(removals);
+            pipeline.add(statement);
         }
-        return removals.add(write, partitions.memory(write.partition()).fill());
+        return statement.add(write, acceptorStates.get(write.partition()).generation());
     }
 
     /** Writes down what this process has seen of the map and of others, if it is newer than what is there. */
-    public Future<Void> remember(Optional<ClusterMap> map, Collection<DatabaseLineage> seen) {
-        return alive(() -> {
-            Remember remember = new Remember(map, List.copyOf(seen));
-            pipeline.add(remember);
-            return remember.done();
+    public Future<Void> saveLastSeen(Optional<ClusterMap> map, Collection<DatabaseLineage> seen) {
+        return unlessFailed(() -> {
+            LastSeenStatement statement = new LastSeenStatement(map, List.copyOf(seen));
+            pipeline.add(statement);
+            return statement.done();
         });
     }
 
@@ -135,31 +141,31 @@ public final class PostgresStore implements ReplicaStorage {
 
     @Override
     public Future<Map<Integer, AcceptorState>> recover() {
-        return alive(() -> queries.durables(this::isOwn));
+        return unlessFailed(() -> queries.loadAcceptorStates(this::isOwn));
     }
 
     @Override
     public Future<List<Optional<Row>>> read(int partition, List<Bytes> keys) {
         requireOwn(partition);
-        return alive(() -> queries.read(new ReadQuery.Keys(partition, keys)));
+        return unlessFailed(() -> queries.read(new ReadQuery.Keys(partition, keys)));
     }
 
     @Override
     public Future<List<Long>> digests(int partition) {
         requireOwn(partition);
-        return alive(() -> queries.digests(partition));
+        return unlessFailed(() -> queries.digests(partition));
     }
 
     @Override
     public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
         requireOwn(partition);
-        int most = Math.max(LEAST_PAGE, limit);
-        return alive(() -> queries.page(new PageQuery.Wanted(partition, bucket, after, most)));
+        int pageSize = Math.max(MIN_PAGE_SIZE, limit);
+        return unlessFailed(() -> queries.page(new KeyPageQuery.Request(partition, bucket, after, pageSize)));
     }
 
     @Override
     public Future<Void> checkFence() {
-        return alive(queries::fence);
+        return unlessFailed(queries::checkFence);
     }
 
     /**
@@ -167,20 +173,20 @@ public final class PostgresStore implements ReplicaStorage {
      * more bytes of values than a megabyte. What is deleted or has long expired is not among them; whether a key has
      * just expired is for its leader to say.
      */
-    public Future<Listed> list(List<Integer> wanted, Bytes prefix, Bytes after, int limit) {
-        long past = access.timing().wallClockMillis() - CLOCKS_APART;
-        return list(new ListQuery.Wanted(wanted, prefix, after, limit, false, LIST_BYTES, past));
+    public Future<ListPage> list(List<Integer> wanted, Bytes prefix, Bytes after, int limit) {
+        long past = context.scheduler().wallClockMillis() - MAX_CLOCK_SKEW_MILLIS;
+        return list(new ListQuery.Request(wanted, prefix, after, limit, false, MAX_LIST_BYTES, past));
     }
 
     /** What is stored here and has not expired, with its values if they are wanted. */
-    public Future<Listed> browse(List<Integer> wanted, Bytes after, int limit, boolean values) {
-        long now = access.timing().wallClockMillis();
-        return list(new ListQuery.Wanted(wanted, Bytes.EMPTY, after, limit, values, LIST_BYTES, now));
+    public Future<ListPage> listUnexpired(List<Integer> wanted, Bytes after, int limit, boolean values) {
+        long now = context.scheduler().wallClockMillis();
+        return list(new ListQuery.Request(wanted, Bytes.EMPTY, after, limit, values, MAX_LIST_BYTES, now));
     }
 
-    private Future<Listed> list(ListQuery.Wanted wanted) {
+    private Future<ListPage> list(ListQuery.Request wanted) {
         wanted.partitions().forEach(this::requireOwn);
-        return alive(() -> queries.list(wanted));
+        return unlessFailed(() -> queries.list(wanted));
     }
 
     // ---------------------------------------------------------------- the end
@@ -188,23 +194,23 @@ public final class PostgresStore implements ReplicaStorage {
     /** Says goodbye to the server. What is under way then has an unknown outcome. */
     public Future<Void> close() {
         fail(Failures.closed());
-        return Future.join(connections.stream().map(Connections::close).toList())
+        return Future.join(connections.stream().map(PostgresConnections::close).toList())
                 .mapEmpty();
     }
 
-    private void fail(StoreFailure cause) {
+    private void fail(StoreException cause) {
         if (failure.isPresent()) {
             return;
         }
         failure = Optional.of(cause);
-        sweeper.stop();
-        connections.forEach(Connections::close);
-        pipeline.drop(cause);
-        queries.drop(cause);
+        cleanup.stop();
+        connections.forEach(PostgresConnections::close);
+        pipeline.failAll(cause);
+        queries.failAll(cause);
     }
 
-    private <T> Future<T> alive(Supplier<Future<T>> question) {
-        return failure.isPresent() ? Future.failedFuture(failure.get()) : question.get();
+    private <T> Future<T> unlessFailed(Supplier<Future<T>> request) {
+        return failure.isPresent() ? Future.failedFuture(failure.get()) : request.get();
     }
 
     private boolean isOwn(int partition) {
@@ -220,7 +226,7 @@ public final class PostgresStore implements ReplicaStorage {
     /** Whatever gets past this can be stored: a row that cannot would stop its lane again and again. */
     private static void requireStorable(Write write) {
         for (Row.Entry entry : write.rows()) {
-            if (entry.key().length() > LONGEST_KEY) {
+            if (entry.key().length() > MAX_KEY_BYTES) {
                 throw new IllegalArgumentException("a key of " + entry.key().length() + " bytes");
             }
         }
@@ -231,4 +237,37 @@ public final class PostgresStore implements ReplicaStorage {
             throw new IllegalArgumentException("a removal is a write of its own");
         }
     }
+
+    /**
+     * A page of a list.
+     *
+     * @param more whether there are keys after the last one
+     */
+    public record ListPage(List<Response.Item> items, boolean more) {
+        public ListPage {
+            items = List.copyOf(items);
+        }
+    }
+
+    /**
+     * What one store has done and what waits in it, as of one moment. The counts begin anew with each connection.
+     *
+     * @param statements that have committed
+     * @param writes that were in them
+     * @param rows that were in them
+     * @param lastCommitMicros of the last one, from sending to answer
+     * @param totalCommitMicros of all of them together
+     * @param inFlight statements sent and not answered
+     * @param waiting writes that are in no statement yet
+     * @param waitingBytes of their keys and values, about
+     */
+    public record Stats(
+            long statements,
+            long writes,
+            long rows,
+            long lastCommitMicros,
+            long totalCommitMicros,
+            int inFlight,
+            int waiting,
+            long waitingBytes) {}
 }

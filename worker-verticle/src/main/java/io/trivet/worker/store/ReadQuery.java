@@ -17,15 +17,16 @@ import java.util.Optional;
  *
  * <p>Of large values a query answers the first few only: all that wait could be more than there is memory.
  */
-final class ReadQuery implements Query<ReadQuery.Keys, ReadQuery.Found> {
-    private static final int FEW = 8;
+final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
+    private static final int NEVER_DEFERRED_KEYS = 8;
     private static final int LARGE_BYTES = 32 << 10;
-    private static final String IS_LATER = "i.at > " + FEW + " and octet_length(r.value) > " + LARGE_BYTES;
+    private static final String IS_DEFERRED =
+            "i.at > " + NEVER_DEFERRED_KEYS + " and octet_length(r.value) > " + LARGE_BYTES;
 
     record Keys(int partition, List<Bytes> keys) {}
 
-    /** @param later places of keys that have to be asked for again; there is nothing in {@code rows} then */
-    record Found(List<Optional<io.trivet.core.data.Row>> rows, List<Integer> later) {}
+    /** @param deferred places of keys that have to be asked for again; there is nothing in {@code rows} then */
+    record Found(List<Optional<io.trivet.core.data.Row>> rows, List<Integer> deferred) {}
 
     @Override
     public String sql() {
@@ -39,46 +40,47 @@ final class ReadQuery implements Query<ReadQuery.Keys, ReadQuery.Found> {
                     where r.partition = i.partition and r.fill = coalesce(p.fill, 0) and r.key = i.key
                     offset 0
                   ) r on true""".formatted(
-                        IS_LATER,
-                        Rows.COLUMNS.replace("r.value,", "case when " + IS_LATER + " then null else r.value end,"));
+                                IS_DEFERRED,
+                                RowColumns.COLUMNS.replace(
+                                        "r.value,", "case when " + IS_DEFERRED + " then null else r.value end,"));
     }
 
     @Override
-    public void parameters(List<Keys> questions, Tuple into) {
+    public void bind(List<Keys> requests, Tuple parameters) {
         List<Integer> partitions = new ArrayList<>();
         List<Buffer> keys = new ArrayList<>();
-        for (Keys question : questions) {
-            for (Bytes key : question.keys) {
-                partitions.add(question.partition);
+        for (Keys request : requests) {
+            for (Bytes key : request.keys) {
+                partitions.add(request.partition);
                 keys.add(Buffer.buffer(key.array()));
             }
         }
-        into.addValue(partitions.toArray(Integer[]::new)).addValue(keys.toArray(Buffer[]::new));
+        parameters.addValue(partitions.toArray(Integer[]::new)).addValue(keys.toArray(Buffer[]::new));
     }
 
     @Override
-    public List<Found> answers(List<Keys> questions, RowSet<Row> found) {
-        int asked =
-                questions.stream().mapToInt(question -> question.keys.size()).sum();
-        List<Optional<io.trivet.core.data.Row>> rows = new ArrayList<>(Collections.nCopies(asked, Optional.empty()));
-        BitSet later = new BitSet(asked);
+    public List<Found> results(List<Keys> requests, RowSet<Row> found) {
+        int keyCount =
+                requests.stream().mapToInt(request -> request.keys.size()).sum();
+        List<Optional<io.trivet.core.data.Row>> rows = new ArrayList<>(Collections.nCopies(keyCount, Optional.empty()));
+        BitSet deferred = new BitSet(keyCount);
         for (Row row : found) {
             int at = row.getInteger(0) - 1;
             if (row.getBoolean(1)) {
-                later.set(at);
+                deferred.set(at);
             } else {
-                rows.set(at, Rows.row(row, 2));
+                rows.set(at, RowColumns.row(row, 2));
             }
         }
-        List<Found> answers = new ArrayList<>(questions.size());
+        List<Found> results = new ArrayList<>(requests.size());
         int from = 0;
-        for (Keys question : questions) {
-            int to = from + question.keys.size();
-            answers.add(new Found(
+        for (Keys request : requests) {
+            int to = from + request.keys.size();
+            results.add(new Found(
                     List.copyOf(rows.subList(from, to)),
-                    later.get(from, to).stream().boxed().toList()));
+                    deferred.get(from, to).stream().boxed().toList()));
             from = to;
         }
-        return answers;
+        return results;
     }
 }

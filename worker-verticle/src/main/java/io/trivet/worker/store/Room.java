@@ -12,7 +12,7 @@ final class Room {
      * Two megabytes, in a file that the rollback removes again. The table is made anew each time: so nothing is locked
      * that a dump may read. And it is temporary, which needs no rights, and of which next to nothing is logged.
      */
-    private static final String TRY = """
+    private static final String PROBE_DISK_SPACE = """
             begin;
             set local temp_tablespaces = '';
             create temporary table room (filler text);
@@ -22,11 +22,11 @@ final class Room {
 
     private Room() {}
 
-    static Future<Void> ensure(PgConnection connection) {
+    static Future<Void> requireDiskSpace(PgConnection connection) {
         return connection
-                .query(TRY)
+                .query(PROBE_DISK_SPACE)
                 .execute()
-                .recover(cause -> Future.failedFuture(Failures.of(cause)))
+                .recover(cause -> Future.failedFuture(Failures.from(cause)))
                 .mapEmpty();
     }
 }

@@ -13,29 +13,37 @@ package io.trivet.worker.store;
  * @param trustsUnsafeServer whether a server that may lose commits is used all the same
  */
 public record StoreSettings(
-        int inFlight,
-        int gather,
+        int maxInFlight,
+        int maxBatchDelayMillis,
         int batchRows,
         int batchBytes,
-        int sweepRows,
-        int silence,
-        long connectLimit,
-        boolean trustsUnsafeServer) {
+        int cleanupRows,
+        int responseTimeoutSeconds,
+        long connectTimeoutMillis,
+        boolean allowDataLoss) {
     public static final StoreSettings DEFAULT = new StoreSettings(2, 6, 256, 1 << 20, 500, 10, 15_000, false);
 
     public StoreSettings {
-        if (inFlight < 1
-                || gather < 0
+        if (maxInFlight < 1
+                || maxBatchDelayMillis < 0
                 || batchRows < 1
                 || batchBytes < 1
-                || sweepRows < 1
-                || silence < 1
-                || connectLimit < 1) {
+                || cleanupRows < 1
+                || responseTimeoutSeconds < 1
+                || connectTimeoutMillis < 1) {
             throw new IllegalArgumentException("every limit of a store is at least 1, and no time is less than none");
         }
     }
 
-    public StoreSettings trustingUnsafeServer() {
-        return new StoreSettings(inFlight, gather, batchRows, batchBytes, sweepRows, silence, connectLimit, true);
+    public StoreSettings allowingDataLoss() {
+        return new StoreSettings(
+                maxInFlight,
+                maxBatchDelayMillis,
+                batchRows,
+                batchBytes,
+                cleanupRows,
+                responseTimeoutSeconds,
+                connectTimeoutMillis,
+                true);
     }
 }

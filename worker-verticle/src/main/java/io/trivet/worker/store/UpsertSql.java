@@ -14,7 +14,7 @@ final class UpsertSql {
               update fences set beat = beat + 1 where lane = $1 and fence = $2 and beat = $3 returning beat
             )""";
 
-    private static final String ROWS = """
+    private static final String UPSERT_ROWS = """
             , r as (
               insert into rows
               select i.* from f, unnest(%s) as i
@@ -27,9 +27,9 @@ final class UpsertSql {
                 recent = excluded.recent, digest = excluded.digest
               where (excluded.ballot, excluded.step) > (rows.ballot, rows.step)
               returning 1
-            )""".formatted(RowArrays.TYPES);
+            )""".formatted(RowColumns.Parameters.TYPES);
 
-    private static final String MEMORIES = """
+    private static final String UPSERT_STATES = """
             , m as (
               insert into partitions
               select i.partition, i.fill, i.promised, i.session, i.epoch, i.voters::int[], i.next::int[]
@@ -49,10 +49,11 @@ final class UpsertSql {
             from f, (select count(*) as stored from r) as c""";
 
     /** Only rows, as nearly always. */
-    static final String OF_ROWS = FENCED + ROWS + RESULT.formatted("0::bigint");
+    static final String ROWS_SQL = FENCED + UPSERT_ROWS + RESULT.formatted("0::bigint");
 
     /** With promises and configs. */
-    static final String OF_ALL = FENCED + ROWS + MEMORIES + RESULT.formatted("(select count(*) from m)");
+    static final String ROWS_AND_STATES_SQL =
+            FENCED + UPSERT_ROWS + UPSERT_STATES + RESULT.formatted("(select count(*) from m)");
 
     private UpsertSql() {}
 }

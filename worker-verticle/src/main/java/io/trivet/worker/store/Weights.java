@@ -6,14 +6,14 @@ import io.trivet.core.data.Row;
 /** How many bytes a row is, about. */
 final class Weights {
     /** Its numbers, and what it remembers of one operation or two. */
-    private static final int REST = 150;
+    private static final int ROW_OVERHEAD_BYTES = 150;
 
     private Weights() {}
 
-    static long of(Row.Entry entry) {
+    static long estimateBytes(Row.Entry entry) {
         int value = entry.row().state().content() instanceof KeyState.Content.Value content
                 ? content.bytes().length()
                 : 0;
-        return REST + entry.key().length() + value;
+        return ROW_OVERHEAD_BYTES + entry.key().length() + value;
     }
 }

@@ -17,19 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What somebody with psql sees. */
-@ExtendWith(SharedServer.class)
+@ExtendWith(SharedPostgresExtension.class)
 class EntriesViewTest {
-    private Database database;
-    private LoopStore store;
+    private TestDatabase database;
+    private EventLoopStore store;
 
     @BeforeEach
-    void connect(Database shared) {
+    void connect(TestDatabase shared) {
         database = shared;
         store = database.start().connect();
     }
 
     private Row entry(io.trivet.core.data.Row.Entry entry) {
-        Loop.await(store.commit(write(4, entry)));
+        StoreTestLoop.await(store.commit(write(4, entry)));
         List<Row> rows = database.sql("select * from entries");
         assertEquals(1, rows.size());
         return rows.get(0);

@@ -6,12 +6,12 @@ import io.vertx.core.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedServer.class)
+@ExtendWith(SharedPostgresExtension.class)
 class PostgresStoreTest extends StorageScanContract {
     private ReplicaStorage store;
 
     @BeforeEach
-    void connect(Database database) {
+    void connect(TestDatabase database) {
         store = database.start().connect();
     }
 
@@ -22,6 +22,6 @@ class PostgresStoreTest extends StorageScanContract {
 
     @Override
     protected <T> T await(Future<T> future) {
-        return Loop.await(future);
+        return StoreTestLoop.await(future);
     }
 }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.postgres.PostgresServer;
-import io.trivet.worker.store.Database.Process;
-import io.trivet.worker.store.StoreFailure.Kind;
+import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.TestDatabase.WorkerRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class RestoredDatabaseTest {
     private static final int ANY_PORT = 0;
 
     private final PostgresServer server = PostgresServer.temporary();
-    private final Database database = new Database(server);
+    private final TestDatabase database = new TestDatabase(server);
 
     @AfterEach
     void end() {
@@ -34,100 +34,103 @@ class RestoredDatabaseTest {
     }
 
     /** Whatever was told is told by others again: {@code told} is what they have seen. */
-    private static DatabaseLineage.Verdict judged(Process started, DatabaseLineage told) {
-        return DatabaseLineage.checkAtStart(started.born().life(), List.of(Optional.of(told)), OTHERS);
+    private static DatabaseLineage.Verdict checkLineage(WorkerRun started, DatabaseLineage announced) {
+        return DatabaseLineage.checkAtStart(started.startState().lineage(), List.of(Optional.of(announced)), OTHERS);
     }
 
-    private static void assertNotThatWorker(String why, DatabaseLineage.Verdict verdict) {
-        String sentence = assertInstanceOf(DatabaseLineage.Verdict.Mismatch.class, verdict)
+    private static void assertRejected(String why, DatabaseLineage.Verdict verdict) {
+        String message = assertInstanceOf(DatabaseLineage.Verdict.Mismatch.class, verdict)
                 .reason();
-        assertTrue(sentence.contains(why), sentence);
+        assertTrue(message.contains(why), message);
     }
 
-    private static DatabaseLineage live(Process process, int commits) {
-        LoopStore store = process.connect();
+    private static DatabaseLineage commitTimes(WorkerRun process, int commits) {
+        EventLoopStore store = process.connect();
         for (int step = 1; step <= commits; step++) {
-            Loop.await(store.commit(write(P, entry("a", 1, step, "v"))));
+            StoreTestLoop.await(store.commit(write(P, entry("a", 1, step, "v"))));
         }
-        return process.life(store.store().beat());
+        return process.lineage(store.store().commitCount());
     }
 
     private PostgresServer backUp() throws IOException {
-        Path place = Files.createTempDirectory("trivet-backup");
+        Path directory = Files.createTempDirectory("trivet-backup");
         server.stop();
-        server.copyTo(place);
+        server.copyTo(directory);
         server.start();
-        return PostgresServer.in(place);
+        return PostgresServer.in(directory);
     }
 
-    private void giveUp(PostgresServer copy, Database its) {
-        its.close();
+    private void discard(PostgresServer copy, TestDatabase copyDatabase) {
+        copyDatabase.close();
         copy.stopImmediately();
         copy.delete();
     }
 
     @Test
     void whatItRemembersAfterARestartIsNoLessThanWhatItTold() {
-        DatabaseLineage told = live(database.start(), 3);
+        DatabaseLineage announced = commitTimes(database.start(), 3);
         server.kill();
         server.start();
-        assertInstanceOf(DatabaseLineage.Verdict.Serve.class, judged(database.start(), told));
+        assertInstanceOf(DatabaseLineage.Verdict.Serve.class, checkLineage(database.start(), announced));
     }
 
     @Test
     void aBackupIsOlderThanWhatWasTold() throws IOException {
-        live(database.start(), 2);
+        commitTimes(database.start(), 2);
         PostgresServer backup = backUp();
-        DatabaseLineage told = live(database.start(), 1);
+        DatabaseLineage announced = commitTimes(database.start(), 1);
         server.stop();
         backup.start();
-        Database restored = new Database(backup);
+        TestDatabase restored = new TestDatabase(backup);
         try {
-            assertNotThatWorker("restored from a backup", judged(restored.start(), told));
+            assertRejected("restored from a backup", checkLineage(restored.start(), announced));
         } finally {
-            giveUp(backup, restored);
+            discard(backup, restored);
         }
     }
 
     @Test
     void aCopyThatIsStartedBesideItIsAnother() throws IOException {
-        live(database.start(), 2);
+        commitTimes(database.start(), 2);
         PostgresServer copy = backUp();
         copy.start(ANY_PORT);
-        Database clone = new Database(copy);
+        TestDatabase clone = new TestDatabase(copy);
         try {
-            Process original = database.start();
-            Process copied = clone.start();
+            WorkerRun original = database.start();
+            WorkerRun copied = clone.start();
             assertEquals(
-                    original.born().life().incarnation(), copied.born().life().incarnation());
-            assertNotThatWorker(
-                    "a copy of its database", judged(copied, original.born().life()));
-            assertNotThatWorker(
-                    "a copy of its database", judged(original, copied.born().life()));
+                    original.startState().lineage().incarnation(),
+                    copied.startState().lineage().incarnation());
+            assertRejected(
+                    "a copy of its database",
+                    checkLineage(copied, original.startState().lineage()));
+            assertRejected(
+                    "a copy of its database",
+                    checkLineage(original, copied.startState().lineage()));
         } finally {
-            giveUp(copy, clone);
+            discard(copy, clone);
         }
     }
 
     /** A restore, or a failover that lost commits, under a process that is running. */
     @Test
     void aRunningProcessDoesNotConnectToWhatIsOlder() throws IOException {
-        Process process = database.start();
-        live(process, 1);
+        WorkerRun process = database.start();
+        commitTimes(process, 1);
         PostgresServer backup = backUp();
-        DatabaseLineage told = live(process, 1);
+        DatabaseLineage announced = commitTimes(process, 1);
         int port = server.port().orElseThrow();
         server.stop();
         backup.start(port);
-        Database restored = new Database(backup);
+        TestDatabase restored = new TestDatabase(backup);
         try {
-            StoreFailure failure = Loop.failure(process.connecting(0, told));
+            StoreException failure = StoreTestLoop.failure(process.connecting(0, announced));
             assertEquals(Kind.NOT_OURS, failure.kind());
             assertTrue(failure.getMessage().contains("restored from a backup"), failure.getMessage());
             assertEquals(
                     1, restored.sql("select fence from fences where fence = 2").size(), "nothing was raised");
         } finally {
-            giveUp(backup, restored);
+            discard(backup, restored);
         }
     }
 }

@@ -1,0 +1,172 @@
+package io.trivet.settings;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** All settings of a process, read and checked once. Whoever has one knows that every value in it is good. */
+public final class Configuration {
+    static final String PREFIX = "TRIVET_";
+    private static final String HIDDEN = "(hidden)";
+
+    private final Map<String, String> values;
+
+    Configuration(Map<String, String> values) {
+        this.values = new TreeMap<>(values);
+    }
+
+    /**
+     * Reads them; what stands in the environment wins.
+     *
+     * @param groups all settings that this process knows: any other that is given is a mistake
+     * @throws InvalidSettingsException with everything that is wrong
+     */
+    public static Configuration read(JsonObject json, Map<String, String> environment, List<SettingGroup> groups) {
+        return new Reader(groups).read(json, environment);
+    }
+
+    public <T> T get(Setting<T> setting) {
+        if (values.containsKey(setting.name())) {
+            return setting.type().parse(values.get(setting.name()));
+        }
+        return setting.defaultValue().orElseThrow(() -> new IllegalStateException("of no group: " + setting.name()));
+    }
+
+    /** What was set, for the log: secrets are left out. */
+    public Map<String, String> explicitValues(List<SettingGroup> groups) {
+        Map<String, String> shown = new TreeMap<>(values);
+        groups.stream()
+                .flatMap(group -> group.settings().stream())
+                .filter(Setting::secret)
+                .forEach(secret -> shown.computeIfPresent(secret.name(), (name, value) -> HIDDEN));
+        return shown;
+    }
+
+    /** Reads settings and collects all their problems, so that an operator can fix them in one go. */
+    static final class Reader {
+        private static final Map<String, String> RENAMED = Map.ofEntries(
+                Map.entry("ELECTORS", "MAP_VOTERS"),
+                Map.entry("FIRST_WORKERS", "BOOTSTRAP_WORKERS"),
+                Map.entry("FOUND_AFTER", "BOOTSTRAP_TIMEOUT"),
+                Map.entry("HOSTS", "ALLOWED_HOSTS"),
+                Map.entry("KNOWN_KEYS", "PARTITION_CACHE_KEYS"),
+                Map.entry("KNOWN_SIZE", "PARTITION_CACHE_SIZE"),
+                Map.entry("LANES", "STORAGE_THREADS"),
+                Map.entry("MEMBERS", "SEED_NODES"),
+                Map.entry("MOVES_AT_ONCE", "MAX_PARTITION_MOVES"),
+                Map.entry("PACKED_SIZE", "WORKER_CACHE_SIZE"),
+                Map.entry("POSTGRES_MAY_LOSE", "POSTGRES_ALLOW_DATA_LOSS"),
+                Map.entry("WATCHERS", "MAX_WATCHERS"),
+                Map.entry("WATCH_KEYS", "WATCH_HISTORY_KEYS"),
+                Map.entry("WATCH_SIZE", "WATCH_HISTORY_SIZE"));
+
+        private final List<SettingGroup> groups;
+        private final Map<String, Setting<?>> known = new TreeMap<>();
+        private final Map<String, String> values = new HashMap<>();
+        private final Set<String> invalid = new HashSet<>();
+        private final List<String> problems = new ArrayList<>();
+
+        Reader(List<SettingGroup> groups) {
+            this.groups = groups;
+            groups.stream()
+                    .flatMap(group -> group.settings().stream())
+                    .forEach(setting -> known.put(setting.name(), setting));
+        }
+
+        Configuration read(JsonObject json, Map<String, String> environment) {
+            readJson(json);
+            readEnvironment(environment);
+            known.values().forEach(this::check);
+            Configuration configuration = new Configuration(values);
+            groups.forEach(group -> group.rules().forEach(rule -> check(rule, configuration)));
+            if (!problems.isEmpty()) {
+                throw new InvalidSettingsException(problems);
+            }
+            return configuration;
+        }
+
+        private void readJson(JsonObject json) {
+            for (String name : new TreeSet<>(json.fieldNames())) {
+                Object value = json.getValue(name);
+                if (!known.containsKey(name)) {
+                    reportUnknown(name, name);
+                } else if (value instanceof JsonArray array) {
+                    put(name, array.stream().map(String::valueOf).collect(Collectors.joining(",")));
+                } else if (value instanceof JsonObject) {
+                    invalid.add(name);
+                    problems.add(name + " is a JSON object. Write it as a string.");
+                } else if (value != null) {
+                    put(name, value.toString());
+                }
+            }
+        }
+
+        private void readEnvironment(Map<String, String> environment) {
+            for (String variable : new TreeSet<>(environment.keySet())) {
+                if (variable.startsWith(Configuration.PREFIX)) {
+                    String name = variable.substring(Configuration.PREFIX.length());
+                    if (known.containsKey(name)) {
+                        put(name, environment.get(variable));
+                    } else {
+                        reportUnknown(variable, name);
+                    }
+                }
+            }
+        }
+
+        /** Empty counts as not set: that is what a variable without a value becomes in a compose file. */
+        private void put(String name, String text) {
+            if (!text.isBlank()) {
+                values.put(name, text);
+            }
+        }
+
+        private void reportUnknown(String written, String name) {
+            if (RENAMED.containsKey(name)) {
+                problems.add(written + " was renamed. Use " + written.replace(name, RENAMED.get(name)) + " instead.");
+                return;
+            }
+            String hint = Spelling.nearest(name, known.keySet())
+                    .map(near -> " Did you mean " + near + "?")
+                    .orElse("");
+            problems.add("Unknown setting " + written + "." + hint);
+        }
+
+        private void check(Setting<?> setting) {
+            if (invalid.contains(setting.name())) {
+                return;
+            }
+            if (values.containsKey(setting.name())) {
+                checkValue(setting, values.get(setting.name()));
+            } else if (setting.isRequired()) {
+                invalid.add(setting.name());
+                problems.add(setting.name() + " is required: " + setting.description());
+            }
+        }
+
+        private void checkValue(Setting<?> setting, String text) {
+            try {
+                setting.type().parse(text);
+            } catch (IllegalArgumentException e) {
+                invalid.add(setting.name());
+                String shown = setting.secret() ? "" : "=" + text;
+                problems.add(setting.name() + shown + " " + e.getMessage() + ".");
+            }
+        }
+
+        private void check(SettingGroup.Rule rule, Configuration configuration) {
+            boolean readable = rule.settings().stream().noneMatch(setting -> invalid.contains(setting.name()));
+            if (readable && !rule.condition().test(configuration)) {
+                problems.add(rule.message());
+            }
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.trivet.settings;
+
+import java.util.List;
+
+/** Nothing has been started: these sentences say why. */
+public final class InvalidSettingsException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final transient List<String> problems;
+
+    public InvalidSettingsException(List<String> problems) {
+        super(String.join(System.lineSeparator(), problems));
+        this.problems = List.copyOf(problems);
+    }
+
+    public List<String> problems() {
+        return problems;
+    }
+}

@@ -1,0 +1,89 @@
+package io.trivet.telemetry;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.EncoderBase;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/** The log of the process. It begins as text for people, as logback.xml says, until the settings have been read. */
+public final class Logging {
+    private Logging() {}
+
+    /** Has everything that is logged written in this form from now on. */
+    public static void setFormat(Format format) {
+        // Whoever brings another logging library says there how it writes.
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            setFormat(format, context);
+        }
+    }
+
+    static void setFormat(Format format, LoggerContext context) {
+        if (format == Format.JSON) {
+            Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+            root.iteratorForAppenders().forEachRemaining(appender -> {
+                if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
+                    stream.setEncoder(encoder(context));
+                }
+            });
+        }
+    }
+
+    private static JsonLineEncoder encoder(LoggerContext context) {
+        JsonLineEncoder encoder = new JsonLineEncoder();
+        encoder.setContext(context);
+        encoder.start();
+        return encoder;
+    }
+
+    /** Writes an event as one JSON object a line; what was said as key and value stands beside the message. */
+    static final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
+        private static final byte[] NOTHING = new byte[0];
+
+        private final ThrowableProxyConverter stackTrace = new ThrowableProxyConverter();
+
+        @Override
+        public void start() {
+            stackTrace.start();
+            super.start();
+        }
+
+        @Override
+        public byte[] headerBytes() {
+            return NOTHING;
+        }
+
+        @Override
+        public byte[] footerBytes() {
+            return NOTHING;
+        }
+
+        @Override
+        public byte[] encode(ILoggingEvent event) {
+            JsonObject line = new JsonObject()
+                    .put("time", event.getInstant().toString())
+                    .put("level", event.getLevel().toString())
+                    .put("logger", event.getLoggerName())
+                    .put("thread", event.getThreadName())
+                    .put("message", event.getFormattedMessage());
+            Optional.ofNullable(event.getKeyValuePairs())
+                    .ifPresent(pairs -> pairs.forEach(pair -> line.put(pair.key, String.valueOf(pair.value))));
+            Optional.ofNullable(event.getThrowableProxy())
+                    .ifPresent(failure -> line.put("failure", stackTrace.convert(event)));
+            return (line.encode() + "\n").getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    /** How log lines are written. */
+    public enum Format {
+        /** For people. */
+        TEXT,
+        /** One JSON object a line. */
+        JSON
+    }
+}

@@ -1,0 +1,96 @@
+package io.trivet.worker;
+
+import io.trivet.bus.Topics;
+import io.trivet.core.Scheduler;
+import io.trivet.process.Front;
+import io.trivet.process.Membership;
+import io.trivet.watch.WatchRules;
+import io.trivet.watch.leader.Lookout;
+import io.trivet.worker.store.StoreContext;
+import io.trivet.worker.store.StoreException;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The lanes of one worker, from its main event loop: each has a loop of its own, and is told what to do there. */
+final class LaneGroup {
+    private final WorkerSettings settings;
+    private final Membership membership;
+    private final Front gateway;
+    private final Function<Scheduler, StoreContext> storeContexts;
+    private final Consumer<StoreException> fatalErrorHandler;
+    private final List<LaneVerticle> verticles = new ArrayList<>();
+
+    /** @param fatalErrorHandler is told why this process must not go on with its database */
+    LaneGroup(
+            WorkerSettings settings,
+            Membership membership,
+            Front gateway,
+            Function<Scheduler, StoreContext> storeContexts,
+            Consumer<StoreException> fatalErrorHandler) {
+        this.settings = settings;
+        this.membership = membership;
+        this.gateway = gateway;
+        this.storeContexts = storeContexts;
+        this.fatalErrorHandler = fatalErrorHandler;
+    }
+
+    /** @param beforeStop what has to be done before any of them ends */
+    Future<Void> deploy(Vertx vertx, WorkerState state, Supplier<Future<Void>> beforeStop) {
+        List<Future<String>> deployed = new ArrayList<>();
+        for (int index = 0; index < settings.lanes(); index++) {
+            LaneVerticle lane = createLane(index, state, beforeStop);
+            verticles.add(lane);
+            deployed.add(vertx.deployVerticle(lane, new DeploymentOptions()));
+        }
+        return Future.all(deployed).mapEmpty();
+    }
+
+    private LaneVerticle createLane(int index, WorkerState state, Supplier<Future<Void>> beforeStop) {
+        LaneEvents.Counters counters = new LaneEvents.Counters();
+        WorkerMetrics.registerLane(gateway.metrics(), index, counters, state);
+        return new LaneVerticle(
+                index,
+                membership,
+                gateway.metrics(),
+                laneScheduler -> new LaneEnvironment(
+                        index,
+                        settings.lanes(),
+                        state.session(),
+                        storeContexts.apply(laneScheduler),
+                        state.commitCounter(),
+                        membership.directory(),
+                        settings.tuning(),
+                        new LaneEvents(
+                                counters,
+                                new Lookout(laneScheduler, settings.watchLimits(), new WatchRules()),
+                                why -> gateway.run(() -> fatalErrorHandler.accept(why)))),
+                status -> gateway.run(() -> state.updateLane(index, status)),
+                beforeStop);
+    }
+
+    void runOnAll(Consumer<Lane> task) {
+        verticles.forEach(lane -> lane.execute(task));
+    }
+
+    void runOnAllButFirst(Consumer<Lane> task) {
+        verticles.stream().skip(1).forEach(lane -> lane.execute(task));
+    }
+
+    /** The one that the map's own partition belongs to. */
+    void runOnFirst(Consumer<Lane> task) {
+        verticles.get(0).execute(task);
+    }
+
+    /** Makes this worker lead a partition. */
+    void lead(int partition) {
+        verticles
+                .get(Topics.laneOf(partition, verticles.size()))
+                .execute(lane -> lane.replicas().ifPresent(replicas -> replicas.tryToLead(partition)));
+    }
+}

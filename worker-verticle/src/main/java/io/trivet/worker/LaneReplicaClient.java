@@ -1,0 +1,141 @@
+package io.trivet.worker;
+
+import io.trivet.bus.Desk;
+import io.trivet.bus.Question;
+import io.trivet.bus.Response;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.KeyState;
+import io.trivet.process.Directory;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The way from a lane to the members of its partitions: over the bus, and straight to its own replica. */
+final class LaneReplicaClient implements ReplicaClient {
+    /** A request that may move a large value is not sent to the same worker again within this many milliseconds. */
+    private static final long LARGE_RESEND_MILLIS = 1_000;
+
+    /** A large row holds memory until it is answered, or for this many milliseconds if it is lost. */
+    private static final long LARGE_TIMEOUT_MILLIS = 5_000;
+
+    /** Half of the time that a leader has to prove itself. */
+    private static final long PROBE_RESEND_MILLIS = 50;
+
+    private final Directory directory;
+    private final Scheduler scheduler;
+    private final ReplicaLatency latency = new ReplicaLatency();
+    private final Map<Sent, Long> unanswered = new HashMap<>();
+    private final long timeoutMillis;
+    private Optional<Desk> endpoint = Optional.empty();
+    private Optional<LaneReplicas> localReplicas = Optional.empty();
+    private int self;
+
+    /** Compares requests by identity: an equal request of a later poll needs an answer of its own. */
+    private record Sent(int worker, ReplicaRequest request) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Sent sent && worker == sent.worker && request == sent.request;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(request) + worker;
+        }
+    }
+
+    LaneReplicaClient(Directory directory, Scheduler scheduler, long timeoutMillis) {
+        this.scheduler = scheduler;
+        this.directory = directory;
+        this.timeoutMillis = timeoutMillis;
+    }
+
+    /** The desk answers for the lane, and the lane asks by the desk: one of the two has to come first. */
+    void setEndpoint(Desk laneEndpoint) {
+        endpoint = Optional.of(laneEndpoint);
+    }
+
+    void setLocalReplicas(int worker, LaneReplicas replicas) {
+        self = worker;
+        localReplicas = Optional.of(replicas);
+    }
+
+    /** The partitions that one lane leads are all of that lane, here; elsewhere there may be more lanes, or fewer. */
+    @Override
+    public String laneOf(int worker, int partition) {
+        return worker == self ? "" : directory.lane(worker, partition).orElse("");
+    }
+
+    @Override
+    public boolean isUnreachable(int worker) {
+        return worker != self && directory.lanes(worker).isEmpty();
+    }
+
+    @Override
+    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        Question.OfMember call = new Question.OfMember(request);
+        if (request instanceof ReplicaRequest.ProbeLeader) {
+            return sendTwice(worker, call);
+        }
+        boolean mayBeLarge = request instanceof ReplicaRequest.Read || call.heapBytes() > KeyState.Content.LARGE_BYTES;
+        long resendMillis = Math.max(adaptiveTimeoutMillis(), mayBeLarge ? LARGE_RESEND_MILLIS : 0);
+        return resendMillis > ConsensusSettings.Times.DEFAULT.resendMillis()
+                ? sendUnlessPending(worker, call, resendMillis)
+                : send(worker, call);
+    }
+
+    @Override
+    public long adaptiveTimeoutMillis() {
+        return latency.expectedMillis(scheduler.nowMillis());
+    }
+
+    /** The first question may be lost on a connection that has just broken. The second takes the relay found since. */
+    private Future<ReplicaResponse> sendTwice(int worker, Question.OfMember call) {
+        Promise<ReplicaResponse> answer = Promise.promise();
+        send(worker, call).onSuccess(answer::tryComplete);
+        scheduler.schedule(Math.max(PROBE_RESEND_MILLIS, adaptiveTimeoutMillis() / 2), () -> {
+            if (!answer.future().isComplete()) {
+                send(worker, call).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+            }
+        });
+        return answer.future();
+    }
+
+    /** Leaders repeat requests quickly. Under load, or with large values, that would slow a replica further. */
+    private Future<ReplicaResponse> sendUnlessPending(int worker, Question.OfMember call, long resendMillis) {
+        Sent sent = new Sent(worker, call.request());
+        Long since = unanswered.get(sent);
+        if (since != null && (worker == self || scheduler.nowMillis() - since < resendMillis)) {
+            return Future.failedFuture("the same request is still under way");
+        }
+        unanswered.put(sent, scheduler.nowMillis());
+        return send(worker, call).andThen(answered -> unanswered.remove(sent));
+    }
+
+    private Future<ReplicaResponse> send(int worker, Question.OfMember call) {
+        ReplicaRequest request = call.request();
+        if (worker == self && localReplicas.isPresent()) {
+            return localReplicas.get().handle(request);
+        }
+        long timeLimit = call.heapBytes() > KeyState.Content.LARGE_BYTES
+                ? Math.min(timeoutMillis, LARGE_TIMEOUT_MILLIS)
+                : timeoutMillis;
+        long sentAt = scheduler.nowMillis();
+        return directory
+                .lane(worker, request.partition())
+                .flatMap(address -> endpoint.map(from -> from.ask(address, call, timeLimit)))
+                .orElseGet(() -> Future.failedFuture("w" + worker + " was not heard of lately"))
+                .map(response -> {
+                    if (!(request instanceof ReplicaRequest.Digest || request instanceof ReplicaRequest.ListKeys)) {
+                        latency.record(sentAt, scheduler.nowMillis());
+                    }
+                    return ((Response.OfMember) response).answer();
+                });
+    }
+}

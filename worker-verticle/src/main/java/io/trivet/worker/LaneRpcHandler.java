@@ -1,0 +1,164 @@
+package io.trivet.worker;
+
+import io.trivet.bus.Answering;
+import io.trivet.bus.Heartbeat.Status;
+import io.trivet.bus.Question;
+import io.trivet.bus.Response;
+import io.trivet.bus.Sender;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.watch.leader.Lookout;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/** What a lane is asked over the bus. */
+final class LaneRpcHandler implements Answering {
+    private final Lane lane;
+    private final LaneKeyListing keyListing;
+    private final Lookout changeFeed;
+    private final LargeValueSizes valueSizes = new LargeValueSizes();
+    private final Map<UUID, DatabaseLineage> seenLineages = new HashMap<>();
+
+    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, Lookout changeFeed) {
+        this.lane = lane;
+        this.keyListing = keyListing;
+        this.changeFeed = changeFeed;
+    }
+
+    @Override
+    public Future<Response> on(Sender from, Question request) {
+        if (request instanceof Question.OfMember replicaCall) {
+            return handleReplicaRequest(replicaCall.request()).map(Response.OfMember::new);
+        } else if (request instanceof Question.Operate operate) {
+            return execute(operate.perform()).map(Response.Operated::new);
+        } else if (request instanceof Question.Listing listing) {
+            return keyListing.list(listing).map(listed -> listed);
+        } else if (request instanceof Question.Stored stored) {
+            return keyListing.readStored(stored).map(Response.Found::new);
+        } else if (request instanceof Question.StoredPage page) {
+            return keyListing.listStored(page).map(listed -> listed);
+        } else if (request instanceof Question.Lead lead) {
+            return lead(lead.partition());
+        } else if (request instanceof Question.Yield yielding) {
+            return transferLeadership(yielding.partition(), yielding.to());
+        } else if (request instanceof Question.Watch watch) {
+            return changeFeed.watch(from.address(), watch.poll()).map(Response.Watched::new);
+        } else if (request instanceof Question.Ping) {
+            return Future.succeededFuture(new Response.Ok());
+        }
+        return Future.failedFuture("a lane cannot answer this");
+    }
+
+    @Override
+    public void heard(Sender from) {
+        from.standing()
+                .life()
+                .ifPresent(lineage -> seenLineages.merge(lineage.identity(), lineage, DatabaseLineage::merge));
+    }
+
+    /** What was heard of other workers' databases since this was asked last. */
+    Map<UUID, DatabaseLineage> drainSeenLineages() {
+        Map<UUID, DatabaseLineage> taken = Map.copyOf(seenLineages);
+        seenLineages.clear();
+        return taken;
+    }
+
+    /** Nothing is answered for a database that is away: whoever asks must not take silence for a refusal. */
+    private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest request) {
+        if (request instanceof ReplicaRequest.Accept accept) {
+            accept.entries()
+                    .forEach(entry -> valueSizes.record(
+                            entry.key(), entry.row().state().content().length()));
+        }
+        return lane.replicas()
+                .map(replicas -> replicas.handle(request))
+                .orElseGet(() -> Future.failedFuture(lane.problem()));
+    }
+
+    private Future<OperationResponse> execute(OperationRequest request) {
+        return lane.replicas()
+                .filter(replicas -> lane.status() == Status.WELL)
+                .map(replicas -> execute(replicas, request))
+                .orElseGet(
+                        () -> Future.succeededFuture(new OperationResponse(Rejected.notLeader(Rejected.NO_HINT), 0)));
+    }
+
+    private Future<OperationResponse> execute(LaneReplicas replicas, OperationRequest request) {
+        Bytes key = request.operation().key();
+        if (request.operation().action() instanceof Operation.Action.Put put) {
+            valueSizes.record(key, put.value().length());
+        }
+        if (!(request.operation().action() instanceof Operation.Action.Get get)) {
+            return replicas.execute(request);
+        }
+        if (!get.accepts(valueSizes.size(key))
+                && replicas.activeLeader(request.partition()).isPresent()) {
+            return Future.succeededFuture(
+                    new OperationResponse(new OperationOutcome.TooLarge(valueSizes.size(key)), 0));
+        }
+        return replicas.execute(request).onSuccess(response -> recordSize(key, response.outcome()));
+    }
+
+    private void recordSize(Bytes key, OperationOutcome outcome) {
+        if (outcome instanceof OperationOutcome.TooLarge large) {
+            valueSizes.record(key, large.size());
+        } else if (outcome instanceof OperationOutcome.Found found) {
+            valueSizes.record(
+                    key, found.row().map(row -> row.state().content().length()).orElse(0));
+        }
+    }
+
+    private Future<Response> lead(int partition) {
+        lane.replicas().ifPresent(replicas -> replicas.tryToLead(partition));
+        return Future.succeededFuture(new Response.Ok());
+    }
+
+    private Future<Response> transferLeadership(int partition, int to) {
+        return lane.replicas()
+                .filter(replicas -> replicas.activeLeader(partition).isPresent())
+                .map(replicas -> replicas.transferLeadership(partition, to))
+                .orElseGet(() -> Future.failedFuture("it does not lead partition " + partition))
+                .map(yielded -> new Response.Ok());
+    }
+
+    /**
+     * Remembers the sizes of large values, so that a leader can tell a size without loading the value from PostgreSQL. A
+     * size is only a hint. If it is wrong or forgotten, a read takes longer and is still correct.
+     */
+    static final class LargeValueSizes {
+        private static final int SLOTS = 1 << 16;
+
+        /** Each slot holds the hash of a key and the size of its value. Empty until the first large value. */
+        private long[] slots = {};
+
+        void record(Bytes key, int size) {
+            if (size > KeyState.Content.LARGE_BYTES) {
+                slots = slots.length == 0 ? new long[SLOTS] : slots;
+                slots[slot(key)] = (long) key.hashCode() << Integer.SIZE | size;
+            } else if (size(key) > 0) {
+                slots[slot(key)] = 0;
+            }
+        }
+
+        /** Returns 0 if the value is small or unknown. */
+        int size(Bytes key) {
+            long entry = slots.length == 0 ? 0 : slots[slot(key)];
+            return entry != 0 && entry >> Integer.SIZE == key.hashCode() ? (int) entry : 0;
+        }
+
+        private static int slot(Bytes key) {
+            return key.hashCode() & SLOTS - 1;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.trivet.worker;
+
+import io.trivet.bus.Desk;
+import io.trivet.bus.Heartbeat.Status;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.Scheduler;
+import io.trivet.process.Membership;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/** What a worker that serves looks after twice a second: partitions that nobody leads, and those that others should. */
+final class LeadershipManager {
+    private static final long INTERVAL_MILLIS = 500;
+
+    private final Membership membership;
+    private final Scheduler scheduler;
+    private final WorkerState state;
+    private final IntConsumer takeLeadership;
+    private final LeaderlessPartitions leaderless;
+    private final PreferredLeaderRestorer restorer;
+    private final LeadershipTransfer transfers;
+    private final GracefulShutdown shutdown;
+    private Optional<Integer> self = Optional.empty();
+    private boolean stopped;
+
+    /** @param takeLeadership makes this worker lead a partition */
+    LeadershipManager(Membership membership, Desk endpoint, WorkerState state, int lanes, IntConsumer takeLeadership) {
+        this.membership = membership;
+        this.scheduler = membership.timing();
+        this.state = state;
+        this.takeLeadership = takeLeadership;
+        this.leaderless = new LeaderlessPartitions(membership.roster());
+        this.shutdown =
+                new GracefulShutdown(scheduler, new QuorumGuard(membership.roster()), state::setLeaving, this::stop);
+        this.restorer = new PreferredLeaderRestorer(membership.roster());
+        this.transfers = new LeadershipTransfer(endpoint, membership.directory(), membership.roster(), lanes);
+    }
+
+    /** It serves as this worker from now on. */
+    void serveAs(int number) {
+        if (self.isEmpty()) {
+            scheduler.schedule(INTERVAL_MILLIS, this::runRound);
+        }
+        self = Optional.of(number);
+    }
+
+    private void runRound() {
+        if (stopped) {
+            return;
+        }
+        scheduler.schedule(INTERVAL_MILLIS, this::runRound);
+        Optional<ClusterMap> map = membership.maps().newest();
+        if (map.isPresent() && state.storeReport().status() == Status.WELL) {
+            runRound(self.orElseThrow(), map.get());
+        }
+    }
+
+    private void runRound(int number, ClusterMap map) {
+        leaderless
+                .dueFor(number, map, state.ledPartitions(), scheduler.nowMillis())
+                .forEach(takeLeadership::accept);
+        List<PreferredLeaderRestorer.Transfer> due =
+                restorer.dueTransfers(number, map, state.ledPartitions(), scheduler.nowMillis());
+        // One that cannot be handed over now is due again the next time.
+        due.forEach(transfer -> transfers
+                .transfer(transfer.partition(), transfer.to())
+                .onSuccess(done -> restorer.recordTransfer(transfer, scheduler.nowMillis()))
+                .otherwiseEmpty());
+    }
+
+    /**
+     * Makes ready to be ended. Fails while something would not be served without this worker; it then goes on. What
+     * serves nothing yet is missed by nobody.
+     */
+    Future<Void> prepareShutdown() {
+        Optional<ClusterMap> map = membership.maps().newest();
+        return self.isEmpty() || map.isEmpty()
+                ? stop()
+                : shutdown.prepare(self.get(), () -> membership.maps().newest().orElseThrow());
+    }
+
+    /** Before this worker leaves: completes when others have been given, or refused, all that it leads. */
+    Future<Void> stop() {
+        stopped = true;
+        state.setLeaving(true);
+        Optional<ClusterMap> map = membership.maps().newest();
+        return self.isEmpty() || map.isEmpty()
+                ? Future.succeededFuture()
+                : transfers.transferAll(self.get(), map.get(), state.ledPartitions());
+    }
+}

@@ -1,0 +1,179 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.Scheduler;
+import io.vertx.core.Future;
+import io.vertx.sqlclient.PreparedStatement;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import io.vertx.sqlclient.Tuple;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The connection that commits. While as many statements as allowed are under way, or too soon after the last of a busy
+ * lane, what is asked for gathers in the last of those that wait.
+ */
+final class CommitPipeline {
+    private final Map<String, PreparedStatement> prepared;
+    private final Fence fence;
+    private final Scheduler scheduler;
+    private final int maxInFlight;
+    private final StatementPacer pacer;
+    private final PostgresResponseTimeout timeout;
+    private final Consumer<StoreException> onFailure;
+    private final ArrayDeque<FencedStatement> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Sent> sent = new ArrayDeque<>();
+    private final Counters tally = new Counters();
+    private boolean flushing;
+    private boolean closed;
+
+    private record Sent(FencedStatement statement, long commitCount, long atNanos) {}
+
+    CommitPipeline(
+            Map<String, PreparedStatement> prepared,
+            Fence fence,
+            StoreContext context,
+            Consumer<StoreException> onFailure) {
+        this.prepared = prepared;
+        this.fence = fence;
+        this.scheduler = context.scheduler();
+        this.maxInFlight = context.settings().maxInFlight();
+        this.pacer = new StatementPacer(scheduler, context.settings().maxBatchDelayMillis());
+        this.onFailure = onFailure;
+        this.timeout = new PostgresResponseTimeout(
+                scheduler,
+                context.settings().responseTimeoutSeconds(),
+                () -> onFailure.accept(Failures.timedOut(context.settings().responseTimeoutSeconds())));
+    }
+
+    /** The last one that waits: it may take more. */
+    Optional<FencedStatement> lastWaiting() {
+        return Optional.ofNullable(waiting.peekLast());
+    }
+
+    void add(FencedStatement statement) {
+        waiting.add(statement);
+        if (!flushing && sent.size() < maxInFlight) {
+            flushing = true;
+            scheduler.runAtEndOfTurn(this::flush);
+        }
+    }
+
+    private void flush() {
+        flushing = false;
+        while (!closed && !waiting.isEmpty() && sent.size() < maxInFlight && pacer.mayStart(this::flush)) {
+            send(waiting.poll());
+        }
+    }
+
+    private void send(FencedStatement statement) {
+        long commitCount = fence.expect();
+        Sent pending = new Sent(statement, commitCount + 1, System.nanoTime());
+        sent.add(pending);
+        timeout.onSent();
+        pacer.onStarted(statement.load().writes());
+        execute(statement, commitCount)
+                .onSuccess(found -> onResult(pending, found))
+                .onFailure(cause -> onFailure.accept(Failures.from(cause)));
+    }
+
+    private Future<RowSet<Row>> execute(FencedStatement statement, long commitCount) {
+        try {
+            Tuple parameters = Tuple.of(fence.lane(), fence.number(), commitCount);
+            statement.bind(parameters);
+            return prepared.get(statement.sql()).query().execute(parameters);
+        } catch (RuntimeException failure) {
+            return Future.failedFuture(failure);
+        }
+    }
+
+    private void onResult(Sent pending, RowSet<Row> found) {
+        if (closed) {
+            return;
+        }
+        Runnable notifyCallers;
+        try {
+            check(pending, found);
+            notifyCallers = pending.statement.verify(found);
+        } catch (RuntimeException failure) {
+            onFailure.accept(Failures.from(failure));
+            return;
+        }
+        complete(pending, notifyCallers);
+    }
+
+    /** Answers come in the order of the questions, and each has found the fence and left the beat that it should. */
+    private void check(Sent pending, RowSet<Row> found) {
+        if (sent.peek() != pending) {
+            throw Failures.outOfOrder();
+        }
+        if (found.size() == 0
+                || !Long.valueOf(pending.commitCount)
+                        .equals(found.iterator().next().getLong("beat"))) {
+            throw Failures.fenced();
+        }
+    }
+
+    /** What callers ask for in consequence goes into the next statement. */
+    private void complete(Sent pending, Runnable notifyCallers) {
+        sent.poll();
+        timeout.onResponse();
+        fence.reach(pending.commitCount);
+        long nanos = System.nanoTime() - pending.atNanos;
+        pacer.onFinished(nanos);
+        tally.record(pending.statement.load(), nanos);
+        flushing = true;
+        try {
+            notifyCallers.run();
+        } finally {
+            flush();
+        }
+    }
+
+    /** Fails everything, in the order in which it was asked for. Nothing is sent any more. */
+    void failAll(StoreException cause) {
+        closed = true;
+        timeout.cancel();
+        List<FencedStatement> dropped = new ArrayList<>();
+        sent.forEach(pending -> dropped.add(pending.statement));
+        dropped.addAll(waiting);
+        sent.clear();
+        waiting.clear();
+        dropped.forEach(statement -> statement.fail(cause));
+    }
+
+    PostgresStore.Stats stats() {
+        FencedStatement.Load load = waiting.stream()
+                .map(FencedStatement::load)
+                .reduce(FencedStatement.Load.NONE, FencedStatement.Load::plus);
+        return tally.stats(load, sent.size());
+    }
+
+    /** Counts what a store has done. */
+    static final class Counters {
+        private static final long NANOS_PER_MICRO = 1_000;
+
+        private long statements;
+        private long writes;
+        private long rows;
+        private long lastMicros;
+        private long totalMicros;
+
+        void record(FencedStatement.Load load, long nanos) {
+            statements++;
+            writes += load.writes();
+            rows += load.rows();
+            lastMicros = nanos / NANOS_PER_MICRO;
+            totalMicros += lastMicros;
+        }
+
+        PostgresStore.Stats stats(FencedStatement.Load waiting, int inFlight) {
+            return new PostgresStore.Stats(
+                    statements, writes, rows, lastMicros, totalMicros, inFlight, waiting.writes(), waiting.bytes());
+        }
+    }
+}

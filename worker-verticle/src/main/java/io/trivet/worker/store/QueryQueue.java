@@ -1,0 +1,137 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.Scheduler;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/**
+ * Questions that are asked one query at a time. The next query begins when the last has been answered, at its pace, and
+ * carries all that wait, up to a bound; so each is answered by a query begun after it was asked.
+ */
+final class QueryQueue<Q, A> {
+    private final Scheduler scheduler;
+    private final StatementPacer pacer;
+    private final int maxWeight;
+    private final ToIntFunction<Q> weight;
+    private final Function<List<Q>, Future<List<A>>> query;
+    private final PostgresResponseTimeout timeout;
+    private final Consumer<StoreException> onFailure;
+    private final ArrayDeque<Waiting<Q, A>> continuations = new ArrayDeque<>();
+    private final ArrayDeque<Waiting<Q, A>> waiting = new ArrayDeque<>();
+    private List<Waiting<Q, A>> inFlight = List.of();
+    private boolean flushing;
+    private boolean closed;
+
+    private record Waiting<Q, A>(Q request, Promise<A> promise) {}
+
+    /**
+     * @param maxWeight of the weight of the questions of a query, unless one alone has more
+     * @param query answers questions, each by one answer, in their order
+     */
+    QueryQueue(
+            Scheduler scheduler,
+            StatementPacer pacer,
+            int maxWeight,
+            ToIntFunction<Q> weight,
+            Function<List<Q>, Future<List<A>>> query,
+            PostgresResponseTimeout timeout,
+            Consumer<StoreException> onFailure) {
+        this.scheduler = scheduler;
+        this.pacer = pacer;
+        this.maxWeight = maxWeight;
+        this.weight = weight;
+        this.query = query;
+        this.timeout = timeout;
+        this.onFailure = onFailure;
+    }
+
+    Future<A> submit(Q request) {
+        return submit(request, waiting);
+    }
+
+    /** What an answer has left out, before all others: those who go on coming would keep it out. */
+    Future<A> submitContinuation(Q request) {
+        return submit(request, continuations);
+    }
+
+    private Future<A> submit(Q request, ArrayDeque<Waiting<Q, A>> queue) {
+        Promise<A> promise = Promise.promise();
+        queue.add(new Waiting<>(request, promise));
+        if (!flushing && inFlight.isEmpty()) {
+            flushing = true;
+            scheduler.runAtEndOfTurn(this::flush);
+        }
+        return promise.future();
+    }
+
+    private void flush() {
+        flushing = false;
+        if (closed || !hasWaiting() || !inFlight.isEmpty() || !pacer.mayStart(this::flush)) {
+            return;
+        }
+        inFlight = nextBatch();
+        pacer.onStarted(inFlight.size());
+        List<Q> requests = new ArrayList<>(inFlight.size());
+        inFlight.forEach(item -> requests.add(item.request));
+        timeout.onSent();
+        long startNanos = System.nanoTime();
+        query.apply(requests)
+                .onSuccess(results -> complete(results, System.nanoTime() - startNanos))
+                .onFailure(cause -> onFailure.accept(Failures.from(cause)));
+    }
+
+    private boolean hasWaiting() {
+        return !continuations.isEmpty() || !waiting.isEmpty();
+    }
+
+    private List<Waiting<Q, A>> nextBatch() {
+        List<Waiting<Q, A>> batch = new ArrayList<>();
+        int totalWeight = 0;
+        while (hasWaiting()) {
+            ArrayDeque<Waiting<Q, A>> first = continuations.isEmpty() ? waiting : continuations;
+            totalWeight += weight.applyAsInt(first.peek().request);
+            if (totalWeight > maxWeight && !batch.isEmpty()) {
+                break;
+            }
+            batch.add(first.poll());
+        }
+        return batch;
+    }
+
+    /** What callers ask in consequence goes into the next query. */
+    private void complete(List<A> results, long nanos) {
+        if (closed) {
+            return;
+        }
+        List<Waiting<Q, A>> done = inFlight;
+        inFlight = List.of();
+        pacer.onFinished(nanos);
+        timeout.onResponse();
+        flushing = true;
+        try {
+            for (int i = 0; i < done.size(); i++) {
+                done.get(i).promise.complete(results.get(i));
+            }
+        } finally {
+            flush();
+        }
+    }
+
+    void failAll(StoreException cause) {
+        closed = true;
+        timeout.cancel();
+        List<Waiting<Q, A>> dropped = new ArrayList<>(inFlight);
+        dropped.addAll(continuations);
+        dropped.addAll(waiting);
+        inFlight = List.of();
+        continuations.clear();
+        waiting.clear();
+        dropped.forEach(item -> item.promise.fail(cause));
+    }
+}

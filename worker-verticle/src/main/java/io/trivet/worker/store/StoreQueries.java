@@ -1,0 +1,146 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import io.vertx.sqlclient.PreparedStatement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
+
+/**
+ * Everything that a store is asked and that changes nothing. Confirmations and reads of rows have one connection, what
+ * goes through whole partitions has another: operations wait for the former.
+ */
+final class StoreQueries {
+    private static final Fence.Check FENCE = new Fence.Check();
+    private static final ReadQuery READ = new ReadQuery();
+    private static final DigestQuery DIGESTS = new DigestQuery();
+    private static final KeyPageQuery PAGE = new KeyPageQuery();
+    private static final ListQuery LIST = new ListQuery();
+    private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
+
+    /** What the connection for rows has to prepare. */
+    static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql());
+
+    /** What the connection for whole partitions has to prepare. */
+    static final List<String> SCAN_STATEMENTS = List.of(DIGESTS.sql(), PAGE.sql(), LIST.sql(), LOAD_STATES.sql());
+
+    private static final int ONE = 1;
+    private static final int MAX_KEYS_PER_READ = 256;
+    /** A whole partition may have to be read from a slow disk. */
+    private static final int SCAN_TIMEOUT_FACTOR = 6;
+
+    private final QueryQueue<Integer, Integer> fenceChecks;
+    private final QueryQueue<ReadQuery.Keys, ReadQuery.Found> reads;
+    private final QueryQueue<Integer, List<Long>> digests;
+    private final QueryQueue<KeyPageQuery.Request, ReplicaResponse.KeyPage> pages;
+    private final QueryQueue<ListQuery.Request, PostgresStore.ListPage> lists;
+    private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
+
+    /** @param rows the statements of one connection, and {@code scans} those of the other */
+    StoreQueries(
+            Map<String, PreparedStatement> rows,
+            Map<String, PreparedStatement> scans,
+            Fence fence,
+            StoreContext context,
+            Consumer<StoreException> onFailure) {
+        FencedQuery.Executor reader = new FencedQuery.Executor(rows, fence);
+        FencedQuery.Executor scanner = new FencedQuery.Executor(scans, fence);
+        int timeoutSeconds = context.settings().responseTimeoutSeconds();
+        fenceChecks = queue(reader, FENCE, Integer.MAX_VALUE, request -> 0, timeoutSeconds, context, onFailure);
+        reads = queue(
+                reader, READ, MAX_KEYS_PER_READ, request -> request.keys().size(), timeoutSeconds, context, onFailure);
+        int scanTimeoutSeconds = timeoutSeconds * SCAN_TIMEOUT_FACTOR;
+        digests = queue(scanner, DIGESTS, ONE, request -> ONE, scanTimeoutSeconds, context, onFailure);
+        pages = queue(scanner, PAGE, ONE, request -> ONE, scanTimeoutSeconds, context, onFailure);
+        lists = queue(scanner, LIST, ONE, request -> ONE, scanTimeoutSeconds, context, onFailure);
+        stateLoads =
+                queue(scanner, LOAD_STATES, Integer.MAX_VALUE, request -> 0, scanTimeoutSeconds, context, onFailure);
+    }
+
+    private static <Q, A> QueryQueue<Q, A> queue(
+            FencedQuery.Executor executor,
+            FencedQuery<Q, A> query,
+            int maxWeight,
+            ToIntFunction<Q> weight,
+            int timeoutSeconds,
+            StoreContext context,
+            Consumer<StoreException> onFailure) {
+        PostgresResponseTimeout timeout = new PostgresResponseTimeout(
+                context.scheduler(), timeoutSeconds, () -> onFailure.accept(Failures.timedOut(timeoutSeconds)));
+        StatementPacer pacer =
+                new StatementPacer(context.scheduler(), context.settings().maxBatchDelayMillis());
+        return new QueryQueue<>(
+                context.scheduler(),
+                pacer,
+                maxWeight,
+                weight,
+                requests -> executor.execute(query, requests),
+                timeout,
+                onFailure);
+    }
+
+    Future<Void> checkFence() {
+        return fenceChecks.submit(Fence.Check.ASKED).mapEmpty();
+    }
+
+    Future<List<Optional<Row>>> read(ReadQuery.Keys keys) {
+        return keys.keys().isEmpty()
+                ? checkFence().map(own -> List.of())
+                : reads.submit(keys).compose(found -> readRest(keys, found));
+    }
+
+    private Future<List<Optional<Row>>> readRest(ReadQuery.Keys keys, ReadQuery.Found found) {
+        if (found.deferred().isEmpty()) {
+            return Future.succeededFuture(found.rows());
+        }
+        List<Bytes> deferred = found.deferred().stream().map(keys.keys()::get).toList();
+        ReadQuery.Keys left = new ReadQuery.Keys(keys.partition(), deferred);
+        return reads.submitContinuation(left)
+                .compose(next -> readRest(left, next))
+                .map(rest -> {
+                    List<Optional<Row>> rows = new ArrayList<>(found.rows());
+                    for (int i = 0; i < rest.size(); i++) {
+                        rows.set(found.deferred().get(i), rest.get(i));
+                    }
+                    return rows;
+                });
+    }
+
+    Future<List<Long>> digests(int partition) {
+        return digests.submit(partition);
+    }
+
+    Future<ReplicaResponse.KeyPage> page(KeyPageQuery.Request request) {
+        return pages.submit(request);
+    }
+
+    Future<PostgresStore.ListPage> list(ListQuery.Request request) {
+        return lists.submit(request);
+    }
+
+    /** What is durable of those partitions that have ever promised or seen a config. */
+    Future<Map<Integer, AcceptorState>> loadAcceptorStates(IntPredicate filter) {
+        return stateLoads.submit(Fence.Check.ASKED).map(states -> {
+            Map<Integer, AcceptorState> result = new TreeMap<>();
+            states.forEach((partition, state) -> {
+                if (filter.test(partition) && !state.durable().equals(AcceptorState.INITIAL)) {
+                    result.put(partition, state.durable());
+                }
+            });
+            return result;
+        });
+    }
+
+    void failAll(StoreException cause) {
+        List.of(fenceChecks, reads, digests, pages, lists, stateLoads).forEach(queue -> queue.failAll(cause));
+    }
+}

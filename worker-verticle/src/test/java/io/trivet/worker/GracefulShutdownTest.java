@@ -1,0 +1,162 @@
+package io.trivet.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.Heartbeat;
+import io.trivet.bus.Heartbeat.Status;
+import io.trivet.bus.Heartbeat.StoreReport;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.plan.OrderRefused;
+import io.trivet.process.Neighbour;
+import io.trivet.process.Neighbours;
+import io.trivet.process.Samples;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Workers 0, 1 and 2 hold every partition, so that no two of them may go. */
+final class GracefulShutdownTest {
+    private static final ClusterMap MAP = Samples.map(6);
+
+    private final Neighbours network = new Neighbours();
+    private final List<Worker> workers =
+            IntStream.range(0, 3).mapToObj(Worker::new).toList();
+
+    /** One that tells of itself, and counts how often it has handed over what it leads. */
+    private final class Worker {
+        private final int number;
+        private final Neighbour node;
+        private final GracefulShutdown shutdown;
+        private boolean leaving;
+        private int transfers;
+
+        Worker(int number) {
+            this.number = number;
+            this.node = network.add("w" + number, number * 1_000);
+            this.shutdown = new GracefulShutdown(
+                    node.time(), new QuorumGuard(node.roster()), now -> leaving = now, this::transferLeaderships);
+            // Each at another moment of the half second.
+            node.time().schedule(number * 170, () -> node.pulse(this::heartbeat));
+        }
+
+        private Future<Void> transferLeaderships() {
+            transfers++;
+            return Future.succeededFuture();
+        }
+
+        private Heartbeat heartbeat() {
+            Heartbeat healthy = Samples.worker(node, number, 1, MAP.version(), Map.of());
+            return leaving ? leaving(healthy) : healthy;
+        }
+
+        Future<Void> leave() {
+            return shutdown.prepare(number, () -> MAP);
+        }
+
+        boolean hasGone() {
+            return transfers > 0;
+        }
+    }
+
+    private static Heartbeat leaving(Heartbeat healthy) {
+        return new Heartbeat(
+                healthy.node(),
+                healthy.cluster(),
+                healthy.life(),
+                healthy.mapVersion(),
+                healthy.duties(),
+                new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0),
+                0,
+                0);
+    }
+
+    private static void assertRejected(Future<Void> request) {
+        assertInstanceOf(OrderRefused.class, request.cause());
+    }
+
+    @Test
+    void oneHandsOverOnceHoweverOftenItIsAsked() {
+        network.pass(3_000);
+        Future<Void> first = workers.get(1).leave();
+        Future<Void> again = workers.get(1).leave();
+        assertTrue(workers.get(1).leaving);
+        network.pass(GracefulShutdown.ANNOUNCE_MILLIS);
+        assertTrue(
+                first.succeeded() && again.succeeded() && workers.get(1).leave().succeeded());
+        assertEquals(1, workers.get(1).transfers);
+    }
+
+    @Test
+    void whileAnotherIsAwayNobodyEvenSaysThatItLeaves() {
+        workers.get(0).node.leave();
+        network.pass(3_000);
+        assertRejected(workers.get(1).leave());
+        assertEquals(false, workers.get(1).leaving);
+    }
+
+    /** However soon the second is asked after the first, and whichever of the two it is. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void ofTwoAtTheSameTimeOneStays(int first) {
+        int second = 1 - first;
+        for (int between = 0; between <= 2_500; between += 10) {
+            GracefulShutdownTest again = new GracefulShutdownTest();
+            again.network.pass(3_000 + between % 500);
+            Future<Void> one = again.workers.get(first).leave();
+            again.network.pass(between);
+            Future<Void> two = again.workers.get(second).leave();
+            again.network.pass(3_000);
+            assertEquals(
+                    1,
+                    again.workers.stream().filter(Worker::hasGone).count(),
+                    "gone, the second asked after " + between + " ms");
+            Worker stays = again.workers.get(one.failed() ? first : second);
+            assertRejected(one.failed() ? one : two);
+            assertEquals(false, stays.leaving);
+            assertRejected(stays.leave());
+        }
+    }
+
+    @Test
+    void whoStayedGoesWhenTheOtherIsBack() {
+        network.pass(3_000);
+        Future<Void> higher = workers.get(1).leave();
+        assertRejected(afterAnnouncement(workers.get(0).leave()));
+        assertTrue(higher.succeeded());
+        workers.get(1).leaving = false;
+        network.pass(1_000);
+        assertTrue(afterAnnouncement(workers.get(0).leave()).succeeded());
+    }
+
+    private Future<Void> afterAnnouncement(Future<Void> request) {
+        network.pass(GracefulShutdown.ANNOUNCE_MILLIS);
+        return request;
+    }
+
+    /** As when a namespace is deleted: nobody is left to be served by, so nobody waits. */
+    @Test
+    void whenAllLeaveAllGo() {
+        network.pass(3_000);
+        List<Future<Void>> request = workers.stream().map(Worker::leave).toList();
+        network.pass(GracefulShutdown.ANNOUNCE_MILLIS);
+        assertTrue(request.stream().allMatch(Future::succeeded));
+    }
+
+    @Test
+    void theLastGoesAfterTheOthersHaveGone() {
+        network.pass(3_000);
+        workers.subList(1, 3).forEach(worker -> {
+            worker.leaving = true;
+            network.pass(600);
+            worker.node.leave();
+        });
+        network.pass(10_000);
+        assertTrue(afterAnnouncement(workers.get(0).leave()).succeeded());
+    }
+}

@@ -1,0 +1,134 @@
+package io.trivet.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.watch.WatchRules;
+import io.trivet.watch.leader.Lookout;
+import io.trivet.watch.leader.WatchBounds;
+import io.trivet.worker.store.StoreException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+final class LaneEventsTest {
+    private static final Ballot BALLOT = Ballot.of(4, 1, 1);
+
+    private final Logger log = (Logger) LoggerFactory.getLogger(Lane.class);
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    private final List<StoreException> stopped = new ArrayList<>();
+    private final LaneEvents.Counters counters = new LaneEvents.Counters();
+    private final Lookout changeFeed = new Lookout(new ForbiddenScheduler(), WatchBounds.DEFAULTS, new WatchRules());
+    private final LaneEvents events = new LaneEvents(counters, changeFeed, stopped::add);
+
+    @BeforeEach
+    void captureLog() {
+        log.setLevel(Level.INFO);
+        lines.start();
+        log.addAppender(lines);
+    }
+
+    @AfterEach
+    void releaseLog() {
+        log.detachAppender(lines);
+        log.setLevel(null);
+    }
+
+    @Test
+    void troubleIsSaidOnceUntilItIsAnotherOrWasOver() {
+        events.onDisconnected(1, "connection refused");
+        events.onDisconnected(1, "connection refused");
+        assertEquals(1, lines.list.size());
+        events.onDisconnected(1, "out of disk");
+        assertEquals(2, lines.list.size());
+        events.onConnected(1);
+        events.onDisconnected(1, "out of disk");
+        assertEquals(4, lines.list.size());
+    }
+
+    @Test
+    void theEndOfAStallIsSaidLikeItsBeginning() {
+        events.onStalled(1, "no answer");
+        events.onStallEnded(1);
+        assertEquals(
+                List.of(Level.WARN, Level.INFO),
+                lines.list.stream().map(ILoggingEvent::getLevel).toList());
+    }
+
+    @Test
+    void leadershipsAreCountedAndAreNoNews() {
+        events.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1)));
+        events.onLeadershipEnded(3, BALLOT, "over");
+        assertEquals(1, counters.leadershipsStarted().sum());
+        assertEquals(1, counters.leadershipsEnded().sum());
+        assertEquals(List.of(), lines.list);
+    }
+
+    @Test
+    void whatIsSyncedEndsWithItsLeadership() {
+        events.onSynced(3, BALLOT);
+        events.onSynced(5, BALLOT);
+        events.onLeadershipEnded(3, BALLOT, "over");
+        assertEquals(Map.of(5, 4), events.synced());
+    }
+
+    @Test
+    void whoMustStopIsToldWhy() {
+        StoreException why = new StoreException(StoreException.Kind.NOT_OURS, "its database is another's");
+        events.onFatalError(why);
+        assertEquals(List.of(why), stopped);
+    }
+
+    /** So nothing is to be done at any time. */
+    private static final class ForbiddenScheduler implements Scheduler {
+        @Override
+        public long nowMillis() {
+            throw new AssertionError("it costs something");
+        }
+
+        @Override
+        public long wallClockMillis() {
+            throw new AssertionError("it costs something");
+        }
+
+        @Override
+        public Cancellable schedule(long millis, Runnable task) {
+            throw new AssertionError("it costs something");
+        }
+
+        @Override
+        public void runAtEndOfTurn(Runnable task) {
+            throw new AssertionError("it costs something");
+        }
+    }
+
+    @Test
+    void whatIsChosenCostsNothingWhileNobodyWatches() {
+        events.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1, 2, 3)));
+        events.onVerified(3, BALLOT);
+        events.onChosen(
+                3,
+                BALLOT,
+                Bytes.utf8("k"),
+                new Row(new Stamp(BALLOT, 1), KeyState.absent(VectorClock.NONE, OperationId.NONE)));
+        events.onLeadershipEnded(3, BALLOT, "a test");
+        assertEquals(0, changeFeed.watchedPartitions());
+    }
+}

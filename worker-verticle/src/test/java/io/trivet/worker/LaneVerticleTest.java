@@ -1,0 +1,89 @@
+package io.trivet.worker;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.node.VertxTiming;
+import io.trivet.process.Membership;
+import io.trivet.settings.Configuration;
+import io.trivet.telemetry.Metrics;
+import io.trivet.watch.WatchRules;
+import io.trivet.watch.leader.Lookout;
+import io.trivet.worker.store.StoreContext;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Vert.x ends lanes before the worker that deployed them, which has to hand over first what they lead. */
+class LaneVerticleTest {
+    private static final long SECONDS = 20;
+
+    private final WorkerSettings settings = WorkerSettings.read(
+            Configuration.read(new JsonObject().put("NAME", "w1"), Map.of(), WorkerSettings.GROUPS));
+    private final CompletableFuture<Void> transferRequested = new CompletableFuture<>();
+    private final Promise<Void> transferred = Promise.promise();
+
+    /** What a worker does with its lanes, and nothing else. */
+    private final class Parent extends VerticleBase {
+        private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+        @Override
+        public Future<?> start() {
+            Membership membership = new Membership(
+                    vertx, VertxTiming.here(vertx), settings.server().node(), (code, why) -> {});
+            return vertx.deployVerticle(new LaneVerticle(
+                    0,
+                    membership,
+                    new Metrics("w1"),
+                    scheduler -> new LaneEnvironment(
+                            0,
+                            1,
+                            1,
+                            new StoreContext(vertx, settings.postgres(), settings.store(), scheduler),
+                            new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 1, 0), List.of(0L)),
+                            membership.directory(),
+                            settings.tuning(),
+                            new LaneEvents(
+                                    new LaneEvents.Counters(),
+                                    new Lookout(scheduler, settings.watchLimits(), new WatchRules()),
+                                    why -> {})),
+                    report -> {},
+                    () -> {
+                        transferRequested.complete(null);
+                        return transferred.future();
+                    }));
+        }
+
+        @Override
+        public Future<?> stop() {
+            stopped.complete(null);
+            return Future.succeededFuture();
+        }
+    }
+
+    @Test
+    void lanesEndWhenWhatTheyLeadIsHandedOver() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        try {
+            Parent parent = new Parent();
+            String deployed = vertx.deployVerticle(parent).await(SECONDS, TimeUnit.SECONDS);
+            Future<Void> ended = vertx.undeploy(deployed);
+            transferRequested.get(SECONDS, TimeUnit.SECONDS);
+            assertFalse(parent.stopped.isDone() || ended.isComplete());
+            transferred.complete();
+            ended.await(SECONDS, TimeUnit.SECONDS);
+            assertTrue(parent.stopped.isDone());
+        } finally {
+            vertx.close().await(SECONDS, TimeUnit.SECONDS);
+        }
+    }
+}

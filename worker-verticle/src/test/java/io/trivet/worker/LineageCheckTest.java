@@ -1,0 +1,234 @@
+package io.trivet.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.Desk;
+import io.trivet.bus.Question;
+import io.trivet.bus.Response;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.process.Directory;
+import io.trivet.process.Neighbour;
+import io.trivet.process.Neighbours;
+import io.trivet.process.Samples;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Worker 0 starts; what the others have seen of it is in the tests. */
+final class LineageCheckTest {
+    private static final DatabaseLineage OWN = Samples.life(0, 5, 100);
+
+    private final Neighbours network = new Neighbours();
+    private final Neighbour here = network.add("w0", 0);
+    private final Desk endpoint = here.seat("desk", (from, question) -> Future.failedFuture("asks only"));
+    private final Map<UUID, String> addresses = new HashMap<>();
+    private DatabaseLineage announced = OWN;
+    private ClusterMap newest = Samples.map(4);
+    private Set<UUID> declaredLost = Set.of();
+
+    private void addWorker(int number, Optional<DatabaseLineage> seen) {
+        Neighbour other = network.add("w" + number, 40_000L * number);
+        other.seat("desk", (from, question) -> {
+            assertEquals(new Question.Testify(OWN.identity()), question);
+            return Future.succeededFuture(new Response.Testimony(seen));
+        });
+        addresses.put(Samples.identity(number), other.address("desk"));
+    }
+
+    private void remove(int... workers) {
+        for (int worker : workers) {
+            newest = newest.withWorker(newest.worker(worker).orElseThrow().withState(Worker.State.REMOVED));
+        }
+    }
+
+    private Future<Void> startCheck() {
+        return LineageCheck.run(
+                () -> announced,
+                endpoint,
+                here.time(),
+                new FakeDirectory(),
+                () -> newest,
+                identity -> declaredLost.contains(identity));
+    }
+
+    private Future<Void> runCheck() {
+        Future<Void> result = startCheck();
+        network.pass(2_000);
+        return result;
+    }
+
+    /** Of the three in the map, this one included, two make a majority: so one testimony is enough. */
+    private Future<Void> checkAgainst(DatabaseLineage seen) {
+        addWorker(1, Optional.of(seen));
+        return runCheck();
+    }
+
+    private void assertRejected(DatabaseLineage seen, String why) {
+        String message = assertInstanceOf(
+                        LineageCheck.RejectedException.class, checkAgainst(seen).cause())
+                .getMessage();
+        assertTrue(message.contains(why), message);
+        assertTrue(message.contains("NEW_IDENTITY=" + OWN.identity()), message);
+    }
+
+    @Test
+    void anEarlierStartOfTheSameDatabaseVouchesForIt() {
+        assertTrue(checkAgainst(Samples.life(0, 4, 100)).succeeded());
+    }
+
+    @Test
+    void whoNeverSawItVouchesForItToo() {
+        addWorker(1, Optional.empty());
+        assertTrue(runCheck().succeeded());
+    }
+
+    @Test
+    void aHigherBeatWasToldByADatabaseThatHasLivedLonger() {
+        assertRejected(Samples.life(0, 4, 101), "restored from a backup");
+    }
+
+    @Test
+    void soItIsAlthoughThisVeryStartWasHeardMeanwhile() {
+        DatabaseLineage before = Samples.life(0, 4, 150);
+        assertRejected(DatabaseLineage.merge(before, OWN), "restored from a backup");
+    }
+
+    @Test
+    void whatThisVeryStartHasToldIsNoEvidenceAgainstIt() {
+        announced = Samples.life(0, 5, 170);
+        assertTrue(checkAgainst(Samples.life(0, 5, 170)).succeeded());
+    }
+
+    @Test
+    void aLaterStartIsAnotherProcess() {
+        assertRejected(Samples.life(0, 6, 90), "with a copy of its database");
+    }
+
+    @Test
+    void theSameStartWithAnotherNonceIsACopy() {
+        assertRejected(new DatabaseLineage(OWN.identity(), 5, OWN.nonce() + 1, 1, 90), "with a copy of its database");
+    }
+
+    @Test
+    void anotherTimelineIsAFailover() {
+        assertRejected(new DatabaseLineage(OWN.identity(), 4, 1, 2, 90), "failed over");
+    }
+
+    /** When the backup was made there were no others. */
+    @Test
+    void theMapOfAnOldBackupIsNotBelievedBeforeOthersAreHeard() {
+        ClusterMap present = newest;
+        remove(1, 2);
+        addWorker(1, Optional.of(Samples.life(0, 4, 150)));
+        Future<Void> result = startCheck();
+        network.pass(600);
+        assertFalse(result.isComplete());
+        newest = present;
+        network.pass(2_000);
+        assertInstanceOf(LineageCheck.RejectedException.class, result.cause());
+    }
+
+    @Test
+    void whileTooFewAnswerItWaitsAndAsksAgain() {
+        Future<Void> result = runCheck();
+        assertFalse(result.isComplete());
+        addWorker(2, Optional.empty());
+        network.pass(1_000);
+        assertTrue(result.succeeded());
+    }
+
+    @Test
+    void whoIsRemovedFromTheMapIsNotWaitedFor() {
+        remove(1, 2);
+        assertTrue(runCheck().succeeded());
+    }
+
+    @Test
+    void soItIsWithOneThatIsRemovedWhileThisOneWaits() {
+        Future<Void> result = runCheck();
+        assertFalse(result.isComplete());
+        remove(1, 2);
+        network.pass(1_000);
+        assertTrue(result.succeeded());
+    }
+
+    @Test
+    void whoWasReplacedMeanwhileVouchesForNobody() {
+        newest = newest.next()
+                .worker(Samples.worker(3))
+                .worker(Samples.worker(4))
+                .partition(0, PartitionConfig.of(1, WorkerSet.of(0, 3, 4)), 0)
+                .build();
+        addWorker(1, Optional.empty());
+        Future<Void> result = runCheck();
+        assertFalse(result.isComplete(), "it takes two of the other four");
+        remove(1, 2);
+        network.pass(1_000);
+        assertFalse(result.isComplete(), "it takes one of the other two");
+        addWorker(3, Optional.empty());
+        network.pass(1_000);
+        assertTrue(result.succeeded());
+    }
+
+    /** All that it held is elsewhere; it may be dead for long, and nobody need say so. */
+    @Test
+    void whoHoldsNothingIsNotWaitedFor() {
+        newest = newest.next()
+                .worker(Samples.worker(3))
+                .worker(Samples.worker(4))
+                .build();
+        addWorker(1, Optional.empty());
+        assertTrue(runCheck().succeeded());
+    }
+
+    @Test
+    void whoIsGivenUpIsNotWaitedFor() {
+        Future<Void> result = runCheck();
+        declaredLost = Set.of(Samples.identity(1));
+        network.pass(1_000);
+        assertFalse(result.isComplete(), "the other one may still come");
+        declaredLost = Set.of(Samples.identity(1), Samples.identity(2));
+        network.pass(1_000);
+        assertTrue(result.succeeded());
+    }
+
+    @Test
+    void whoIsGivenUpAndThereAllTheSameIsAsked() {
+        declaredLost = Set.of(Samples.identity(1), Samples.identity(2));
+        assertRejected(Samples.life(0, 6, 90), "with a copy of its database");
+    }
+
+    private final class FakeDirectory implements Directory {
+        @Override
+        public Optional<String> lane(int worker, int partition) {
+            return Optional.empty();
+        }
+
+        @Override
+        public List<String> lanes(int worker) {
+            return List.of();
+        }
+
+        @Override
+        public Optional<String> desk(UUID identity) {
+            return Optional.ofNullable(addresses.get(identity));
+        }
+
+        @Override
+        public Optional<String> newestMapAt() {
+            return Optional.empty();
+        }
+    }
+}

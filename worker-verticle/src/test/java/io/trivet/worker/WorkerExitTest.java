@@ -1,0 +1,34 @@
+package io.trivet.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.process.ProcessEnd;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class WorkerExitTest {
+    private final List<Integer> codes = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
+    private final WorkerExit exit = new WorkerExit((code, why) -> {
+        codes.add(code);
+        messages.add(why);
+    });
+
+    @Test
+    void whatHasNoMessageIsNamedAllTheSame() {
+        exit.fatalError(new IllegalStateException());
+        exit.joinFailed(new IllegalStateException("no such host"));
+        assertEquals(List.of("java.lang.IllegalStateException", "no such host"), messages);
+        assertEquals(List.of(ProcessEnd.UNFIT, ProcessEnd.UNFIT), codes);
+    }
+
+    @Test
+    void whoseDatabaseAnotherUsesIsNotToldToEmptyIt() {
+        exit.databaseTakenOver("another process has been started over its database");
+        assertTrue(messages.get(0).contains("another process has been started over its database"));
+        assertFalse(messages.get(0).contains("NEW_IDENTITY"));
+    }
+}

@@ -1,0 +1,110 @@
+package io.trivet.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.Heartbeat.Duties;
+import io.trivet.bus.Heartbeat.Status;
+import io.trivet.bus.Heartbeat.StoreReport;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.process.Samples;
+import io.trivet.worker.store.PostgresStore;
+import io.trivet.worker.store.WorkerDatabase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class WorkerStateTest {
+    private static final DatabaseLineage OWN = Samples.life(1, 5, 100);
+    private static final DatabaseLineage OTHER = Samples.life(2, 3, 50);
+    private static final Ballot BALLOT = Ballot.of(1, 1, 1);
+
+    private final WorkerState workerState = new WorkerState(
+            new WorkerDatabase.StartState(OWN, List.of(60L, 40L), Optional.empty(), Map.of(OTHER.identity(), OTHER)));
+
+    private static LaneStatus report(Status state, String why, int partition, Map<UUID, DatabaseLineage> seen) {
+        PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 1, 10L * partition, 1, 0, 0, 0);
+        return new LaneStatus(
+                state, why, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, Optional.of(stats), seen);
+    }
+
+    private static LaneStatus healthy(int partition) {
+        return report(Status.WELL, "", partition, Map.of());
+    }
+
+    @Test
+    void whatWasSeenBeforeTheStartCountsAndOnlyTheFurthestIsKept() {
+        assertEquals(Optional.of(OTHER), workerState.seenLineage(OTHER.identity()));
+        workerState.recordLineage(Samples.life(2, 2, 60));
+        DatabaseLineage furthest = workerState.seenLineage(OTHER.identity()).orElseThrow();
+        assertEquals(3, furthest.incarnation());
+        assertEquals(60, furthest.commitCount());
+    }
+
+    @Test
+    void ofItselfItBelievesNobody() {
+        workerState.recordLineage(Samples.life(1, 9, 999));
+        assertEquals(Optional.empty(), workerState.seenLineage(OWN.identity()));
+        assertEquals(List.of(OTHER), List.copyOf(workerState.seenLineages()));
+    }
+
+    @Test
+    void aLaterStartOfItsDatabaseSucceedsIt() {
+        assertTrue(workerState.isSupersededBy(Samples.life(1, 6, 1)));
+        assertFalse(workerState.isSupersededBy(OWN));
+        assertFalse(workerState.isSupersededBy(Samples.life(1, 4, 1)));
+        assertFalse(workerState.isSupersededBy(Samples.life(2, 6, 1)));
+    }
+
+    @Test
+    void beforeAnyLaneHasReportedTheStoreIsAway() {
+        assertEquals(Status.AWAY, workerState.storeReport().status());
+        assertEquals(Optional.of("it has not started yet"), workerState.problem());
+    }
+
+    @Test
+    void theWorstLaneSaysHowTheStoreDoesAndTheSlowestHowLongItTakes() {
+        workerState.updateLane(0, healthy(0));
+        workerState.updateLane(1, report(Status.SLOW, "it hangs", 1, Map.of()));
+        workerState.setSize(new WorkerDatabase.Size(7, 700));
+        assertEquals(new StoreReport(Status.SLOW, "it hangs", 10, 7, 700), workerState.storeReport());
+        workerState.updateLane(1, healthy(1));
+        assertEquals(Optional.empty(), workerState.problem());
+    }
+
+    @Test
+    void whoLeavesIsNotToBeGivenAnything() {
+        workerState.updateLane(0, healthy(0));
+        workerState.updateLane(1, healthy(1));
+        workerState.setLeaving(true);
+        assertEquals(Status.LEAVING, workerState.storeReport().status());
+        assertTrue(workerState.problem().orElseThrow().contains("about to end"));
+        workerState.updateLane(1, report(Status.AWAY, "it is gone", 1, Map.of()));
+        assertEquals(new StoreReport(Status.AWAY, "it is gone", 10, 0, 0), workerState.storeReport());
+        workerState.updateLane(1, healthy(1));
+        workerState.setLeaving(false);
+        assertEquals(Optional.empty(), workerState.problem());
+    }
+
+    @Test
+    void dutiesAreThoseOfAllLanesByTheirNewestReports() {
+        workerState.updateLane(0, healthy(0));
+        workerState.updateLane(1, healthy(3));
+        workerState.updateLane(1, healthy(1));
+        assertEquals(
+                new Duties(Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10), workerState.leadershipReport());
+        assertEquals(Set.of(0, 1), workerState.ledPartitions());
+    }
+
+    @Test
+    void whatALaneHasHeardIsRemembered() {
+        DatabaseLineage third = Samples.life(3, 1, 1);
+        workerState.updateLane(0, report(Status.WELL, "", 0, Map.of(third.identity(), third)));
+        assertEquals(Optional.of(third), workerState.seenLineage(third.identity()));
+    }
+}

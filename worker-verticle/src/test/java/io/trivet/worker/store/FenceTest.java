@@ -1,0 +1,201 @@
+package io.trivet.worker.store;
+
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.TestRows;
+import io.trivet.postgres.LocalProcess;
+import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.vertx.core.Future;
+import io.vertx.pgclient.PgConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Nothing of a former connection commits or is answered once the next one has read anything. */
+@ExtendWith(SharedPostgresExtension.class)
+class FenceTest {
+    private static final int P = 4;
+
+    private TestDatabase database;
+
+    @BeforeEach
+    void use(TestDatabase shared) {
+        database = shared;
+    }
+
+    @Test
+    void aStoreWhoseFenceIsTakenDoesNothingAnyMore() {
+        assertFenced(store -> store.commit(write(P, entry("late", 1, 1, "v"))));
+        assertFenced(store -> store.commit(ReplicaStorage.Write.acceptorState(P, TestRows.promised(9), true)));
+        assertFenced(store -> store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("a"), TestRows.stamp(1, 1))));
+        assertFenced(store -> store.saveLastSeen(Optional.empty(), List.of()));
+        assertEquals(List.of("a"), database.keys());
+        assertTrue(database.sql("select * from partitions").isEmpty());
+    }
+
+    @Test
+    void aStoreWhoseFenceIsTakenAnswersNothingAnyMore() {
+        assertFenced(ReplicaStorage::checkFence);
+        assertFenced(ReplicaStorage::recover);
+        assertFenced(store -> store.read(P, List.of()));
+        assertFenced(store -> store.read(P, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
+        assertFenced(store -> store.digests(P));
+        assertFenced(store -> store.listKeys(P, -1, Bytes.EMPTY, 10));
+        assertFenced(store -> store.list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 10));
+    }
+
+    private void assertFenced(Function<EventLoopStore, Future<?>> request) {
+        EventLoopStore store = database.start().connect();
+        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        database.sql("update fences set fence = fence + 1");
+        assertEquals(Kind.FENCED, StoreTestLoop.failure(request.apply(store)).kind());
+        assertEquals(Kind.FENCED, StoreTestLoop.failure(store.checkFence()).kind(), "it is dead for good");
+    }
+
+    @Test
+    void aCommitThatSomebodyElseHasCountedIsNoCommit() {
+        EventLoopStore store = database.start().connect();
+        database.sql("update fences set beat = beat + 1");
+        assertEquals(
+                Kind.FENCED,
+                StoreTestLoop.failure(store.commit(write(P, entry("a", 1, 1, "v"))))
+                        .kind());
+        assertEquals(List.of(), database.keys());
+    }
+
+    @Test
+    void whoConnectsTheLaneAgainTakesItOver() {
+        WorkerRun process = database.start();
+        EventLoopStore first = process.connect();
+        StoreTestLoop.await(first.commit(write(P, entry("a", 1, 1, "v"))));
+        EventLoopStore second = process.connect();
+        assertTrue(StoreTestLoop.await(second.read(P, List.of(Bytes.utf8("a"))))
+                .get(0)
+                .isPresent());
+        assertThrows(AssertionError.class, () -> StoreTestLoop.await(first.checkFence()));
+        assertThrows(AssertionError.class, () -> StoreTestLoop.await(first.commit(write(P, entry("b", 1, 1, "v")))));
+        assertEquals(second.store().commitCount(), first.store().commitCount());
+    }
+
+    /** In the middle of a statement, with the lock of its fence: whoever raises it would wait for ever. */
+    @Test
+    void aStatementThatHangsIsEndedAndNeverCommits() {
+        WorkerRun frozen = database.start();
+        EventLoopStore old = frozen.connect();
+        StoreTestLoop.await(old.commit(write(P, entry("a", 1, 1, "v"))));
+        PgConnection blocker = database.session();
+        database.sql(blocker, "begin; select * from rows for update");
+        Future<?> hanging = old.commit(write(P, entry("a", 1, 2, "late"), entry("b", 1, 1, "late")));
+        database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
+        EventLoopStore next = database.start().connect();
+        assertEquals(Kind.UNAVAILABLE, StoreTestLoop.failure(hanging).kind());
+        database.sql(blocker, "rollback");
+        assertEquals(List.of("a"), database.keys());
+        assertEquals(
+                1,
+                StoreTestLoop.await(next.read(P, List.of(Bytes.utf8("a"))))
+                        .get(0)
+                        .orElseThrow()
+                        .stamp()
+                        .step());
+    }
+
+    /** Frozen by itself, it cannot even be ended: then nobody reads anything before it moves again and has ended. */
+    @Test
+    void aStatementThatCannotBeEndedIsWaitedFor() {
+        EventLoopStore old = database.start().connect();
+        StoreTestLoop.await(old.commit(write(P, entry("a", 1, 1, "v"))));
+        PgConnection blocker = database.session();
+        database.sql(blocker, "begin; select * from rows for update");
+        Future<?> hanging = old.commit(write(P, entry("a", 1, 2, "late")));
+        database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
+        LocalProcess frozen = new LocalProcess(
+                database.sql("select pid from pg_stat_activity where wait_event_type = 'Lock'")
+                        .get(0)
+                        .getInteger(0),
+                "postgres");
+        frozen.pause();
+        StoreException failure = StoreTestLoop.failure(database.starting());
+        assertEquals(Kind.UNAVAILABLE, failure.kind(), failure.getMessage());
+        database.sql(blocker, "rollback");
+        frozen.unpause();
+        EventLoopStore next = database.start().connect();
+        StoreTestLoop.failure(hanging);
+        assertEquals(
+                1,
+                StoreTestLoop.await(next.read(P, List.of(Bytes.utf8("a"))))
+                        .get(0)
+                        .orElseThrow()
+                        .stamp()
+                        .step());
+    }
+
+    /** Durable, but not visible yet, and its session still has its locks: the moment at which nobody can know. */
+    @Test
+    void aStatementThatHangsInItsCommitIsSeenByTheNextConnection() {
+        EventLoopStore old = database.start().connect();
+        database.configure("synchronous_standby_names", "'nobody'");
+        Future<?> hanging = old.commit(write(P, entry("a", 1, 1, "v")));
+        database.await("select 1 from pg_stat_activity where wait_event = 'SyncRep'");
+        Future<WorkerRun> starting = database.starting();
+        assertEquals(Kind.UNAVAILABLE, StoreTestLoop.failure(hanging).kind());
+        assertFalse(starting.isComplete());
+        database.reset();
+        EventLoopStore next = StoreTestLoop.await(starting).connect();
+        assertTrue(StoreTestLoop.await(next.read(P, List.of(Bytes.utf8("a"))))
+                .get(0)
+                .isPresent());
+    }
+
+    @Test
+    void aProcessThatWasReplacedStopsBeforeItDisturbsItsSuccessor() {
+        WorkerRun old = database.start();
+        EventLoopStore present = database.start().connect();
+        StoreException refused =
+                StoreTestLoop.failure(old.connecting(0, old.startState().lineage()));
+        assertEquals(Kind.NOT_OURS, refused.kind());
+        assertTrue(refused.getMessage().contains("another process has been started"), refused.getMessage());
+        StoreTestLoop.await(present.checkFence());
+        long fence = database.sql("select fence from fences").get(0).getLong(0);
+        assertEquals(3, fence, "made by the first start, raised by the second and by its lane");
+    }
+
+    @Test
+    void aBeatIsToldOnlyWhenItIsDurableAndFoundAgainByTheNext() {
+        WorkerRun process = database.start();
+        EventLoopStore store = process.connect();
+        long before = store.store().commitCount();
+        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        StoreTestLoop.await(store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("x"), TestRows.stamp(1, 1))));
+        assertEquals(before + 2, store.store().commitCount());
+        DatabaseLineage announced = process.lineage(store.store().commitCount());
+        assertEquals(
+                announced, StoreTestLoop.await(process.connecting(0, announced)).lineageAtConnect());
+        DatabaseLineage tooMuch = process.lineage(store.store().commitCount() + 1);
+        assertEquals(
+                Kind.NOT_OURS,
+                StoreTestLoop.failure(process.connecting(0, tooMuch)).kind());
+    }
+
+    @Test
+    void aPartitionOfAnotherLaneIsRefused() {
+        EventLoopStore store =
+                database.start(3, StoreSettings.DEFAULT, Optional.empty()).connect();
+        StoreTestLoop.await(store.commit(write(-1, entry("map", 1, 1, "m"))));
+        StoreTestLoop.await(store.commit(write(3, entry("a", 1, 1, "v"))));
+        assertThrows(IllegalArgumentException.class, () -> store.store().read(P, List.of()));
+        assertThrows(IllegalArgumentException.class, () -> store.store().commit(write(2, entry("a", 1, 1, "v"))));
+    }
+}

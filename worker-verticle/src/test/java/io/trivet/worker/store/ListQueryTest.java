@@ -1,0 +1,125 @@
+package io.trivet.worker.store;
+
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.stamp;
+import static io.trivet.core.data.TestRows.tombstone;
+import static io.trivet.core.data.TestRows.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.Response;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TestRows;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Lists of keys over several partitions. */
+@ExtendWith(SharedPostgresExtension.class)
+class ListQueryTest {
+    private static final List<Integer> ALL = List.of(0, 1, 2, 3);
+
+    private EventLoopStore store;
+
+    @BeforeEach
+    void connect(TestDatabase database) {
+        store = database.start().connect();
+    }
+
+    private void store(int partition, Row.Entry... entries) {
+        StoreTestLoop.await(store.commit(write(partition, entries)));
+    }
+
+    private PostgresStore.ListPage list(String prefix, String after, int limit) {
+        return StoreTestLoop.await(store.list(ALL, Bytes.utf8(prefix), Bytes.utf8(after), limit));
+    }
+
+    private static List<String> keys(PostgresStore.ListPage listed) {
+        return listed.items().stream().map(item -> item.key().text()).toList();
+    }
+
+    @Test
+    void keysOfAllPartitionsComeInOneOrder() {
+        store(0, entry("d", 1, 1, "v"), entry("a", 1, 1, "v"));
+        store(1, entry("c", 1, 1, "v"));
+        store(3, entry("b", 1, 1, "v"), entry("e", 1, 1, "v"));
+        store(5, entry("elsewhere", 1, 1, "v"));
+        assertEquals(List.of("a", "b", "c", "d", "e"), keys(list("", "", 10)));
+        assertEquals(List.of("c", "d"), keys(list("", "b", 2)));
+        assertTrue(list("", "b", 2).more());
+        assertFalse(list("", "b", 3).more());
+        assertEquals(List.of(), keys(StoreTestLoop.await(store.list(List.of(), Bytes.EMPTY, Bytes.EMPTY, 10))));
+    }
+
+    @Test
+    void aPrefixIsOfBytes() {
+        Row row = entry("", 1, 1, "v").row();
+        Bytes highest = Bytes.of(new byte[] {'a', -1, -1});
+        store(0, entry("a", 1, 1, "v"), entry("ab", 1, 1, "v"), entry("b", 1, 1, "v"), new Row.Entry(highest, row));
+        assertEquals(List.of("ab"), keys(list("ab", "", 10)));
+        assertEquals(3, list("a", "", 10).items().size());
+        assertEquals(List.of("ab"), keys(list("a", "a", 1)));
+        Bytes prefix = Bytes.of(new byte[] {'a', -1});
+        PostgresStore.ListPage high = StoreTestLoop.await(store.list(ALL, prefix, Bytes.EMPTY, 10));
+        assertEquals(
+                List.of(highest), high.items().stream().map(Response.Item::key).toList());
+    }
+
+    @Test
+    void floorsAndTombstonesAreNotThere() {
+        long now = System.currentTimeMillis();
+        store(0, new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "floor").row()), tombstone("gone", 1, 1));
+        store(
+                0,
+                expiring("expired", now - 100_000),
+                expiring("just", now - 1),
+                expiring("later", Long.MAX_VALUE - 1),
+                entry("kept", 1, 1, "v"));
+        store(1, entry("emptied", 1, 1, "v"));
+        StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
+        assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "its leader says what has just expired");
+        assertEquals(
+                List.of("kept", "later"), keys(StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
+    }
+
+    private static Row.Entry expiring(String key, long at) {
+        KeyState state = entry(key, 1, 1, "v").row().state();
+        KeyState expiring = new KeyState(
+                state.content(), state.etag(), state.version(), at, state.writtenAt(), state.clock(), state.recent());
+        return new Row.Entry(Bytes.utf8(key), new Row(stamp(1, 1), expiring));
+    }
+
+    @Test
+    void valuesComeOnlyIfTheyAreWanted() {
+        store(0, entry("a", 1, 1, "value"));
+        Response.Item without = list("", "", 10).items().get(0);
+        assertEquals(Optional.empty(), without.value());
+        assertEquals(5, without.size());
+        PostgresStore.ListPage listed = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
+        assertEquals(Optional.of(Bytes.utf8("value")), listed.items().get(0).value());
+        assertEquals(stamp(1, 1), without.etag());
+        assertEquals(7, without.version());
+        assertEquals("text/plain", without.type());
+        assertEquals(KeyState.NEVER, without.expiresAt());
+    }
+
+    @Test
+    void aPageOfLargeValuesEndsEarly() {
+        String half = "v".repeat(600_000);
+        store(0, entry("a", 1, 1, half), entry("b", 1, 1, half));
+        store(1, entry("c", 1, 1, half), entry("d", 1, 1, half));
+        PostgresStore.ListPage first = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
+        assertEquals(List.of("a", "b"), keys(first));
+        assertTrue(first.more());
+        PostgresStore.ListPage rest = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.utf8("b"), 10, true));
+        assertEquals(List.of("c", "d"), keys(rest));
+        assertFalse(rest.more());
+        assertEquals(4, list("", "", 10).items().size());
+    }
+}

@@ -1,0 +1,106 @@
+package io.trivet.worker.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.vertx.pgclient.PgConnection;
+import io.vertx.sqlclient.Row;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A server that may lose what it has acknowledged is not used unless that is asked for. */
+@ExtendWith(SharedPostgresExtension.class)
+class PostgresServerCheckTest {
+    private TestDatabase database;
+
+    @BeforeEach
+    void use(TestDatabase shared) {
+        database = shared;
+    }
+
+    @AfterEach
+    void resetSettings() {
+        database.reset();
+        database.sql("alter role current_user reset all");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fsync, off", "full_page_writes, off", "synchronous_commit, off", "zero_damaged_pages, on"})
+    void itMustNotLoseAnything(String setting, String value) {
+        WorkerRun process = database.start();
+        database.configure(setting, "'" + value + "'");
+        for (StoreException failure : new StoreException[] {
+            StoreTestLoop.failure(database.starting()),
+            StoreTestLoop.failure(process.connecting(0, process.startState().lineage()))
+        }) {
+            assertEquals(Kind.UNSUPPORTED, failure.kind());
+            assertTrue(failure.getMessage().contains(setting + " is " + value), failure.getMessage());
+        }
+        StoreSettings trusting = StoreSettings.DEFAULT.allowingDataLoss();
+        StoreTestLoop.await(
+                database.start(1, trusting, Optional.empty()).connect().checkFence());
+    }
+
+    /** What is set for a role goes before what is set for the server. */
+    @Test
+    void whatCountsIsWhatHoldsForItsSessions() {
+        database.sql("alter role current_user set synchronous_commit = off");
+        assertEquals(
+                Kind.UNSUPPORTED, StoreTestLoop.failure(database.starting()).kind());
+    }
+
+    @Test
+    void aSessionKeepsTheDurabilityItWasFoundWith() {
+        EventLoopStore store = database.start().connect();
+        database.configure("synchronous_commit", "'off'");
+        assertEquals("on", effectiveSetting(store, "synchronous_commit"));
+    }
+
+    /** It would be ended whenever nobody writes for a while. */
+    @Test
+    void aSessionMayBeIdle() {
+        database.sql("alter role current_user set idle_session_timeout = '1h'");
+        assertEquals("0", effectiveSetting(database.start().connect(), "idle_session_timeout"));
+    }
+
+    private String effectiveSetting(EventLoopStore store, String setting) {
+        database.sql("create table seen (value text)");
+        database.sql("create function look() returns trigger language plpgsql as"
+                + " $$ begin insert into seen values (current_setting('" + setting + "')); return null; end $$");
+        database.sql("create trigger looking after update on fences for each row execute function look()");
+        StoreTestLoop.await(store.saveLastSeen(Optional.empty(), List.of()));
+        return database.sql("select value from seen").get(0).getString(0);
+    }
+
+    /** None of these may change what our statements do. */
+    @Test
+    void settingsOfTheRoleDoNotMatter() {
+        database.sql("alter role current_user set default_transaction_isolation = 'serializable'");
+        database.sql("alter role current_user set default_transaction_read_only = on");
+        database.sql("alter role current_user set statement_timeout = 1");
+        WorkerRun process = database.start();
+        StoreTestLoop.await(process.connect().saveLastSeen(Optional.empty(), List.of()));
+    }
+
+    /** A dump holds such a lock on every table until it ends. */
+    @Test
+    void aDumpKeepsNobodyFromConnecting() {
+        WorkerRun process = database.start();
+        PgConnection dump = database.session();
+        database.sql(dump, "begin");
+        for (Row table : database.sql("select tablename from pg_tables where schemaname = 'public'")) {
+            database.sql(dump, "lock table " + table.getString(0) + " in access share mode");
+        }
+        StoreTestLoop.await(process.connect().saveLastSeen(Optional.empty(), List.of()));
+        StoreTestLoop.await(database.start().connect().saveLastSeen(Optional.empty(), List.of()));
+        database.sql(dump, "rollback");
+    }
+}

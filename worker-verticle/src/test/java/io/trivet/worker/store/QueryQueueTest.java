@@ -1,0 +1,173 @@
+package io.trivet.worker.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.Scheduler;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** One query at a time, and none that was begun before the question. */
+class QueryQueueTest {
+    private static final int MAX_WEIGHT = 3;
+
+    private final SteppedScheduler scheduler = new SteppedScheduler();
+    private final List<List<String>> queries = new ArrayList<>();
+    private final ArrayDeque<Promise<List<String>>> results = new ArrayDeque<>();
+    private final List<StoreException> failures = new ArrayList<>();
+    private final QueryQueue<String, String> queue = new QueryQueue<>(
+            scheduler,
+            new StatementPacer(scheduler, 0),
+            MAX_WEIGHT,
+            String::length,
+            this::query,
+            new PostgresResponseTimeout(scheduler, 2, () -> lost(Failures.timedOut(2))),
+            this::lost);
+
+    private Future<List<String>> query(List<String> requests) {
+        queries.add(requests);
+        results.add(Promise.promise());
+        return results.peekLast().future();
+    }
+
+    private void lost(StoreException cause) {
+        failures.add(cause);
+        queue.failAll(cause);
+    }
+
+    private void answer(String... all) {
+        results.poll().complete(List.of(all));
+    }
+
+    @Test
+    void whatIsAskedInOneTurnIsOneQuery() {
+        Future<String> a = queue.submit("a");
+        Future<String> b = queue.submit("b");
+        assertEquals(List.of(), queries);
+        scheduler.endTurn();
+        assertEquals(List.of(List.of("a", "b")), queries);
+        answer("1", "2");
+        assertEquals(List.of("1", "2"), List.of(a.result(), b.result()));
+    }
+
+    @Test
+    void whatIsAskedLaterIsAnsweredByALaterQuery() {
+        queue.submit("a");
+        scheduler.endTurn();
+        Future<String> later = queue.submit("b");
+        assertEquals(1, queries.size());
+        answer("1");
+        assertFalse(later.isComplete());
+        assertEquals(List.of("b"), queries.get(1));
+        answer("2");
+        assertEquals("2", later.result());
+    }
+
+    @Test
+    void whatIsAskedInConsequenceGoesIntoTheNextQueryAtOnce() {
+        queue.submit("a").onSuccess(answer -> queue.submit("c"));
+        scheduler.endTurn();
+        queue.submit("b");
+        answer("1");
+        assertEquals(List.of("b", "c"), queries.get(1));
+    }
+
+    @Test
+    void aQueryIsBoundedUnlessOneQuestionAloneIsMore() {
+        List.of("a", "bb", "c", "dddd", "e").forEach(queue::submit);
+        scheduler.endTurn();
+        answer("", "");
+        answer("");
+        answer("");
+        assertEquals(List.of(List.of("a", "bb"), List.of("c"), List.of("dddd"), List.of("e")), queries);
+    }
+
+    /** Newcomers keep nobody out for good. */
+    @Test
+    void whatWasPutOffGoesFirst() {
+        queue.submit("a")
+                .compose(answer -> queue.submitContinuation("a2"))
+                .compose(answer -> queue.submitContinuation("a3"));
+        scheduler.endTurn();
+        List.of("b", "c", "d").forEach(queue::submit);
+        answer("");
+        List.of("e", "f", "g").forEach(queue::submit);
+        answer("", "");
+        assertEquals(List.of(List.of("a"), List.of("a2", "b"), List.of("a3", "c")), queries);
+    }
+
+    @Test
+    void aFailureFailsAllThatWait() {
+        List<Future<String>> all = new ArrayList<>(List.of(queue.submit("a")));
+        scheduler.endTurn();
+        all.add(queue.submit("b"));
+        results.poll().fail("gone");
+        assertTrue(all.stream().allMatch(Future::failed));
+        assertEquals(1, failures.size());
+    }
+
+    @Test
+    void silenceIsCountedInLooksWhileSomethingIsUnderWay() {
+        queue.submit("a");
+        scheduler.endTurn();
+        scheduler.tick();
+        scheduler.tick();
+        answer("1");
+        queue.submit("b");
+        scheduler.endTurn();
+        scheduler.tick();
+        scheduler.tick();
+        assertEquals(List.of(), failures);
+        scheduler.tick();
+        assertEquals(1, failures.size());
+    }
+
+    @Test
+    void nobodyLooksWhileNothingIsUnderWay() {
+        queue.submit("a");
+        scheduler.endTurn();
+        answer("1");
+        scheduler.tick();
+        assertTrue(scheduler.timers.isEmpty());
+    }
+
+    /** Turns of an event loop that end when the test says so, and timers that go off then. */
+    private static final class SteppedScheduler implements Scheduler {
+        private final ArrayDeque<Runnable> ends = new ArrayDeque<>();
+        private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
+
+        void endTurn() {
+            ends.poll().run();
+        }
+
+        void tick() {
+            timers.poll().run();
+        }
+
+        @Override
+        public long nowMillis() {
+            return 0;
+        }
+
+        @Override
+        public long wallClockMillis() {
+            return 0;
+        }
+
+        @Override
+        public Cancellable schedule(long millis, Runnable task) {
+            timers.add(task);
+            return () -> timers.remove(task);
+        }
+
+        @Override
+        public void runAtEndOfTurn(Runnable task) {
+            ends.add(task);
+        }
+    }
+}

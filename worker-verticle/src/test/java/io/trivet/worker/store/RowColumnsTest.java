@@ -1,0 +1,149 @@
+package io.trivet.worker.store;
+
+import static io.trivet.core.data.TestRows.OLDER_ID;
+import static io.trivet.core.data.TestRows.SOME_ID;
+import static io.trivet.core.data.TestRows.stamp;
+import static io.trivet.core.data.TestRows.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowDigest;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Whatever a row may hold comes back as it was: one that could not be stored would stop its lane for ever. */
+@ExtendWith(SharedPostgresExtension.class)
+class RowColumnsTest {
+    private static final int P = 4;
+    private static final Bytes KEY = Bytes.utf8("key");
+    private static final Stamp STAMP = stamp(1, 1);
+
+    private TestDatabase database;
+    private EventLoopStore store;
+
+    @BeforeEach
+    void connect(TestDatabase shared) {
+        database = shared;
+        store = database.start().connect();
+    }
+
+    private static Row row(KeyState.Content content, VectorClock clock, RecentOperations recent) {
+        return new Row(STAMP, new KeyState(content, STAMP, 1, KeyState.NEVER, 1_700_000_000_000L, clock, recent));
+    }
+
+    private static Row value(byte[] bytes, String type) {
+        return row(new KeyState.Content.Value(Bytes.of(bytes), type), VectorClock.NONE, RecentOperations.NONE);
+    }
+
+    private void assertRoundTrip(Row row) {
+        assertRoundTrip(KEY, row);
+    }
+
+    private void assertRoundTrip(Bytes key, Row row) {
+        List<Row.Entry> entries = List.of(new Row.Entry(key, row));
+        assertEquals(List.of(RowStatus.STORED), commit(entries), "stored");
+        assertEquals(
+                row, StoreTestLoop.await(store.read(P, List.of(key))).get(0).orElseThrow());
+        assertEquals(List.of(RowStatus.STORED), commit(entries), "and known again");
+        long digest = StoreTestLoop.await(store.digests(P)).get(RowDigest.bucket(key));
+        assertEquals(RowDigest.of(key, row, 0), digest);
+    }
+
+    private List<RowStatus> commit(List<Row.Entry> entries) {
+        return StoreTestLoop.await(store.commit(write(P, entries.toArray(Row.Entry[]::new))))
+                .rows();
+    }
+
+    @Test
+    void aTombstoneOfNothing() {
+        assertRoundTrip(new Row(STAMP, KeyState.absent(VectorClock.NONE, OLDER_ID)));
+    }
+
+    @Test
+    void aFloor() {
+        PurgeWatermark floor = new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP);
+        assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, floor.toState(5)));
+    }
+
+    @Test
+    void anEmptyValueIsNotNone() {
+        assertRoundTrip(value(new byte[0], ""));
+    }
+
+    @Test
+    void textThatPostgresWouldRefuse() {
+        assertRoundTrip(value(new byte[] {0, 1, -1}, "text/\0plain"));
+    }
+
+    @Test
+    void aValueOfAMegabyte() {
+        byte[] bytes = new byte[1 << 20];
+        new SplittableRandom(1).nextBytes(bytes);
+        assertRoundTrip(value(bytes, "application/octet-stream"));
+    }
+
+    @Test
+    void theLongestKey() {
+        byte[] key = new byte[PostgresStore.MAX_KEY_BYTES];
+        new SplittableRandom(2).nextBytes(key);
+        assertRoundTrip(Bytes.of(key), value(new byte[] {1}, "a/b"));
+        byte[] longer = new byte[PostgresStore.MAX_KEY_BYTES + 1];
+        Row.Entry tooLong = new Row.Entry(Bytes.of(longer), value(new byte[] {1}, "a/b"));
+        assertThrows(IllegalArgumentException.class, () -> store.store().commit(write(P, tooLong)));
+    }
+
+    @Test
+    void theGreatestNumbers() {
+        Stamp greatest = new Stamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MAX_VALUE);
+        KeyState state = new KeyState(
+                new KeyState.Content.Value(Bytes.EMPTY, "t"),
+                new Stamp(greatest.ballot(), 1),
+                Long.MAX_VALUE,
+                Long.MAX_VALUE - 1,
+                Long.MAX_VALUE,
+                new VectorClock(Map.of(VectorClock.LOCAL, Long.MAX_VALUE)),
+                RecentOperations.NONE);
+        assertRoundTrip(new Row(greatest, state));
+        assertEquals(1, database.sql("select * from entries").size(), "and psql can show it");
+    }
+
+    @Test
+    void clocksOfAnySites() {
+        List<Map<String, Long>> clocks = List.of(
+                Map.of(),
+                Map.of(VectorClock.LOCAL, 0L),
+                Map.of(VectorClock.LOCAL, 1L),
+                Map.of("eu", 3L),
+                Map.of(VectorClock.LOCAL, 2L, "eu", 3L, "\"u\0s\"", Long.MAX_VALUE));
+        for (int i = 0; i < clocks.size(); i++) {
+            Row row = row(KeyState.Content.TOMBSTONE, new VectorClock(clocks.get(i)), RecentOperations.NONE);
+            assertRoundTrip(Bytes.utf8("key-" + i), row);
+        }
+    }
+
+    @Test
+    void manyRecentOperations() {
+        List<RecentOperations.Entry> operations = new ArrayList<>();
+        for (int i = 0; i < 128; i++) {
+            WriteReply reply = new WriteReply(WriteReply.Kind.values()[i % 9], stamp(i / 10, i), i, i * 1_000L);
+            operations.add(new RecentOperations.Entry(SOME_ID, i, -i, reply));
+        }
+        assertRoundTrip(row(
+                KeyState.Content.TOMBSTONE, VectorClock.NONE, new RecentOperations(List.copyOf(operations), OLDER_ID)));
+    }
+}

@@ -1,0 +1,222 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresServer;
+import io.vertx.core.Future;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.Tuple;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A real server as a test uses it: emptied, looked into, and connected to by workers. */
+final class TestDatabase implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TestDatabase.class);
+    private static final int LANES = 1;
+    private static final long LIMIT_NANOS = 20_000_000_000L;
+
+    private final PostgresServer server;
+    private final StoreTestLoop loop = new StoreTestLoop();
+    private final List<StoreTestLoop> workers = new ArrayList<>();
+
+    TestDatabase(PostgresServer server) {
+        this.server = server;
+    }
+
+    PostgresServer server() {
+        return server;
+    }
+
+    PgConnectOptions options() {
+        Access context = server.access();
+        return new PgConnectOptions()
+                .setHost(context.host())
+                .setPort(context.port())
+                .setDatabase(context.database())
+                .setUser(context.user())
+                .setPassword(context.password());
+    }
+
+    /** Whatever is set for the role. */
+    private PgConnectOptions psql() {
+        return options()
+                .addProperty("client_min_messages", "error")
+                .addProperty("default_transaction_read_only", "off")
+                .addProperty("statement_timeout", "0");
+    }
+
+    /** As somebody with psql. */
+    List<Row> sql(String sql, Object... parameters) {
+        return loop.get(() -> PgConnection.connect(loop.vertx(), psql())
+                .compose(connection -> connection
+                        .preparedQuery(sql)
+                        .execute(Tuple.from(parameters))
+                        .<List<Row>>map(found -> {
+                            List<Row> rows = new ArrayList<>();
+                            found.forEach(rows::add);
+                            return rows;
+                        })
+                        .eventually(connection::close)));
+    }
+
+    /** A session of somebody with psql that stays. */
+    PgConnection session() {
+        return loop.get(() -> PgConnection.connect(loop.vertx(), psql()))
+                .exceptionHandler(cause -> LOG.debug("a session of a test has ended", cause));
+    }
+
+    /** A session with the settings of ours. */
+    PgConnection session(Map<String, String> settings) {
+        PgConnectOptions options = options();
+        settings.forEach(options::addProperty);
+        return loop.get(() -> PgConnection.connect(loop.vertx(), options));
+    }
+
+    List<Row> sql(PgConnection session, String sql) {
+        return loop.get(() -> session.query(sql).execute().map(found -> {
+            List<Row> rows = new ArrayList<>();
+            found.forEach(rows::add);
+            return rows;
+        }));
+    }
+
+    /** Nothing in it, and nobody else connected. */
+    void empty() {
+        sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
+                + " where datname = current_database() and pid <> pg_backend_pid()");
+        sql("drop schema public cascade");
+        sql("create schema public");
+    }
+
+    /** All keys stored, in the order of the index. */
+    List<String> keys() {
+        return sql("select key from entries order by partition, key_bytes").stream()
+                .map(row -> row.getString(0))
+                .toList();
+    }
+
+    /** Asks until there is an answer. */
+    void await(String request) {
+        long begun = System.nanoTime();
+        while (sql(request).isEmpty()) {
+            if (System.nanoTime() - begun > LIMIT_NANOS) {
+                throw new AssertionError("never: " + request);
+            }
+        }
+    }
+
+    /** A setting of the server, until {@link #reset}. */
+    void configure(String setting, String value) {
+        sql("alter system set " + setting + " = " + value);
+        sql("select pg_reload_conf()");
+        await("select 1 where current_setting('" + setting + "') = " + value);
+    }
+
+    void reset() {
+        sql("alter system reset all");
+        sql("select pg_reload_conf()");
+    }
+
+    // ---------------------------------------------------------------- workers
+
+    /** A process that starts over this database. */
+    WorkerRun start() {
+        return start(LANES, StoreSettings.DEFAULT, Optional.empty());
+    }
+
+    WorkerRun start(int lanes, StoreSettings settings, Optional<UUID> identityToReset) {
+        return StoreTestLoop.await(starting(lanes, settings, identityToReset));
+    }
+
+    Future<WorkerRun> starting() {
+        return starting(LANES, StoreSettings.DEFAULT, Optional.empty());
+    }
+
+    Future<WorkerRun> starting(int lanes, StoreSettings settings, Optional<UUID> identityToReset) {
+        return new WorkerRun(newLoop(), options(), settings, lanes).start(identityToReset);
+    }
+
+    /** A process that connects to this server in another way. */
+    WorkerRun start(PgConnectOptions options) {
+        WorkerRun process = new WorkerRun(newLoop(), options, StoreSettings.DEFAULT, LANES);
+        return StoreTestLoop.await(process.start(Optional.empty()));
+    }
+
+    private StoreTestLoop newLoop() {
+        StoreTestLoop workerLoop = new StoreTestLoop();
+        workers.add(workerLoop);
+        return workerLoop;
+    }
+
+    @Override
+    public void close() {
+        workers.forEach(StoreTestLoop::close);
+        workers.clear();
+        loop.close();
+    }
+
+    /** One run of a worker, as far as its database is concerned. */
+    static final class WorkerRun {
+        private final StoreTestLoop loop;
+        private final StoreContext context;
+        private final int lanes;
+        private final List<String> exitReasons = new ArrayList<>();
+        private Optional<WorkerDatabase> database = Optional.empty();
+
+        WorkerRun(StoreTestLoop loop, PgConnectOptions options, StoreSettings settings, int lanes) {
+            this.loop = loop;
+            this.lanes = lanes;
+            this.context = new StoreContext(loop.vertx(), options, settings, loop.scheduler());
+        }
+
+        private Future<WorkerRun> start(Optional<UUID> identityToReset) {
+            return loop.onLoop(() -> WorkerDatabase.open(context, lanes, identityToReset, exitReasons::add))
+                    .map(opened -> {
+                        database = Optional.of(opened);
+                        return this;
+                    });
+        }
+
+        StoreTestLoop loop() {
+            return loop;
+        }
+
+        WorkerDatabase database() {
+            return database.orElseThrow();
+        }
+
+        WorkerDatabase.StartState startState() {
+            return database().startState();
+        }
+
+        /** Why it was told to end, if it was. */
+        List<String> exitReasons() {
+            return exitReasons;
+        }
+
+        /** Its own, with this beat told to others. */
+        DatabaseLineage lineage(long commitCount) {
+            DatabaseLineage own = startState().lineage();
+            return new DatabaseLineage(own.identity(), own.incarnation(), own.nonce(), own.timeline(), commitCount);
+        }
+
+        EventLoopStore connect() {
+            return connect(0, startState().lineage());
+        }
+
+        EventLoopStore connect(int lane, DatabaseLineage known) {
+            return new EventLoopStore(loop, StoreTestLoop.await(connecting(lane, known)));
+        }
+
+        Future<PostgresStore> connecting(int lane, DatabaseLineage known) {
+            return loop.onLoop(() -> PostgresStore.connect(context, lane, lanes, known));
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package io.trivet.worker.store;
+
+import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.promised;
+import static io.trivet.core.data.TestRows.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.vertx.core.Future;
+import io.vertx.pgclient.PgConnectOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** How a process starts over a database, and what of its predecessors is left. */
+@ExtendWith(SharedPostgresExtension.class)
+class WorkerDatabaseTest {
+    private static final int P = 4;
+    private static final UUID OTHER = new UUID(7, 7);
+
+    private TestDatabase database;
+
+    @BeforeEach
+    void use(TestDatabase shared) {
+        database = shared;
+    }
+
+    @Test
+    void eachStartIsCountedAndHasANonceOfItsOwn() {
+        DatabaseLineage first = database.start().startState().lineage();
+        DatabaseLineage second = database.start().startState().lineage();
+        assertEquals(1, first.incarnation());
+        assertEquals(2, second.incarnation());
+        assertEquals(first.identity(), second.identity());
+        assertNotEquals(first.nonce(), second.nonce());
+        assertEquals(1, first.timeline());
+    }
+
+    @Test
+    void aNewDatabaseKnowsNothingAndNobody() {
+        WorkerDatabase.StartState state = database.start().startState();
+        assertEquals(Optional.empty(), state.map());
+        assertEquals(Map.of(), state.seenLineages());
+        assertEquals(List.of(0L), state.laneCommits());
+        assertEquals(0, state.lineage().commitCount());
+    }
+
+    @Test
+    void twoDatabasesAreTwoWorkers() {
+        UUID first = database.start().startState().lineage().identity();
+        database.empty();
+        assertNotEquals(first, database.start().startState().lineage().identity());
+    }
+
+    @Test
+    void theBeatIsThatOfAllLanesEvenIfThereAreFewerOrMoreOfThemNow() {
+        WorkerRun three = start(3);
+        for (int lane = 0; lane < 3; lane++) {
+            EventLoopStore store = three.connect(lane, three.startState().lineage());
+            for (int i = 0; i <= lane; i++) {
+                StoreTestLoop.await(store.commit(write(lane, entry("a" + i, 1, 1, "v"))));
+            }
+        }
+        WorkerDatabase.StartState two = start(2).startState();
+        assertEquals(List.of(1L, 2L), two.laneCommits());
+        assertEquals(6, two.lineage().commitCount());
+        WorkerDatabase.StartState four = start(4).startState();
+        assertEquals(List.of(1L, 2L, 3L, 0L), four.laneCommits());
+    }
+
+    @Test
+    void anotherNumberOfLanesFindsEverythingAgainAndNothingOfTheOldOnesIsLeft() {
+        WorkerRun three = start(3);
+        EventLoopStore last = three.connect(2, three.startState().lineage());
+        StoreTestLoop.await(last.commit(ReplicaStorage.Write.acceptorState(2, promised(3), false)));
+        StoreTestLoop.await(last.commit(write(2, entry("a", 1, 1, "v"))));
+        long fence = fence(2);
+        WorkerRun two = start(2);
+        assertEquals(fence + 1, fence(2), "also of a lane that is used no more");
+        EventLoopStore first = two.connect(0, two.startState().lineage());
+        assertEquals(Map.of(2, promised(3)), StoreTestLoop.await(first.recover()));
+        assertTrue(StoreTestLoop.await(
+                        first.read(2, List.of(entry("a", 1, 1, "v").key())))
+                .get(0)
+                .isPresent());
+        assertEquals(
+                Map.of(),
+                StoreTestLoop.await(two.connect(1, two.startState().lineage()).recover()));
+    }
+
+    private WorkerRun start(int lanes) {
+        return database.start(lanes, StoreSettings.DEFAULT, Optional.empty());
+    }
+
+    private long fence(int lane) {
+        return database.sql("select fence from fences where lane = $1", lane)
+                .get(0)
+                .getLong(0);
+    }
+
+    @Test
+    void whoStartsEndsTheSessionsOfWhoWasThere() {
+        WorkerRun old = database.start();
+        EventLoopStore store = old.connect();
+        database.start();
+        StoreTestLoop.failure(store.checkFence());
+        // Who was there comes back for a moment now and then, to see whose the database is.
+        database.await("select 1 from pg_stat_activity where application_name like 'trivet %' having count(*) = 1");
+        StoreTestLoop.eventually(
+                old.loop(), () -> Future.succeededFuture(!old.exitReasons().isEmpty()));
+        assertTrue(
+                old.exitReasons().get(0).contains("another process has been started"),
+                old.exitReasons().get(0));
+    }
+
+    @Test
+    void whatWasSeenOfOthersIsRememberedAndOnlyWrittenOverByWhatIsNewer() {
+        EventLoopStore store = database.start().connect();
+        DatabaseLineage further = new DatabaseLineage(OTHER, 3, 30, 2, 100);
+        StoreTestLoop.await(store.saveLastSeen(Optional.of(map(5)), List.of(further)));
+        StoreTestLoop.await(store.saveLastSeen(Optional.of(map(4)), List.of(new DatabaseLineage(OTHER, 2, 20, 1, 90))));
+        StoreTestLoop.await(store.saveLastSeen(Optional.empty(), List.of(new DatabaseLineage(OTHER, 3, 31, 9, 100))));
+        WorkerDatabase.StartState state = database.start().startState();
+        assertEquals(Optional.of(map(5)), state.map());
+        assertEquals(Map.of(OTHER, further), state.seenLineages());
+    }
+
+    @Test
+    void livesAreJoinedAsEverywhere() {
+        EventLoopStore store = database.start().connect();
+        List<DatabaseLineage> lineages = List.of(
+                new DatabaseLineage(OTHER, 3, 30, 2, 100),
+                new DatabaseLineage(OTHER, 2, 20, 1, 110),
+                new DatabaseLineage(OTHER, 4, 40, 3, 90),
+                new DatabaseLineage(OTHER, 4, 41, 4, 120));
+        lineages.forEach(lineage -> StoreTestLoop.await(store.saveLastSeen(Optional.empty(), List.of(lineage))));
+        DatabaseLineage merged =
+                lineages.stream().reduce(DatabaseLineage::merge).orElseThrow();
+        assertEquals(Map.of(OTHER, merged), database.start().startState().seenLineages());
+    }
+
+    private static ClusterMap map(long version) {
+        PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1));
+        Worker worker = new Worker(1, OTHER, "w1", 3, 100, Worker.State.ACTIVE, "http://here", "zone");
+        return new ClusterMap(
+                new UUID(1, 1),
+                version,
+                1,
+                2,
+                ClusterMap.NEVER,
+                List.of(worker),
+                List.of(new Assignment(config, 1)),
+                config);
+    }
+
+    @Test
+    void aDatabaseThatGivesUpItsIdentityIsAnEmptyOneOfTheSameCluster() {
+        WorkerRun old = database.start();
+        EventLoopStore store = old.connect();
+        StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(P, promised(3), false)));
+        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        StoreTestLoop.await(store.saveLastSeen(Optional.of(map(5)), List.of()));
+        WorkerRun fresh = database.start(
+                1, StoreSettings.DEFAULT, Optional.of(old.startState().lineage().identity()));
+        assertNotEquals(
+                old.startState().lineage().identity(),
+                fresh.startState().lineage().identity());
+        assertEquals(1, fresh.startState().lineage().incarnation());
+        assertEquals(Optional.of(map(5)), fresh.startState().map());
+        assertEquals(Map.of(), StoreTestLoop.await(fresh.connect().recover()));
+        assertEquals(List.of(), database.keys());
+    }
+
+    @Test
+    void anIdentityThatWasGivenUpAlreadyIsNotGivenUpAgain() {
+        UUID first = database.start().startState().lineage().identity();
+        UUID second = start(first);
+        assertEquals(second, start(first));
+        EventLoopStore store = database.start().connect();
+        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        assertEquals(second, start(first));
+        assertEquals(List.of("a"), database.keys());
+    }
+
+    private UUID start(UUID identityToReset) {
+        return database.start(1, StoreSettings.DEFAULT, Optional.of(identityToReset))
+                .startState()
+                .lineage()
+                .identity();
+    }
+
+    @Test
+    void aDatabaseOfALaterReleaseIsRefused() {
+        database.start();
+        database.sql("update node set schema_version = 1000");
+        StoreException failure = StoreTestLoop.failure(database.starting());
+        assertEquals(Kind.UNSUPPORTED, failure.kind());
+        assertTrue(failure.getMessage().contains("later release"), failure.getMessage());
+    }
+
+    @Test
+    void aDatabaseOfAnEarlierReleaseIsBroughtUpToDate() {
+        StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
+        database.sql("drop function passed_over");
+        database.sql("create table room (filler text)");
+        database.sql("update node set schema_version = 1");
+        EventLoopStore store = database.start().connect();
+        assertEquals(
+                List.of(SUPERSEDED),
+                StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))))
+                        .rows());
+    }
+
+    @Test
+    void aStartThatFailsHalfwayHasNotHappened() {
+        WorkerDatabase.StartState first = database.start().startState();
+        database.sql("alter table node add check (incarnation < 2)");
+        StoreTestLoop.failure(database.starting());
+        database.sql("alter table node drop constraint node_incarnation_check");
+        assertEquals(
+                first.lineage().incarnation() + 1,
+                database.start().startState().lineage().incarnation());
+        assertEquals(2, fence(0));
+    }
+
+    @Test
+    void toOwnTheDatabaseIsEnough() {
+        database.sql("create role plain login password 'plain'");
+        database.sql("create database plain owner plain");
+        try {
+            PgConnectOptions plain =
+                    database.options().setDatabase("plain").setUser("plain").setPassword("plain");
+            WorkerRun old = database.start(plain);
+            EventLoopStore store = old.connect();
+            StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+            EventLoopStore next = database.start(plain).connect();
+            StoreTestLoop.failure(store.checkFence());
+            assertEquals(
+                    1,
+                    StoreTestLoop.await(next.digests(P)).stream()
+                            .filter(bucket -> bucket != 0)
+                            .count());
+        } finally {
+            database.sql("drop database plain with (force)");
+            database.sql("drop role plain");
+        }
+    }
+
+    @Test
+    void theSizeIsEstimated() {
+        WorkerRun process = database.start();
+        StoreTestLoop.await(process.connect().commit(write(P, entry("a", 1, 1, "v"), entry("b", 1, 1, "v"))));
+        database.sql("analyze rows");
+        WorkerDatabase.Size size = process.loop().get(() -> process.database().size());
+        assertEquals(2, size.rows());
+        assertTrue(size.bytes() > 0);
+    }
+
+    /** Its lock goes with its session, and it takes it again; the lanes have sessions of their own. */
+    @Test
+    void theAnchorIsCastAgainWhenItsSessionEnds() {
+        WorkerRun process = database.start();
+        database.sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
+                + " where application_name = 'trivet anchor'");
+        database.await("select 1 from pg_locks where locktype = 'advisory' and granted");
+        StoreTestLoop.eventually(
+                process.loop(),
+                () -> process.database().size().map(size -> true).otherwise(false));
+        assertEquals(List.of(), process.exitReasons());
+    }
+}
