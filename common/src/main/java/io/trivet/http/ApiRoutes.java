@@ -53,7 +53,7 @@ import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.ReplicaAcknowledgement;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.node.VertxTiming;
+import io.trivet.server.VertxScheduler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
@@ -130,7 +130,8 @@ final class ApiRoutes {
                 "values",
                 "timeout");
         data(POST, "/v1/batch", batch, new BatchEndpoint(data, parser), "timeout");
-        WatchEndpoint watch = new WatchEndpoint(watching, ports.cluster(), VertxTiming.here(vertx), memory);
+        WatchEndpoint watch =
+                new WatchEndpoint(watching, ports.cluster(), VertxScheduler.forCurrentEventLoop(vertx), memory);
         view("/v1/watch", watch, "prefix", "values", "since");
     }
 

@@ -15,7 +15,7 @@ import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.KnownMap;
 import io.trivet.http.service.LargeValueThrottle;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.node.VertxTiming;
+import io.trivet.server.VertxScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -67,7 +67,7 @@ public final class HttpApi {
         this.connections = new ConnectionLimiter(settings.capacity());
         String document = readOpenApi();
         Backend checked = ports.with(timed(requiringMap(ports.cluster(), ports.operations())));
-        Backend queued = LargeValueThrottle.wrap(checked, admission, VertxTiming.here(vertx), memory);
+        Backend queued = LargeValueThrottle.wrap(checked, admission, VertxScheduler.forCurrentEventLoop(vertx), memory);
         this.routes =
                 new ApiRoutes(vertx, queued, watching, settings, pace(ports.cluster()), clients).all(() -> document);
         this.dispatcher = new HttpDispatcher(

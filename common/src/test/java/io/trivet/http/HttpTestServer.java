@@ -8,7 +8,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.node.VertxTiming;
+import io.trivet.server.VertxScheduler;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.hub.Hub;
 import io.vertx.core.Context;
@@ -64,14 +64,14 @@ final class HttpTestServer implements AutoCloseable {
                 7,
                 GatewaySettings.DEFAULTS,
                 new GatewayRules(),
-                VertxTiming.here(vertx),
+                VertxScheduler.forCurrentEventLoop(vertx),
                 new Random(1)::nextLong,
                 workers);
         gateway.see(FakeAdminCluster.MAP);
         Backend all = new Backend(gateway::submit, ports, ports, ports, cluster, cluster, ports, workers::wallClock);
         hub = new Hub(
                 leaders,
-                VertxTiming.here(vertx),
+                VertxScheduler.forCurrentEventLoop(vertx),
                 new WatchRules(),
                 new Hub.Bounds(watch.maxWatchers(), watch.heartbeatMillis()));
         workers.onChange = leaders::changed;

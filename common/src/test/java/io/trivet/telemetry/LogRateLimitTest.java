@@ -62,6 +62,7 @@ class LogRateLimitTest {
     @Test
     void otherLoggersAreNotLimited() {
         assertEquals(
-                100, logHundredErrors("io.trivet.process.Startup", 0, "bad").size());
+                100,
+                logHundredErrors("io.trivet.server.ServerStartup", 0, "bad").size());
     }
 }

@@ -1,13 +1,5 @@
 package io.trivet.console;
 
-import io.trivet.console.key.KeyReplicas;
-import io.trivet.console.live.Audience;
-import io.trivet.console.live.Live;
-import io.trivet.console.live.Traffic;
-import io.trivet.console.page.PageFiles;
-import io.trivet.console.page.PagePolicy;
-import io.trivet.console.probe.Crew;
-import io.trivet.console.story.Chronicle;
 import io.trivet.core.Scheduler;
 import io.trivet.gateway.Result;
 import io.trivet.gateway.Submission;
@@ -18,7 +10,7 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.RequestFields;
-import io.trivet.process.Front;
+import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -29,29 +21,29 @@ public final class Console {
     private final ConsoleSettings settings;
     private final Reception reception;
     private final ClusterInfo cluster;
-    private final KeyReplicas keys;
-    private final Audience audience = new Audience();
-    private final Traffic traffic = new Traffic();
-    private final Chronicle chronicle;
+    private final KeyReplicasEndpoint keys;
+    private final LiveUpdates audience = new LiveUpdates();
+    private final TrafficSample traffic = new TrafficSample();
+    private final EventLog chronicle;
     private final Live live;
-    private final Crew crew;
+    private final ProbeClients crew;
 
-    public Console(Vertx vertx, Front front, Access access, ConsoleSettings settings, Scheduler timing) {
+    public Console(Vertx vertx, GatewayServer front, Access access, ConsoleSettings settings, Scheduler timing) {
         this.settings = settings;
         this.reception = new Reception(new AccessGuard(access));
-        this.cluster = front.ports().cluster();
-        this.keys = new KeyReplicas(cluster, front.ports().storage());
-        this.chronicle = new Chronicle(timing::wallClockMillis);
+        this.cluster = front.backend().cluster();
+        this.keys = new KeyReplicasEndpoint(cluster, front.backend().storage());
+        this.chronicle = new EventLog(timing::wallClockMillis);
         this.live = new Live(cluster, audience, traffic, timing, () -> chronicle(timing.nowMillis()));
-        this.crew = new Crew(vertx, cluster, front::ownUrl, audience, traffic, timing, access.token());
+        this.crew = new ProbeClients(vertx, cluster, front::localUrl, audience, traffic, timing, access.token());
         front.onOperation(this::passed);
-        mount(front.router(), new PageFiles(vertx, new PagePolicy(settings.switchboard())));
+        mount(front.router(), new ConsolePage(vertx, new PagePolicy(settings.faultServer())));
     }
 
-    private void mount(Router router, PageFiles files) {
+    private void mount(Router router, ConsolePage files) {
         router.get("/console/about").handler(reception.json(query -> Future.succeededFuture(settings.toJson())));
         router.get("/console/events").handler(reception.guarded(this::look));
-        router.get("/console/key").handler(reception.json(query -> keys.of(RequestFields.keyFromQuery(query))));
+        router.get("/console/key").handler(reception.json(query -> keys.describe(RequestFields.keyFromQuery(query))));
         files.mount(router);
     }
 
@@ -74,17 +66,17 @@ public final class Console {
             return;
         }
         live.refresh();
-        audience.admit(context.response());
+        audience.subscribe(context.response());
     }
 
     private void chronicle(long now) {
-        chronicle.look(cluster, now);
-        audience.state("timeline", chronicle.toJson().encode());
+        chronicle.observe(cluster, now);
+        audience.publishState("timeline", chronicle.toJson().encode());
     }
 
     private void passed(Submission submission, Result result) {
         cluster.map()
-                .ifPresent(map -> traffic.passed(
+                .ifPresent(map -> traffic.add(
                         cluster.self().node().name(),
                         map.partitionOf(submission.key().array()),
                         submission.isRead()));

@@ -12,11 +12,11 @@ import java.util.Optional;
 /**
  * What the console has to know of who runs the cluster.
  *
- * @param switchboard where parts of the cluster are paused, killed and started, if there is somebody who can
- * @param key that the switchboard asks for
+ * @param faultServer where parts of the cluster are paused, killed and started, if there is somebody who can
+ * @param faultServerKey that the switchboard asks for
  * @param command what is typed before {@code pause w2} to do the same by hand
  */
-public record ConsoleSettings(Optional<URI> switchboard, Optional<String> key, Optional<String> command) {
+public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultServerKey, Optional<String> command) {
     private static final Setting<Optional<URI>> SWITCHBOARD = Setting.optional(
             "CONSOLE_SWITCHBOARD",
             SettingType.URL,
@@ -49,8 +49,8 @@ public record ConsoleSettings(Optional<URI> switchboard, Optional<String> key, O
     /** For the page. */
     JsonObject toJson() {
         JsonObject json = new JsonObject();
-        switchboard.ifPresent(url -> json.put("switchboard", url.toString()));
-        key.ifPresent(text -> json.put("switchboard_key", text));
+        faultServer.ifPresent(url -> json.put("switchboard", url.toString()));
+        faultServerKey.ifPresent(text -> json.put("switchboard_key", text));
         command.ifPresent(text -> json.put("command", text));
         return json;
     }

@@ -2,7 +2,7 @@ package io.trivet.controller;
 
 import io.trivet.cluster.plan.PlanSettings;
 import io.trivet.console.ConsoleSettings;
-import io.trivet.process.ProcessSettings;
+import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a controller has to know besides what every process has. Most of it counts only when a cluster is founded. */
-record ControllerSettings(ProcessSettings process, Founding founding, PlanSettings plan, ConsoleSettings console) {
+record ControllerSettings(
+        ServerSettings server, ClusterBootstrap.Settings bootstrap, PlanSettings plan, ConsoleSettings console) {
     private static final Setting<List<String>> MAP_VOTERS = Setting.required(
             "MAP_VOTERS",
             SettingType.listOf(SettingType.NAME),
@@ -64,7 +65,7 @@ record ControllerSettings(ProcessSettings process, Founding founding, PlanSettin
             settings -> settings.get(REPLICAS) % 2 == 1,
             "REPLICAS is even. The extra replica would slow down writes without tolerating more "
                     + "failures. Use an odd number.");
-    private static final SettingGroup.Rule ELECTORS_ARE_ODD = new SettingGroup.Rule(
+    private static final SettingGroup.Rule MAP_VOTERS_ARE_ODD = new SettingGroup.Rule(
             List.of(MAP_VOTERS),
             settings -> List.of(1, 3, 5).contains(settings.get(MAP_VOTERS).size())
                     && settings.get(MAP_VOTERS).stream().distinct().count()
@@ -81,14 +82,14 @@ record ControllerSettings(ProcessSettings process, Founding founding, PlanSettin
                     REPLICAS,
                     MAX_PARTITION_MOVES,
                     WRITE_QUORUM),
-            List.of(QUORUM_IS_MAJORITY, REPLICAS_ARE_ODD, ELECTORS_ARE_ODD));
+            List.of(QUORUM_IS_MAJORITY, REPLICAS_ARE_ODD, MAP_VOTERS_ARE_ODD));
 
-    static final List<SettingGroup> GROUPS = ProcessSettings.groupsWith(GROUP, ConsoleSettings.GROUP);
+    static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP, ConsoleSettings.GROUP);
 
     static ControllerSettings read(Configuration configuration) {
         return new ControllerSettings(
-                ProcessSettings.read(configuration),
-                new Founding(
+                ServerSettings.read(configuration),
+                new ClusterBootstrap.Settings(
                         configuration.get(PARTITIONS),
                         configuration.get(REPLICAS),
                         configuration.get(MAP_VOTERS),

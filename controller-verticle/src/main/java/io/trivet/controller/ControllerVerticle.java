@@ -1,7 +1,7 @@
 package io.trivet.controller;
 
-import io.trivet.process.Halt;
-import io.trivet.process.Startup;
+import io.trivet.membership.HaltingExit;
+import io.trivet.server.ServerStartup;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
 import io.vertx.core.Future;
@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A controller, as it is deployed: by {@code vertx run}, by {@code deploy/local} and in containers alike. */
 public final class ControllerVerticle extends VerticleBase {
-    private Controller controller;
+    private ControllerServer controller;
 
     /** All that a controller can be told, for the manual. */
     public static List<SettingGroup> settings() {
@@ -19,8 +19,9 @@ public final class ControllerVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Configuration configuration = Startup.read(vertx, config(), System.getenv(), ControllerSettings.GROUPS);
-        controller = new Controller(vertx, ControllerSettings.read(configuration), new Halt());
+        Configuration configuration =
+                ServerStartup.readConfiguration(vertx, config(), System.getenv(), ControllerSettings.GROUPS);
+        controller = new ControllerServer(vertx, ControllerSettings.read(configuration), new HaltingExit());
         return controller.start();
     }
 

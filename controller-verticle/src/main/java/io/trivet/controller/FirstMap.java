@@ -21,8 +21,12 @@ final class FirstMap {
      * @param electors who keeps the map itself, in the order of the settings
      * @param others the rest of the workers that were heard
      */
-    static ClusterMap of(UUID cluster, Founding founding, List<Newcomer> electors, List<Newcomer> others) {
-        List<Newcomer> all = new ArrayList<>(electors);
+    static ClusterMap of(
+            UUID cluster,
+            ClusterBootstrap.Settings founding,
+            List<WorkerDiscovery.DiscoveredWorker> electors,
+            List<WorkerDiscovery.DiscoveredWorker> others) {
+        List<WorkerDiscovery.DiscoveredWorker> all = new ArrayList<>(electors);
         all.addAll(others);
         List<Worker> workers = IntStream.range(0, all.size())
                 .mapToObj(number -> worker(number, all.get(number)))
@@ -40,7 +44,7 @@ final class FirstMap {
         return PartitionConfig.of(0, WorkerSet.of(IntStream.range(0, count).toArray()));
     }
 
-    static Worker worker(int number, Newcomer newcomer) {
+    static Worker worker(int number, WorkerDiscovery.DiscoveredWorker newcomer) {
         return new Worker(
                 number,
                 newcomer.identity(),

@@ -30,8 +30,8 @@ final class ControllerSettingsTest {
     @Test
     void aNameAndTheElectorsAreEnough() {
         assertEquals(
-                new Founding(128, 3, List.of("w1", "w2", "w3"), 0, 30_000),
-                read(json()).founding());
+                new ClusterBootstrap.Settings(128, 3, List.of("w1", "w2", "w3"), 0, 30_000),
+                read(json()).bootstrap());
     }
 
     @Test
@@ -50,7 +50,7 @@ final class ControllerSettingsTest {
         assertEquals(
                 5,
                 read(json().put("REPLICAS", 5).put("WRITE_QUORUM", 3))
-                        .founding()
+                        .bootstrap()
                         .replicas());
     }
 
@@ -65,7 +65,7 @@ final class ControllerSettingsTest {
             assertTrue(refused(json().put("MAP_VOTERS", electors)).startsWith("MAP_VOTERS must name"), electors);
         }
         assertEquals(
-                List.of("w1"), read(json().put("MAP_VOTERS", "w1")).founding().electors());
+                List.of("w1"), read(json().put("MAP_VOTERS", "w1")).bootstrap().mapVoters());
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.process.Samples;
+import io.trivet.membership.MembershipSamples;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,17 +15,20 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FirstMapTest {
-    private static List<Newcomer> newcomers(int from, int to) {
+    private static List<WorkerDiscovery.DiscoveredWorker> newcomers(int from, int to) {
         return IntStream.rangeClosed(from, to)
-                .mapToObj(each -> new Newcomer(
-                        "w" + each, Samples.identity(each), each, 10 * each, "http://w" + each, "z" + each))
+                .mapToObj(each -> new WorkerDiscovery.DiscoveredWorker(
+                        "w" + each, MembershipSamples.identity(each), each, 10 * each, "http://w" + each, "z" + each))
                 .toList();
     }
 
     private static ClusterMap map(int partitions, int replicas, int electors, int others) {
-        Founding founding = new Founding(partitions, replicas, List.of(), 0, 0);
+        ClusterBootstrap.Settings founding = new ClusterBootstrap.Settings(partitions, replicas, List.of(), 0, 0);
         return FirstMap.of(
-                Samples.CLUSTER, founding, newcomers(1, electors), newcomers(electors + 1, electors + others));
+                MembershipSamples.CLUSTER,
+                founding,
+                newcomers(1, electors),
+                newcomers(electors + 1, electors + others));
     }
 
     @Test
@@ -36,13 +39,15 @@ final class FirstMapTest {
                 List.of("w1", "w2", "w3", "w4", "w5"),
                 map.workers().stream().map(Worker::name).toList());
         assertEquals(1, map.version());
-        assertEquals(Samples.CLUSTER, map.clusterId());
+        assertEquals(MembershipSamples.CLUSTER, map.clusterId());
     }
 
     @Test
     void whatWasHeardOfAWorkerIsWrittenDown() {
         Worker second = map(16, 3, 3, 0).workers().get(1);
-        assertEquals(new Worker(1, Samples.identity(2), "w2", 2, 20, Worker.State.ACTIVE, "http://w2", "z2"), second);
+        assertEquals(
+                new Worker(1, MembershipSamples.identity(2), "w2", 2, 20, Worker.State.ACTIVE, "http://w2", "z2"),
+                second);
     }
 
     @Test

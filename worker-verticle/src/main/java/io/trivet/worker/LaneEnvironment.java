@@ -2,7 +2,7 @@ package io.trivet.worker;
 
 import io.trivet.bus.Topics;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.process.Directory;
+import io.trivet.membership.WorkerDirectory;
 import io.trivet.worker.store.StoreContext;
 
 /**
@@ -17,7 +17,7 @@ record LaneEnvironment(
         long session,
         StoreContext storeContext,
         WorkerState.CommitCounter commitCounter,
-        Directory directory,
+        WorkerDirectory directory,
         Tuning tuning,
         LaneEvents events) {
 

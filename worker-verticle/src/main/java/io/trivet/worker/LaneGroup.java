@@ -2,8 +2,8 @@ package io.trivet.worker;
 
 import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
-import io.trivet.process.Front;
-import io.trivet.process.Membership;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.server.GatewayServer;
 import io.trivet.watch.WatchRules;
 import io.trivet.watch.leader.Lookout;
 import io.trivet.worker.store.StoreContext;
@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 /** The lanes of one worker, from its main event loop: each has a loop of its own, and is told what to do there. */
 final class LaneGroup {
     private final WorkerSettings settings;
-    private final Membership membership;
-    private final Front gateway;
+    private final ClusterMembership membership;
+    private final GatewayServer gateway;
     private final Function<Scheduler, StoreContext> storeContexts;
     private final Consumer<StoreException> fatalErrorHandler;
     private final List<LaneVerticle> verticles = new ArrayList<>();
@@ -29,8 +29,8 @@ final class LaneGroup {
     /** @param fatalErrorHandler is told why this process must not go on with its database */
     LaneGroup(
             WorkerSettings settings,
-            Membership membership,
-            Front gateway,
+            ClusterMembership membership,
+            GatewayServer gateway,
             Function<Scheduler, StoreContext> storeContexts,
             Consumer<StoreException> fatalErrorHandler) {
         this.settings = settings;
@@ -69,8 +69,8 @@ final class LaneGroup {
                         new LaneEvents(
                                 counters,
                                 new Lookout(laneScheduler, settings.watchLimits(), new WatchRules()),
-                                why -> gateway.run(() -> fatalErrorHandler.accept(why)))),
-                status -> gateway.run(() -> state.updateLane(index, status)),
+                                why -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(why)))),
+                status -> gateway.runOnMainLoop(() -> state.updateLane(index, status)),
                 beforeStop);
     }
 

@@ -10,7 +10,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
-import io.trivet.process.Directory;
+import io.trivet.membership.WorkerDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class LaneReplicaClient implements ReplicaClient {
     /** Half of the time that a leader has to prove itself. */
     private static final long PROBE_RESEND_MILLIS = 50;
 
-    private final Directory directory;
+    private final WorkerDirectory directory;
     private final Scheduler scheduler;
     private final ReplicaLatency latency = new ReplicaLatency();
     private final Map<Sent, Long> unanswered = new HashMap<>();
@@ -50,7 +50,7 @@ final class LaneReplicaClient implements ReplicaClient {
         }
     }
 
-    LaneReplicaClient(Directory directory, Scheduler scheduler, long timeoutMillis) {
+    LaneReplicaClient(WorkerDirectory directory, Scheduler scheduler, long timeoutMillis) {
         this.scheduler = scheduler;
         this.directory = directory;
         this.timeoutMillis = timeoutMillis;
@@ -69,12 +69,12 @@ final class LaneReplicaClient implements ReplicaClient {
     /** The partitions that one lane leads are all of that lane, here; elsewhere there may be more lanes, or fewer. */
     @Override
     public String laneOf(int worker, int partition) {
-        return worker == self ? "" : directory.lane(worker, partition).orElse("");
+        return worker == self ? "" : directory.laneAddress(worker, partition).orElse("");
     }
 
     @Override
     public boolean isUnreachable(int worker) {
-        return worker != self && directory.lanes(worker).isEmpty();
+        return worker != self && directory.laneAddresses(worker).isEmpty();
     }
 
     @Override
@@ -128,7 +128,7 @@ final class LaneReplicaClient implements ReplicaClient {
                 : timeoutMillis;
         long sentAt = scheduler.nowMillis();
         return directory
-                .lane(worker, request.partition())
+                .laneAddress(worker, request.partition())
                 .flatMap(address -> endpoint.map(from -> from.ask(address, call, timeLimit)))
                 .orElseGet(() -> Future.failedFuture("w" + worker + " was not heard of lately"))
                 .map(response -> {

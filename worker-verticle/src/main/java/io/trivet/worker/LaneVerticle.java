@@ -6,9 +6,9 @@ import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
-import io.trivet.node.VertxTiming;
-import io.trivet.process.Membership;
-import io.trivet.process.ProcessFigures;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.server.ServerMetrics;
+import io.trivet.server.VertxScheduler;
 import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,7 +26,7 @@ final class LaneVerticle extends VerticleBase {
     private static final long PROBE_INTERVAL_MILLIS = 1_000;
 
     private final int index;
-    private final Membership membership;
+    private final ClusterMembership membership;
     private final Metrics metrics;
     private final Function<Scheduler, LaneEnvironment> environmentFactory;
     private final Consumer<LaneStatus> statusListener;
@@ -38,7 +38,7 @@ final class LaneVerticle extends VerticleBase {
     /** @param beforeStop what has to be done before any lane of the worker ends */
     LaneVerticle(
             int index,
-            Membership membership,
+            ClusterMembership membership,
             Metrics metrics,
             Function<Scheduler, LaneEnvironment> environmentFactory,
             Consumer<LaneStatus> statusListener,
@@ -53,7 +53,7 @@ final class LaneVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Scheduler scheduler = VertxTiming.here(vertx);
+        Scheduler scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         environment = environmentFactory.apply(scheduler);
         LaneReplicaClient replicaClient = new LaneReplicaClient(
                 environment.directory(), scheduler, environment.tuning().responseTimeoutMillis());
@@ -63,9 +63,9 @@ final class LaneVerticle extends VerticleBase {
                 new LaneKeyListing(lane, new LaneReads(scheduler)),
                 environment.events().changeFeed());
         environment.events().changeFeed().over(lane::replicas);
-        Desk endpoint = membership.seat(Topics.lane(index), context, scheduler, this::senderState, handler);
+        Desk endpoint = membership.openEndpoint(Topics.lane(index), context, scheduler, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);
-        ProcessFigures.of(metrics, endpoint.name(), endpoint.counters());
+        ServerMetrics.registerEndpoint(metrics, endpoint.name(), endpoint.counters());
         vertx.setPeriodic(REPORT_INTERVAL_MILLIS, tick -> statusListener.accept(status()));
         vertx.setPeriodic(PROBE_INTERVAL_MILLIS, tick -> lane.probe());
         return Future.succeededFuture();

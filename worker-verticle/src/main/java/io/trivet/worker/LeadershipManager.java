@@ -4,7 +4,7 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
-import io.trivet.process.Membership;
+import io.trivet.membership.ClusterMembership;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.function.IntConsumer;
 final class LeadershipManager {
     private static final long INTERVAL_MILLIS = 500;
 
-    private final Membership membership;
+    private final ClusterMembership membership;
     private final Scheduler scheduler;
     private final WorkerState state;
     private final IntConsumer takeLeadership;
@@ -26,16 +26,17 @@ final class LeadershipManager {
     private boolean stopped;
 
     /** @param takeLeadership makes this worker lead a partition */
-    LeadershipManager(Membership membership, Desk endpoint, WorkerState state, int lanes, IntConsumer takeLeadership) {
+    LeadershipManager(
+            ClusterMembership membership, Desk endpoint, WorkerState state, int lanes, IntConsumer takeLeadership) {
         this.membership = membership;
-        this.scheduler = membership.timing();
+        this.scheduler = membership.scheduler();
         this.state = state;
         this.takeLeadership = takeLeadership;
-        this.leaderless = new LeaderlessPartitions(membership.roster());
+        this.leaderless = new LeaderlessPartitions(membership.nodeList());
         this.shutdown =
-                new GracefulShutdown(scheduler, new QuorumGuard(membership.roster()), state::setLeaving, this::stop);
-        this.restorer = new PreferredLeaderRestorer(membership.roster());
-        this.transfers = new LeadershipTransfer(endpoint, membership.directory(), membership.roster(), lanes);
+                new GracefulShutdown(scheduler, new QuorumGuard(membership.nodeList()), state::setLeaving, this::stop);
+        this.restorer = new PreferredLeaderRestorer(membership.nodeList());
+        this.transfers = new LeadershipTransfer(endpoint, membership.directory(), membership.nodeList(), lanes);
     }
 
     /** It serves as this worker from now on. */

@@ -4,8 +4,8 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Topics;
 import io.trivet.cluster.ClusterMap;
+import io.trivet.membership.WorkerDirectory;
 import io.trivet.node.cluster.Roster;
-import io.trivet.process.Directory;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,11 @@ final class LeadershipTransfer {
     private static final long TIMEOUT_MILLIS = 3_000;
 
     private final Desk endpoint;
-    private final Directory directory;
+    private final WorkerDirectory directory;
     private final Roster nodes;
     private final int lanes;
 
-    LeadershipTransfer(Desk endpoint, Directory directory, Roster nodes, int lanes) {
+    LeadershipTransfer(Desk endpoint, WorkerDirectory directory, Roster nodes, int lanes) {
         this.endpoint = endpoint;
         this.directory = directory;
         this.nodes = nodes;
@@ -33,7 +33,7 @@ final class LeadershipTransfer {
     Future<Void> transfer(int partition, int to) {
         String ownLane = Topics.here(Topics.lane(Topics.laneOf(partition, lanes)));
         return directory
-                .lane(to, partition)
+                .laneAddress(to, partition)
                 .map(targetLane -> endpoint.ask(ownLane, new Question.Yield(partition, to), TIMEOUT_MILLIS)
                         // Should this get lost, the first request that comes to the other makes it lead all the same.
                         .onSuccess(yielded -> endpoint.ask(targetLane, new Question.Lead(partition), TIMEOUT_MILLIS)))

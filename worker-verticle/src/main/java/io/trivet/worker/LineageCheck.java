@@ -8,7 +8,7 @@ import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.process.Directory;
+import io.trivet.membership.WorkerDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -32,7 +32,7 @@ final class LineageCheck {
     private final Supplier<DatabaseLineage> ownLineage;
     private final Desk endpoint;
     private final Scheduler scheduler;
-    private final Directory directory;
+    private final WorkerDirectory directory;
     private final Supplier<ClusterMap> newestMap;
     private final Predicate<UUID> declaredLost;
     private final Map<Integer, Optional<DatabaseLineage>> responses = new TreeMap<>();
@@ -43,7 +43,7 @@ final class LineageCheck {
             Supplier<DatabaseLineage> ownLineage,
             Desk endpoint,
             Scheduler scheduler,
-            Directory directory,
+            WorkerDirectory directory,
             Supplier<ClusterMap> newestMap,
             Predicate<UUID> declaredLost) {
         this.ownLineage = ownLineage;
@@ -66,7 +66,7 @@ final class LineageCheck {
             Supplier<DatabaseLineage> ownLineage,
             Desk endpoint,
             Scheduler scheduler,
-            Directory directory,
+            WorkerDirectory directory,
             Supplier<ClusterMap> newestMap,
             Predicate<UUID> declaredLost) {
         LineageCheck check = new LineageCheck(ownLineage, endpoint, scheduler, directory, newestMap, declaredLost);
@@ -85,7 +85,7 @@ final class LineageCheck {
 
     /** One that can be asked after all has to say what it saw, whatever an operator believes. */
     private boolean isGone(UUID identity) {
-        return declaredLost.test(identity) && directory.desk(identity).isEmpty();
+        return declaredLost.test(identity) && directory.mainAddress(identity).isEmpty();
     }
 
     private void ask() {
@@ -96,7 +96,7 @@ final class LineageCheck {
         for (Worker other : workersToAsk()) {
             int number = other.number();
             if (!responses.containsKey(number)) {
-                directory.desk(other.identity()).ifPresent(address -> ask(number, address));
+                directory.mainAddress(other.identity()).ifPresent(address -> ask(number, address));
             }
         }
         scheduler.schedule(RETRY_MILLIS, this::ask);

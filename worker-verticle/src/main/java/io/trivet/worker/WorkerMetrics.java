@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.process.Membership;
+import io.trivet.membership.ClusterMembership;
 import io.trivet.telemetry.Metrics;
 import io.trivet.worker.store.PostgresStore;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 final class WorkerMetrics {
     private WorkerMetrics() {}
 
-    static void registerWorker(Metrics metrics, WorkerState state, Membership membership) {
+    static void registerWorker(Metrics metrics, WorkerState state, ClusterMembership membership) {
         metrics.gauge("leaderships", "Partitions that this worker leads", state, WorkerState::leadershipCount);
         metrics.gauge(
                 "leaderships.verified",
@@ -30,12 +30,12 @@ final class WorkerMetrics {
                         .orElse(0L));
     }
 
-    private static long countUnderReplicated(ClusterMap map, WorkerState state, Membership membership) {
+    private static long countUnderReplicated(ClusterMap map, WorkerState state, ClusterMembership membership) {
         return state.ledPartitions().stream()
                 .filter(partition ->
                         partition >= 0 && partition < map.partitions().size())
                 .filter(partition -> map.config(partition).voters().stream()
-                                .filter(worker -> !membership.roster().silent(worker))
+                                .filter(worker -> !membership.nodeList().silent(worker))
                                 .count()
                         < map.replicas())
                 .count();

@@ -8,12 +8,12 @@ import io.trivet.cluster.Worker.State;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.node.VertxTiming;
-import io.trivet.process.Foreman;
-import io.trivet.process.Front;
-import io.trivet.process.Membership;
-import io.trivet.process.ProcessEnd;
-import io.trivet.process.Witness;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.ProcessExit;
+import io.trivet.server.AdminCommandHandler;
+import io.trivet.server.GatewayServer;
+import io.trivet.server.LineageSource;
+import io.trivet.server.VertxScheduler;
 import io.trivet.worker.store.StoreContext;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.WorkerDatabase;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *   <li>its lanes serve.
  * </ol>
  */
-final class WorkerServer implements Witness {
+final class WorkerServer implements LineageSource {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);
     private static final Set<StoreException.Kind> FATAL =
             Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.DAMAGED);
@@ -55,8 +55,8 @@ final class WorkerServer implements Witness {
     private final WorkerSettings settings;
     private final Scheduler scheduler;
     private final WorkerExit exit;
-    private final Membership membership;
-    private final Front gateway;
+    private final ClusterMembership membership;
+    private final GatewayServer gateway;
     private final LaneGroup lanes;
     private Optional<WorkerDatabase> database = Optional.empty();
     private Optional<WorkerState> workerState = Optional.empty();
@@ -68,19 +68,20 @@ final class WorkerServer implements Witness {
     private Optional<Future<Void>> leadershipsTransferred = Optional.empty();
     private boolean stopped;
 
-    WorkerServer(Vertx vertx, WorkerSettings settings, ProcessEnd processExit) {
+    WorkerServer(Vertx vertx, WorkerSettings settings, ProcessExit processExit) {
         this.vertx = vertx;
         this.settings = settings;
-        this.scheduler = VertxTiming.here(vertx);
+        this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         this.exit = new WorkerExit(processExit);
-        this.membership = new Membership(vertx, scheduler, settings.server().node(), processExit);
-        this.gateway = new Front(
+        this.membership =
+                new ClusterMembership(vertx, scheduler, settings.server().node(), processExit);
+        this.gateway = new GatewayServer(
                 vertx,
                 settings.server(),
                 membership,
                 Heartbeat.Role.WORKER,
                 this,
-                Foreman::nobody,
+                AdminCommandHandler::rejectAll,
                 this::prepareShutdown);
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
@@ -130,7 +131,7 @@ final class WorkerServer implements Witness {
         database = Optional.of(opened);
         WorkerState state = new WorkerState(opened.startState());
         workerState = Optional.of(state);
-        opened.startState().map().ifPresent(membership.maps()::see);
+        opened.startState().map().ifPresent(membership.maps()::offer);
         membership.onHeartbeat(
                 (node, heartbeat) -> heartbeat.life().ifPresent(lineage -> heard(lineage, heartbeat, state)));
         WorkerMetrics.registerWorker(gateway.metrics(), state, membership);
@@ -162,8 +163,8 @@ final class WorkerServer implements Witness {
         if (membership.maps().newest().isEmpty()) {
             lanes.runOnAll(lane -> lane.serve(UNNUMBERED));
         }
-        leadership =
-                Optional.of(new LeadershipManager(membership, gateway.desk(), state, settings.lanes(), lanes::lead));
+        leadership = Optional.of(
+                new LeadershipManager(membership, gateway.endpoint(), state, settings.lanes(), lanes::lead));
         membership.maps().onNewer(map -> onNewMap(map, state));
         saveLastSeenPeriodically(state);
     }
@@ -195,7 +196,7 @@ final class WorkerServer implements Witness {
         LOG.info("is worker {} of the map: asking the others whether its database is the one they know", number);
         LineageCheck.run(
                         state.commitCounter()::lineage,
-                        gateway.desk(),
+                        gateway.endpoint(),
                         scheduler,
                         membership.directory(),
                         () -> membership.maps().newest().orElseThrow(),
@@ -221,7 +222,7 @@ final class WorkerServer implements Witness {
     // ---------------------------------------------------------------- what it tells
 
     @Override
-    public Standing standing() {
+    public Standing senderState() {
         return new Standing(
                 workerState.map(state -> state.commitCounter().lineage()),
                 membership.maps().version());
@@ -229,20 +230,20 @@ final class WorkerServer implements Witness {
 
     /** Nothing is said before its database was read: that nothing was seen would be a lie. */
     @Override
-    public Future<Optional<DatabaseLineage>> seen(UUID identity) {
+    public Future<Optional<DatabaseLineage>> latestLineage(UUID identity) {
         return workerState
                 .map(state -> Future.succeededFuture(state.seenLineage(identity)))
                 .orElseGet(() -> Future.failedFuture("not started yet"));
     }
 
     @Override
-    public void heard(DatabaseLineage lineage) {
+    public void recordLineage(DatabaseLineage lineage) {
         workerState.ifPresent(state -> state.recordLineage(lineage));
     }
 
     /** By the last order alone: whoever is not named in that is waited for again. */
     @Override
-    public void givenUp(List<UUID> databases) {
+    public void markLost(List<UUID> databases) {
         Set<UUID> named = Set.copyOf(databases);
         if (!lineageConfirmed && !named.equals(declaredLost)) {
             LOG.warn("need not wait for the word of workers that are given up by order: {}", named);
@@ -267,7 +268,7 @@ final class WorkerServer implements Witness {
     private Heartbeat heartbeat(String session, WorkerState state) {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
         return new Heartbeat(
-                gateway.node(session, known, settings.lanes()),
+                gateway.describeNode(session, known, settings.lanes()),
                 membership.maps().newest().map(ClusterMap::clusterId),
                 Optional.of(state.commitCounter().lineage()),
                 membership.maps().version(),
@@ -287,7 +288,7 @@ final class WorkerServer implements Witness {
     /** Hands over what it leads, once for all lanes. They call from loops of their own. */
     private Future<Void> transferLeadershipsOnce() {
         Promise<Void> done = Promise.promise();
-        gateway.run(() -> {
+        gateway.runOnMainLoop(() -> {
             stopped = true;
             if (leadershipsTransferred.isEmpty()) {
                 leadershipsTransferred =

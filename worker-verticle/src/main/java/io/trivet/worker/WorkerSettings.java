@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.process.ProcessSettings;
+import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
@@ -22,7 +22,7 @@ import java.util.UUID;
  * @param identityToReset the identity that its database is to give up, if it has it
  */
 record WorkerSettings(
-        ProcessSettings server,
+        ServerSettings server,
         PgConnectOptions postgres,
         StoreSettings store,
         int lanes,
@@ -134,12 +134,12 @@ record WorkerSettings(
                     NEW_IDENTITY),
             List.of());
 
-    static final List<SettingGroup> GROUPS = ProcessSettings.groupsWith(GROUP);
+    static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP);
 
     static WorkerSettings read(Configuration configuration) {
         StoreSettings store = StoreSettings.DEFAULT;
         return new WorkerSettings(
-                ProcessSettings.read(configuration),
+                ServerSettings.read(configuration),
                 postgres(configuration),
                 configuration.get(POSTGRES_ALLOW_DATA_LOSS) ? store.allowingDataLoss() : store,
                 configuration.get(STORAGE_THREADS),

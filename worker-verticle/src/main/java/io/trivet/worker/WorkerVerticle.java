@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
-import io.trivet.process.Halt;
-import io.trivet.process.Startup;
+import io.trivet.membership.HaltingExit;
+import io.trivet.server.ServerStartup;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
 import io.vertx.core.Future;
@@ -19,8 +19,9 @@ public final class WorkerVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Configuration configuration = Startup.read(vertx, config(), System.getenv(), WorkerSettings.GROUPS);
-        worker = new WorkerServer(vertx, WorkerSettings.read(configuration), new Halt());
+        Configuration configuration =
+                ServerStartup.readConfiguration(vertx, config(), System.getenv(), WorkerSettings.GROUPS);
+        worker = new WorkerServer(vertx, WorkerSettings.read(configuration), new HaltingExit());
         return worker.start();
     }
 

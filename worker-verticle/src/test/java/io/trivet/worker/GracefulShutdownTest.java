@@ -9,9 +9,9 @@ import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.plan.OrderRefused;
-import io.trivet.process.Neighbour;
-import io.trivet.process.Neighbours;
-import io.trivet.process.Samples;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -22,27 +22,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers 0, 1 and 2 hold every partition, so that no two of them may go. */
 final class GracefulShutdownTest {
-    private static final ClusterMap MAP = Samples.map(6);
+    private static final ClusterMap MAP = MembershipSamples.map(6);
 
-    private final Neighbours network = new Neighbours();
+    private final InMemoryNetwork network = new InMemoryNetwork();
     private final List<Worker> workers =
             IntStream.range(0, 3).mapToObj(Worker::new).toList();
 
     /** One that tells of itself, and counts how often it has handed over what it leads. */
     private final class Worker {
         private final int number;
-        private final Neighbour node;
+        private final InMemoryNode node;
         private final GracefulShutdown shutdown;
         private boolean leaving;
         private int transfers;
 
         Worker(int number) {
             this.number = number;
-            this.node = network.add("w" + number, number * 1_000);
+            this.node = network.addNode("w" + number, number * 1_000);
             this.shutdown = new GracefulShutdown(
-                    node.time(), new QuorumGuard(node.roster()), now -> leaving = now, this::transferLeaderships);
+                    node.scheduler(),
+                    new QuorumGuard(node.nodeList()),
+                    now -> leaving = now,
+                    this::transferLeaderships);
             // Each at another moment of the half second.
-            node.time().schedule(number * 170, () -> node.pulse(this::heartbeat));
+            node.scheduler().schedule(number * 170, () -> node.startHeartbeats(this::heartbeat));
         }
 
         private Future<Void> transferLeaderships() {
@@ -51,7 +54,7 @@ final class GracefulShutdownTest {
         }
 
         private Heartbeat heartbeat() {
-            Heartbeat healthy = Samples.worker(node, number, 1, MAP.version(), Map.of());
+            Heartbeat healthy = MembershipSamples.worker(node, number, 1, MAP.version(), Map.of());
             return leaving ? leaving(healthy) : healthy;
         }
 
@@ -82,11 +85,11 @@ final class GracefulShutdownTest {
 
     @Test
     void oneHandsOverOnceHoweverOftenItIsAsked() {
-        network.pass(3_000);
+        network.advance(3_000);
         Future<Void> first = workers.get(1).leave();
         Future<Void> again = workers.get(1).leave();
         assertTrue(workers.get(1).leaving);
-        network.pass(GracefulShutdown.ANNOUNCE_MILLIS);
+        network.advance(GracefulShutdown.ANNOUNCE_MILLIS);
         assertTrue(
                 first.succeeded() && again.succeeded() && workers.get(1).leave().succeeded());
         assertEquals(1, workers.get(1).transfers);
@@ -95,7 +98,7 @@ final class GracefulShutdownTest {
     @Test
     void whileAnotherIsAwayNobodyEvenSaysThatItLeaves() {
         workers.get(0).node.leave();
-        network.pass(3_000);
+        network.advance(3_000);
         assertRejected(workers.get(1).leave());
         assertEquals(false, workers.get(1).leaving);
     }
@@ -107,11 +110,11 @@ final class GracefulShutdownTest {
         int second = 1 - first;
         for (int between = 0; between <= 2_500; between += 10) {
             GracefulShutdownTest again = new GracefulShutdownTest();
-            again.network.pass(3_000 + between % 500);
+            again.network.advance(3_000 + between % 500);
             Future<Void> one = again.workers.get(first).leave();
-            again.network.pass(between);
+            again.network.advance(between);
             Future<Void> two = again.workers.get(second).leave();
-            again.network.pass(3_000);
+            again.network.advance(3_000);
             assertEquals(
                     1,
                     again.workers.stream().filter(Worker::hasGone).count(),
@@ -125,38 +128,38 @@ final class GracefulShutdownTest {
 
     @Test
     void whoStayedGoesWhenTheOtherIsBack() {
-        network.pass(3_000);
+        network.advance(3_000);
         Future<Void> higher = workers.get(1).leave();
         assertRejected(afterAnnouncement(workers.get(0).leave()));
         assertTrue(higher.succeeded());
         workers.get(1).leaving = false;
-        network.pass(1_000);
+        network.advance(1_000);
         assertTrue(afterAnnouncement(workers.get(0).leave()).succeeded());
     }
 
     private Future<Void> afterAnnouncement(Future<Void> request) {
-        network.pass(GracefulShutdown.ANNOUNCE_MILLIS);
+        network.advance(GracefulShutdown.ANNOUNCE_MILLIS);
         return request;
     }
 
     /** As when a namespace is deleted: nobody is left to be served by, so nobody waits. */
     @Test
     void whenAllLeaveAllGo() {
-        network.pass(3_000);
+        network.advance(3_000);
         List<Future<Void>> request = workers.stream().map(Worker::leave).toList();
-        network.pass(GracefulShutdown.ANNOUNCE_MILLIS);
+        network.advance(GracefulShutdown.ANNOUNCE_MILLIS);
         assertTrue(request.stream().allMatch(Future::succeeded));
     }
 
     @Test
     void theLastGoesAfterTheOthersHaveGone() {
-        network.pass(3_000);
+        network.advance(3_000);
         workers.subList(1, 3).forEach(worker -> {
             worker.leaving = true;
-            network.pass(600);
+            network.advance(600);
             worker.node.leave();
         });
-        network.pass(10_000);
+        network.advance(10_000);
         assertTrue(afterAnnouncement(workers.get(0).leave()).succeeded());
     }
 }

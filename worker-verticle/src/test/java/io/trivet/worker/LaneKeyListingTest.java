@@ -9,7 +9,7 @@ import io.trivet.bus.Response.Listed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.process.Samples;
+import io.trivet.membership.MembershipSamples;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LaneKeyListingTest {
-    private static final Row VALUE = Samples.row(1, "value");
+    private static final Row VALUE = MembershipSamples.row(1, "value");
 
     private static SortedMap<Bytes, Optional<Row>> rows(Optional<Row> row, String... keys) {
         SortedMap<Bytes, Optional<Row>> rows = new TreeMap<>();
@@ -68,7 +68,7 @@ final class LaneKeyListingTest {
     @Test
     void anAnswerStaysAMessageOfOrdinarySize() {
         LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(100, true, List.of());
-        page.add(rows(Optional.of(Samples.row(1, "v".repeat(600 << 10))), "a", "b", "c"));
+        page.add(rows(Optional.of(MembershipSamples.row(1, "v".repeat(600 << 10))), "a", "b", "c"));
         Listed listed = page.build(false);
         assertEquals(
                 List.of(Bytes.utf8("a")), listed.items().stream().map(Item::key).toList());
@@ -86,7 +86,7 @@ final class LaneKeyListingTest {
 
     @Test
     void largeValuesFillItOnlyWhenTheyAreWanted() {
-        Row large = Samples.row(1, "v".repeat(600 << 10));
+        Row large = MembershipSamples.row(1, "v".repeat(600 << 10));
         LaneKeyListing.PageBuilder with = new LaneKeyListing.PageBuilder(10, true, List.of());
         with.add(rows(Optional.of(large), "a"));
         assertTrue(with.isFull());

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.node.VertxTiming;
-import io.trivet.process.Membership;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.server.VertxScheduler;
 import io.trivet.settings.Configuration;
 import io.trivet.telemetry.Metrics;
 import io.trivet.watch.WatchRules;
@@ -38,8 +38,11 @@ class LaneVerticleTest {
 
         @Override
         public Future<?> start() {
-            Membership membership = new Membership(
-                    vertx, VertxTiming.here(vertx), settings.server().node(), (code, why) -> {});
+            ClusterMembership membership = new ClusterMembership(
+                    vertx,
+                    VertxScheduler.forCurrentEventLoop(vertx),
+                    settings.server().node(),
+                    (code, why) -> {});
             return vertx.deployVerticle(new LaneVerticle(
                     0,
                     membership,

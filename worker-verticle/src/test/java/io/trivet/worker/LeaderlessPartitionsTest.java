@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Ballot;
-import io.trivet.process.Neighbour;
-import io.trivet.process.Neighbours;
-import io.trivet.process.Samples;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 final class LeaderlessPartitionsTest {
     private static final Ballot BALLOT = Ballot.of(0, 1, 0);
 
-    private final Neighbours network = new Neighbours();
-    private final Neighbour here = network.add("w1", 9_000);
-    private final Neighbour zero = network.add("w0", 0);
-    private final Neighbour two = network.add("w2", 0);
-    private final ClusterMap map = Samples.map(6);
-    private final LeaderlessPartitions leaderless = new LeaderlessPartitions(here.roster());
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode here = network.addNode("w1", 9_000);
+    private final InMemoryNode zero = network.addNode("w0", 0);
+    private final InMemoryNode two = network.addNode("w2", 0);
+    private final ClusterMap map = MembershipSamples.map(6);
+    private final LeaderlessPartitions leaderless = new LeaderlessPartitions(here.nodeList());
 
     private List<Integer> due() {
-        return leaderless.dueFor(1, map, Set.of(), here.time().nowMillis());
+        return leaderless.dueFor(1, map, Set.of(), here.scheduler().nowMillis());
     }
 
-    private void hear(Neighbour other, int number, Integer... leads) {
+    private void hear(InMemoryNode other, int number, Integer... leads) {
         Map<Integer, Ballot> led = new TreeMap<>();
         List.of(leads).forEach(partition -> led.put(partition, BALLOT));
-        here.roster().heard(Samples.worker(other, number, 1, 1, led));
+        here.nodeList().heard(MembershipSamples.worker(other, number, 1, 1, led));
     }
 
     private void hearBoth() {
@@ -43,9 +43,9 @@ final class LeaderlessPartitionsTest {
     void thePrimaryTakesWhatNobodyHasLedForAWhile() {
         hearBoth();
         assertEquals(List.of(), due());
-        network.pass(1_499);
+        network.advance(1_499);
         assertEquals(List.of(), due());
-        network.pass(1);
+        network.advance(1);
         assertEquals(List.of(1, 4), due());
     }
 
@@ -54,7 +54,7 @@ final class LeaderlessPartitionsTest {
         hear(zero, 0, 1);
         hear(two, 2);
         due();
-        network.pass(1_500);
+        network.advance(1_500);
         hear(zero, 0, 1);
         hear(two, 2);
         assertEquals(List.of(4), due());
@@ -64,12 +64,12 @@ final class LeaderlessPartitionsTest {
     void aLeaderInBetweenBeginsTheWaitAnew() {
         hearBoth();
         due();
-        network.pass(1_400);
+        network.advance(1_400);
         hear(zero, 0, 1, 4);
         due();
         hearBoth();
         due();
-        network.pass(1_000);
+        network.advance(1_000);
         assertEquals(List.of(), due());
     }
 
@@ -77,9 +77,9 @@ final class LeaderlessPartitionsTest {
     void whenThePrimaryIsSilentTheFirstVoterThatIsHeardTakesItsPlace() {
         hearBoth();
         due();
-        network.pass(1_000);
+        network.advance(1_000);
         hear(two, 2);
-        network.pass(1_500);
+        network.advance(1_500);
         hear(two, 2);
         assertEquals(List.of(0, 1, 3, 4), due());
     }
@@ -90,10 +90,10 @@ final class LeaderlessPartitionsTest {
         due();
         for (int passed = 0; passed < 31_000; passed += 500) {
             assertEquals(passed < 1_500 ? List.of() : List.of(1, 4), due());
-            network.pass(500);
+            network.advance(500);
             hearBoth();
         }
-        network.pass(500);
+        network.advance(500);
         hearBoth();
         assertEquals(List.of(0, 1, 3, 4), due(), "worker 0 has had its turn, and worker 2 comes after it");
     }
@@ -102,11 +102,11 @@ final class LeaderlessPartitionsTest {
     void whoHearsNobodyIsCutOffAndTakesNothing() {
         hearBoth();
         due();
-        network.pass(60_000);
+        network.advance(60_000);
         assertEquals(List.of(), due());
         hearBoth();
         assertEquals(List.of(), due(), "and not at once when it hears them again");
-        network.pass(1_500);
+        network.advance(1_500);
         assertEquals(List.of(1, 4), due());
     }
 }

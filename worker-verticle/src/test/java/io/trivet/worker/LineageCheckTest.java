@@ -13,10 +13,10 @@ import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.Worker;
 import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.process.Directory;
-import io.trivet.process.Neighbour;
-import io.trivet.process.Neighbours;
-import io.trivet.process.Samples;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
+import io.trivet.membership.WorkerDirectory;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -28,23 +28,23 @@ import org.junit.jupiter.api.Test;
 
 /** Worker 0 starts; what the others have seen of it is in the tests. */
 final class LineageCheckTest {
-    private static final DatabaseLineage OWN = Samples.life(0, 5, 100);
+    private static final DatabaseLineage OWN = MembershipSamples.lineage(0, 5, 100);
 
-    private final Neighbours network = new Neighbours();
-    private final Neighbour here = network.add("w0", 0);
-    private final Desk endpoint = here.seat("desk", (from, question) -> Future.failedFuture("asks only"));
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode here = network.addNode("w0", 0);
+    private final Desk endpoint = here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
     private final Map<UUID, String> addresses = new HashMap<>();
     private DatabaseLineage announced = OWN;
-    private ClusterMap newest = Samples.map(4);
+    private ClusterMap newest = MembershipSamples.map(4);
     private Set<UUID> declaredLost = Set.of();
 
     private void addWorker(int number, Optional<DatabaseLineage> seen) {
-        Neighbour other = network.add("w" + number, 40_000L * number);
-        other.seat("desk", (from, question) -> {
+        InMemoryNode other = network.addNode("w" + number, 40_000L * number);
+        other.openEndpoint("desk", (from, question) -> {
             assertEquals(new Question.Testify(OWN.identity()), question);
             return Future.succeededFuture(new Response.Testimony(seen));
         });
-        addresses.put(Samples.identity(number), other.address("desk"));
+        addresses.put(MembershipSamples.identity(number), other.address("desk"));
     }
 
     private void remove(int... workers) {
@@ -57,7 +57,7 @@ final class LineageCheckTest {
         return LineageCheck.run(
                 () -> announced,
                 endpoint,
-                here.time(),
+                here.scheduler(),
                 new FakeDirectory(),
                 () -> newest,
                 identity -> declaredLost.contains(identity));
@@ -65,7 +65,7 @@ final class LineageCheckTest {
 
     private Future<Void> runCheck() {
         Future<Void> result = startCheck();
-        network.pass(2_000);
+        network.advance(2_000);
         return result;
     }
 
@@ -85,7 +85,7 @@ final class LineageCheckTest {
 
     @Test
     void anEarlierStartOfTheSameDatabaseVouchesForIt() {
-        assertTrue(checkAgainst(Samples.life(0, 4, 100)).succeeded());
+        assertTrue(checkAgainst(MembershipSamples.lineage(0, 4, 100)).succeeded());
     }
 
     @Test
@@ -96,24 +96,24 @@ final class LineageCheckTest {
 
     @Test
     void aHigherBeatWasToldByADatabaseThatHasLivedLonger() {
-        assertRejected(Samples.life(0, 4, 101), "restored from a backup");
+        assertRejected(MembershipSamples.lineage(0, 4, 101), "restored from a backup");
     }
 
     @Test
     void soItIsAlthoughThisVeryStartWasHeardMeanwhile() {
-        DatabaseLineage before = Samples.life(0, 4, 150);
+        DatabaseLineage before = MembershipSamples.lineage(0, 4, 150);
         assertRejected(DatabaseLineage.merge(before, OWN), "restored from a backup");
     }
 
     @Test
     void whatThisVeryStartHasToldIsNoEvidenceAgainstIt() {
-        announced = Samples.life(0, 5, 170);
-        assertTrue(checkAgainst(Samples.life(0, 5, 170)).succeeded());
+        announced = MembershipSamples.lineage(0, 5, 170);
+        assertTrue(checkAgainst(MembershipSamples.lineage(0, 5, 170)).succeeded());
     }
 
     @Test
     void aLaterStartIsAnotherProcess() {
-        assertRejected(Samples.life(0, 6, 90), "with a copy of its database");
+        assertRejected(MembershipSamples.lineage(0, 6, 90), "with a copy of its database");
     }
 
     @Test
@@ -131,12 +131,12 @@ final class LineageCheckTest {
     void theMapOfAnOldBackupIsNotBelievedBeforeOthersAreHeard() {
         ClusterMap present = newest;
         remove(1, 2);
-        addWorker(1, Optional.of(Samples.life(0, 4, 150)));
+        addWorker(1, Optional.of(MembershipSamples.lineage(0, 4, 150)));
         Future<Void> result = startCheck();
-        network.pass(600);
+        network.advance(600);
         assertFalse(result.isComplete());
         newest = present;
-        network.pass(2_000);
+        network.advance(2_000);
         assertInstanceOf(LineageCheck.RejectedException.class, result.cause());
     }
 
@@ -145,7 +145,7 @@ final class LineageCheckTest {
         Future<Void> result = runCheck();
         assertFalse(result.isComplete());
         addWorker(2, Optional.empty());
-        network.pass(1_000);
+        network.advance(1_000);
         assertTrue(result.succeeded());
     }
 
@@ -160,25 +160,25 @@ final class LineageCheckTest {
         Future<Void> result = runCheck();
         assertFalse(result.isComplete());
         remove(1, 2);
-        network.pass(1_000);
+        network.advance(1_000);
         assertTrue(result.succeeded());
     }
 
     @Test
     void whoWasReplacedMeanwhileVouchesForNobody() {
         newest = newest.next()
-                .worker(Samples.worker(3))
-                .worker(Samples.worker(4))
+                .worker(MembershipSamples.worker(3))
+                .worker(MembershipSamples.worker(4))
                 .partition(0, PartitionConfig.of(1, WorkerSet.of(0, 3, 4)), 0)
                 .build();
         addWorker(1, Optional.empty());
         Future<Void> result = runCheck();
         assertFalse(result.isComplete(), "it takes two of the other four");
         remove(1, 2);
-        network.pass(1_000);
+        network.advance(1_000);
         assertFalse(result.isComplete(), "it takes one of the other two");
         addWorker(3, Optional.empty());
-        network.pass(1_000);
+        network.advance(1_000);
         assertTrue(result.succeeded());
     }
 
@@ -186,8 +186,8 @@ final class LineageCheckTest {
     @Test
     void whoHoldsNothingIsNotWaitedFor() {
         newest = newest.next()
-                .worker(Samples.worker(3))
-                .worker(Samples.worker(4))
+                .worker(MembershipSamples.worker(3))
+                .worker(MembershipSamples.worker(4))
                 .build();
         addWorker(1, Optional.empty());
         assertTrue(runCheck().succeeded());
@@ -196,38 +196,38 @@ final class LineageCheckTest {
     @Test
     void whoIsGivenUpIsNotWaitedFor() {
         Future<Void> result = runCheck();
-        declaredLost = Set.of(Samples.identity(1));
-        network.pass(1_000);
+        declaredLost = Set.of(MembershipSamples.identity(1));
+        network.advance(1_000);
         assertFalse(result.isComplete(), "the other one may still come");
-        declaredLost = Set.of(Samples.identity(1), Samples.identity(2));
-        network.pass(1_000);
+        declaredLost = Set.of(MembershipSamples.identity(1), MembershipSamples.identity(2));
+        network.advance(1_000);
         assertTrue(result.succeeded());
     }
 
     @Test
     void whoIsGivenUpAndThereAllTheSameIsAsked() {
-        declaredLost = Set.of(Samples.identity(1), Samples.identity(2));
-        assertRejected(Samples.life(0, 6, 90), "with a copy of its database");
+        declaredLost = Set.of(MembershipSamples.identity(1), MembershipSamples.identity(2));
+        assertRejected(MembershipSamples.lineage(0, 6, 90), "with a copy of its database");
     }
 
-    private final class FakeDirectory implements Directory {
+    private final class FakeDirectory implements WorkerDirectory {
         @Override
-        public Optional<String> lane(int worker, int partition) {
+        public Optional<String> laneAddress(int worker, int partition) {
             return Optional.empty();
         }
 
         @Override
-        public List<String> lanes(int worker) {
+        public List<String> laneAddresses(int worker) {
             return List.of();
         }
 
         @Override
-        public Optional<String> desk(UUID identity) {
+        public Optional<String> mainAddress(UUID identity) {
             return Optional.ofNullable(addresses.get(identity));
         }
 
         @Override
-        public Optional<String> newestMapAt() {
+        public Optional<String> newestMapAddress() {
             return Optional.empty();
         }
     }

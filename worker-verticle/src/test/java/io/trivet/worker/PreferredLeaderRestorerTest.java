@@ -3,9 +3,9 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.cluster.ClusterMap;
-import io.trivet.process.Neighbour;
-import io.trivet.process.Neighbours;
-import io.trivet.process.Samples;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,26 +15,26 @@ import org.junit.jupiter.api.Test;
 
 /** As worker 1 sees it, which is the primary of partitions 1 and 4 of those below 6. */
 final class PreferredLeaderRestorerTest {
-    private final Neighbours network = new Neighbours();
-    private final Neighbour here = network.add("w1", 9_000);
-    private final Neighbour zero = network.add("w0", 0);
-    private final PreferredLeaderRestorer restorer = new PreferredLeaderRestorer(here.roster());
-    private ClusterMap map = Samples.map(6);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode here = network.addNode("w1", 9_000);
+    private final InMemoryNode zero = network.addNode("w0", 0);
+    private final PreferredLeaderRestorer restorer = new PreferredLeaderRestorer(here.nodeList());
+    private ClusterMap map = MembershipSamples.map(6);
     private Set<Integer> led = Set.of(0, 1, 2, 3, 4, 5);
 
     private List<Integer> due(Set<Integer> led) {
-        return restorer.dueTransfers(1, map, led, here.time().nowMillis()).stream()
+        return restorer.dueTransfers(1, map, led, here.scheduler().nowMillis()).stream()
                 .map(PreferredLeaderRestorer.Transfer::partition)
                 .toList();
     }
 
     private void pass(long millis, long mapVersion) {
         for (long passed = 0; passed < millis; passed += 500) {
-            here.roster().heard(Samples.worker(zero, 0, 1, mapVersion, Map.of()));
+            here.nodeList().heard(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
             due(led);
-            network.pass(500);
+            network.advance(500);
         }
-        here.roster().heard(Samples.worker(zero, 0, 1, mapVersion, Map.of()));
+        here.nodeList().heard(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
     }
 
     @Test
@@ -54,7 +54,7 @@ final class PreferredLeaderRestorerTest {
     @Test
     void whoFallsSilentBeginsAnew() {
         pass(3_000, 1);
-        network.pass(2_001);
+        network.advance(2_001);
         assertEquals(List.of(), due(Set.of(0)));
         pass(1_500, 1);
         assertEquals(List.of(), due(Set.of(0)));
@@ -76,9 +76,9 @@ final class PreferredLeaderRestorerTest {
         led = Set.of();
         pass(3_000, 1);
         assertEquals(List.of(), due(Set.of(0)));
-        network.pass(1_500);
+        network.advance(1_500);
         assertEquals(List.of(), due(Set.of(0)));
-        network.pass(501);
+        network.advance(501);
         assertEquals(List.of(), due(Set.of(0)));
     }
 
@@ -93,7 +93,7 @@ final class PreferredLeaderRestorerTest {
 
     private void giveBack() {
         restorer.recordTransfer(
-                new PreferredLeaderRestorer.Transfer(0, 0), here.time().nowMillis());
+                new PreferredLeaderRestorer.Transfer(0, 0), here.scheduler().nowMillis());
     }
 
     @Test
@@ -125,7 +125,7 @@ final class PreferredLeaderRestorerTest {
     void whoWasAwaySinceGetsItBackAgain() {
         pass(2_000, 1);
         giveBack();
-        network.pass(2_500);
+        network.advance(2_500);
         due(led);
         pass(2_000, 1);
         assertEquals(List.of(0), due(Set.of(0)));
@@ -133,7 +133,7 @@ final class PreferredLeaderRestorerTest {
 
     @Test
     void aFewAtATime() {
-        map = Samples.map(60);
+        map = MembershipSamples.map(60);
         led = new TreeSet<>(IntStream.range(0, 60).boxed().toList());
         pass(2_000, 1);
         assertEquals(8, due(led).size());

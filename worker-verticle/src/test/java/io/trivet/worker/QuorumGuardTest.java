@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.cluster.ClusterMap;
 import io.trivet.cluster.PartitionConfig;
 import io.trivet.cluster.WorkerSet;
-import io.trivet.process.Neighbour;
-import io.trivet.process.Neighbours;
-import io.trivet.process.Samples;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Test;
 
 /** As worker 1 sees it; workers 0, 1 and 2 hold every one of six partitions, and the map. */
 final class QuorumGuardTest {
-    private final Neighbours network = new Neighbours();
-    private final Neighbour here = network.add("w1", 9_000);
-    private final Neighbour zero = network.add("w0", 0);
-    private final Neighbour two = network.add("w2", 0);
-    private final QuorumGuard guard = new QuorumGuard(here.roster());
-    private ClusterMap map = Samples.map(6);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode here = network.addNode("w1", 9_000);
+    private final InMemoryNode zero = network.addNode("w0", 0);
+    private final InMemoryNode two = network.addNode("w2", 0);
+    private final QuorumGuard guard = new QuorumGuard(here.nodeList());
+    private ClusterMap map = MembershipSamples.map(6);
 
-    private void hear(List<Neighbour> others) {
-        others.forEach(
-                other -> here.roster().heard(Samples.worker(other, other == zero ? 0 : 2, 1, map.version(), Map.of())));
+    private void hear(List<InMemoryNode> others) {
+        others.forEach(other -> here.nodeList()
+                .heard(MembershipSamples.worker(other, other == zero ? 0 : 2, 1, map.version(), Map.of())));
     }
 
     private Optional<String> objection() {
@@ -49,7 +49,7 @@ final class QuorumGuardTest {
     @Test
     void whoHasFallenSilentDoesNotCount() {
         hear(List.of(zero, two));
-        network.pass(2_001);
+        network.advance(2_001);
         hear(List.of(two));
         assertEquals(true, objection().isPresent());
     }

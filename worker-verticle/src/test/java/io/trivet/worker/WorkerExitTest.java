@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.process.ProcessEnd;
+import io.trivet.membership.ProcessExit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ final class WorkerExitTest {
         exit.fatalError(new IllegalStateException());
         exit.joinFailed(new IllegalStateException("no such host"));
         assertEquals(List.of("java.lang.IllegalStateException", "no such host"), messages);
-        assertEquals(List.of(ProcessEnd.UNFIT, ProcessEnd.UNFIT), codes);
+        assertEquals(List.of(ProcessExit.NEEDS_OPERATOR, ProcessExit.NEEDS_OPERATOR), codes);
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.process.Samples;
+import io.trivet.membership.MembershipSamples;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.WorkerDatabase;
 import java.util.List;
@@ -20,8 +20,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class WorkerStateTest {
-    private static final DatabaseLineage OWN = Samples.life(1, 5, 100);
-    private static final DatabaseLineage OTHER = Samples.life(2, 3, 50);
+    private static final DatabaseLineage OWN = MembershipSamples.lineage(1, 5, 100);
+    private static final DatabaseLineage OTHER = MembershipSamples.lineage(2, 3, 50);
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
 
     private final WorkerState workerState = new WorkerState(
@@ -40,7 +40,7 @@ final class WorkerStateTest {
     @Test
     void whatWasSeenBeforeTheStartCountsAndOnlyTheFurthestIsKept() {
         assertEquals(Optional.of(OTHER), workerState.seenLineage(OTHER.identity()));
-        workerState.recordLineage(Samples.life(2, 2, 60));
+        workerState.recordLineage(MembershipSamples.lineage(2, 2, 60));
         DatabaseLineage furthest = workerState.seenLineage(OTHER.identity()).orElseThrow();
         assertEquals(3, furthest.incarnation());
         assertEquals(60, furthest.commitCount());
@@ -48,17 +48,17 @@ final class WorkerStateTest {
 
     @Test
     void ofItselfItBelievesNobody() {
-        workerState.recordLineage(Samples.life(1, 9, 999));
+        workerState.recordLineage(MembershipSamples.lineage(1, 9, 999));
         assertEquals(Optional.empty(), workerState.seenLineage(OWN.identity()));
         assertEquals(List.of(OTHER), List.copyOf(workerState.seenLineages()));
     }
 
     @Test
     void aLaterStartOfItsDatabaseSucceedsIt() {
-        assertTrue(workerState.isSupersededBy(Samples.life(1, 6, 1)));
+        assertTrue(workerState.isSupersededBy(MembershipSamples.lineage(1, 6, 1)));
         assertFalse(workerState.isSupersededBy(OWN));
-        assertFalse(workerState.isSupersededBy(Samples.life(1, 4, 1)));
-        assertFalse(workerState.isSupersededBy(Samples.life(2, 6, 1)));
+        assertFalse(workerState.isSupersededBy(MembershipSamples.lineage(1, 4, 1)));
+        assertFalse(workerState.isSupersededBy(MembershipSamples.lineage(2, 6, 1)));
     }
 
     @Test
@@ -103,7 +103,7 @@ final class WorkerStateTest {
 
     @Test
     void whatALaneHasHeardIsRemembered() {
-        DatabaseLineage third = Samples.life(3, 1, 1);
+        DatabaseLineage third = MembershipSamples.lineage(3, 1, 1);
         workerState.updateLane(0, report(Status.WELL, "", 0, Map.of(third.identity(), third)));
         assertEquals(Optional.of(third), workerState.seenLineage(third.identity()));
     }

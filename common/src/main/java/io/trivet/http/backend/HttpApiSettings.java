@@ -2,8 +2,8 @@ package io.trivet.http.backend;
 
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.node.HttpSettings;
 import io.trivet.settings.Configuration;
+import io.trivet.settings.HttpSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
@@ -173,8 +173,8 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
 
         /** Whatever name others are told to reach this process by is one of its own. */
         static Access of(HttpSettings http) {
-            List<String> hosts = new ArrayList<>(http.hosts());
-            hosts.add(http.reachedBy());
+            List<String> hosts = new ArrayList<>(http.allowedHosts());
+            hosts.add(http.advertisedHost());
             http.publicUrl().map(URI::getHost).ifPresent(hosts::add);
             return new Access(http.token(), hosts);
         }

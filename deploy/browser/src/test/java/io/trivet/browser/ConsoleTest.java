@@ -32,19 +32,19 @@ final class ConsoleTest {
     /** Client-seconds that may be without a success: the machine has two cores for a dozen processes and a browser. */
     private static final int TOLERATED = Integer.getInteger("browser.tolerate", 0);
 
-    private static Cluster cluster;
+    private static ConsoleCluster cluster;
     private static Chromium chromium;
-    private static Disk disk;
+    private static DiskStallMonitor disk;
 
     private Page page;
-    private Screen screen;
+    private ConsoleScreen screen;
 
     @BeforeAll
     static void start() throws IOException {
-        PlaywrightAssertions.setDefaultAssertionTimeout(Screen.PATIENCE);
+        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.PATIENCE);
         chromium = new Chromium();
-        disk = new Disk();
-        cluster = Cluster.start();
+        disk = new DiskStallMonitor();
+        cluster = ConsoleCluster.start();
     }
 
     @AfterAll
@@ -69,7 +69,7 @@ final class ConsoleTest {
     /** Whoever looks again closes the former page first: each of them costs the cluster a fifth of a core. */
     private void look(int width, ColorScheme scheme) {
         page = chromium.open(cluster.url(), width, scheme);
-        screen = new Screen(page);
+        screen = new ConsoleScreen(page);
     }
 
     @Test
@@ -272,7 +272,7 @@ final class ConsoleTest {
     @Order(13)
     void saysSoWhenTooManyPagesLookOn() throws IOException {
         page.close();
-        Crowd crowd = Crowd.before(cluster.url());
+        ExtraViewers crowd = ExtraViewers.before(cluster.url());
         look(DESK, ColorScheme.LIGHT);
         screen.awaitHeadline("Too many pages look on. Close one, and try again.");
         assertThat(page.locator("#live")).hasText("not live");

@@ -15,14 +15,16 @@ final class Clocks {
 
     /** The one place where the product asks for the time of day. */
     static final Patch PATCH = new Patch(
-            "clocks", "io/trivet/node/VertxTiming.java", "        return System.currentTimeMillis();", """
+            "clocks",
+            "io/trivet/server/VertxScheduler.java",
+            "        return System.currentTimeMillis();",
+            """
                     try {
                         String seconds = java.nio.file.Files.readString(java.nio.file.Path.of("%s"));
                         return System.currentTimeMillis() + 1_000L * Integer.parseInt(seconds);
                     } catch (java.io.IOException notSet) {
                         return System.currentTimeMillis();
-                    }""".formatted(
-                            FILE));
+                    }""".formatted(FILE));
 
     private Clocks() {}
 

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.Scheduler;
-import io.trivet.node.VertxTiming;
+import io.trivet.server.VertxScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -17,7 +17,8 @@ final class StoreTestLoop implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
-    private final Scheduler scheduler = await(onLoop(() -> Future.succeededFuture(VertxTiming.here(vertx))));
+    private final Scheduler scheduler =
+            await(onLoop(() -> Future.succeededFuture(VertxScheduler.forCurrentEventLoop(vertx))));
 
     Vertx vertx() {
         return vertx;

@@ -1,0 +1,60 @@
+package io.trivet.server;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.gateway.Result;
+import io.trivet.gateway.Submission;
+import io.trivet.http.backend.Backend;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds out who leads a partition by reading some key there, which need not exist. That does more than ask: a leader
+ * that is silent is taken over from, as for any client that reads.
+ */
+final class LeaderSearch {
+    /** Of so many keys for each partition none is in one of them with a probability below 1 in 10^27. */
+    private static final int MAX_TRIES_PER_PARTITION = 64;
+
+    private final Backend.Operations gateway;
+
+    LeaderSearch(Backend.Operations gateway) {
+        this.gateway = gateway;
+    }
+
+    /** The leaders' numbers by partition, of all that were found in this time. */
+    Future<Map<Integer, Integer>> find(ClusterMap map, Collection<Integer> partitions, long timeoutMillis) {
+        Map<Integer, Integer> leaders = new HashMap<>();
+        List<Future<?>> reads = new ArrayList<>();
+        oneKeyPerPartition(map, Set.copyOf(partitions))
+                .forEach((partition, key) -> reads.add(read(key, timeoutMillis).onSuccess(result -> {
+                    if (result instanceof Result.Happened happened) {
+                        leaders.put(partition, happened.worker());
+                    }
+                })));
+        return Future.join(reads).map(leaders).otherwise(leaders);
+    }
+
+    private Future<Result> read(Bytes key, long timeoutMillis) {
+        return gateway.submit(Submission.of(key, new Operation.Action.Get()).within(timeoutMillis));
+    }
+
+    private static Map<Integer, Bytes> oneKeyPerPartition(ClusterMap map, Set<Integer> partitions) {
+        Map<Integer, Bytes> keys = new HashMap<>();
+        int maxTries = MAX_TRIES_PER_PARTITION * map.partitions().size();
+        for (int i = 0; i < maxTries && keys.size() < partitions.size(); i++) {
+            Bytes key = Bytes.utf8(Integer.toString(i));
+            int partition = map.partitionOf(key.array());
+            if (partitions.contains(partition)) {
+                keys.putIfAbsent(partition, key);
+            }
+        }
+        return keys;
+    }
+}

@@ -1,0 +1,75 @@
+package io.trivet.server;
+
+import io.trivet.bus.Response;
+import io.trivet.bus.Response.Listed;
+import io.trivet.core.data.Bytes;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Query;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Puts one page together from the pages of many. Where one of them was cut short, keys of the others beyond its end are
+ * left out: some of its own may belong between them.
+ */
+final class PageMerger {
+    private final Query query;
+    private final TreeMap<Bytes, Response.Item> items = new TreeMap<>();
+    private Optional<Bytes> lastCompleteKey = Optional.empty();
+
+    PageMerger(Query query) {
+        this.query = query;
+    }
+
+    void add(Listed listed) {
+        listed.items().forEach(item -> items.put(item.key(), item));
+        if (listed.more() && !listed.items().isEmpty()) {
+            Bytes last = listed.items().get(listed.items().size() - 1).key();
+            lastCompleteKey = Optional.of(
+                    lastCompleteKey.filter(known -> known.compareTo(last) < 0).orElse(last));
+        }
+        dropBeyondPage();
+    }
+
+    /** Keeps one page in memory, not one for each lane of the cluster. */
+    private void dropBeyondPage() {
+        List<KeyListing.Item> kept = page().items();
+        if (!kept.isEmpty() && kept.size() < items.size()) {
+            lastCompleteKey = Optional.of(kept.get(kept.size() - 1).key());
+            items.tailMap(lastCompleteKey.get(), false).clear();
+        }
+    }
+
+    KeyListing.Page page() {
+        List<KeyListing.Item> page = new ArrayList<>();
+        int bytes = 0;
+        for (Map.Entry<Bytes, Response.Item> entry : items.entrySet()) {
+            if (lastCompleteKey.isPresent() && entry.getKey().compareTo(lastCompleteKey.get()) > 0) {
+                return new KeyListing.Page(page, true);
+            }
+            KeyListing.Item item = item(entry.getValue());
+            int size = item.key().length() + (query.values() ? item.size() : 0);
+            if (page.size() >= query.limit() || !page.isEmpty() && bytes + size > query.bytes()) {
+                return new KeyListing.Page(page, true);
+            }
+            page.add(item);
+            bytes += size;
+        }
+        return new KeyListing.Page(page, lastCompleteKey.isPresent());
+    }
+
+    static KeyListing.Item item(Response.Item item) {
+        return new KeyListing.Item(
+                item.key(),
+                item.etag(),
+                item.version(),
+                item.type(),
+                item.size(),
+                item.expiresAt(),
+                item.writtenAt(),
+                item.value());
+    }
+}

@@ -1,0 +1,62 @@
+package io.trivet.server;
+
+import io.trivet.bus.Desk;
+import io.trivet.bus.NotSent;
+import io.trivet.bus.Question;
+import io.trivet.bus.Response;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.gateway.NeverSent;
+import io.trivet.gateway.Workers;
+import io.trivet.membership.WorkerDirectory;
+import io.vertx.core.Future;
+import java.util.Optional;
+
+/** The way from a gateway to the workers' lanes, over the bus. */
+final class RpcWorkerClient implements Workers {
+    /** An answer may still say that nothing was done when its operation is long over: that is worth a short wait. */
+    private static final long GRACE_MILLIS = 1_000;
+
+    private final Desk desk;
+    private final Scheduler timing;
+    private final WorkerDirectory directory;
+    private final long mapTimeoutMillis;
+
+    RpcWorkerClient(Desk desk, Scheduler timing, WorkerDirectory directory, long mapTimeoutMillis) {
+        this.desk = desk;
+        this.timing = timing;
+        this.directory = directory;
+        this.mapTimeoutMillis = mapTimeoutMillis;
+    }
+
+    @Override
+    public Future<OperationResponse> perform(int worker, OperationRequest send) {
+        Optional<String> address = directory.laneAddress(worker, send.partition());
+        if (address.isEmpty()) {
+            return Future.failedFuture(new NeverSent("worker " + worker + " was not heard of lately"));
+        }
+        long timeoutMillis = send.deadlineMillis() - timing.nowMillis() + GRACE_MILLIS;
+        return desk.ask(address.get(), new Question.Operate(send), timeoutMillis)
+                .map(response -> ((Response.Operated) response).performed())
+                .recover(cause -> Future.failedFuture(
+                        cause instanceof NotSent notSent
+                                ? new NeverSent(notSent.getMessage(), notSent.isForWantOfRoom())
+                                : cause));
+    }
+
+    @Override
+    public void unanswered(int worker) {
+        directory.laneAddress(worker, 0).ifPresent(desk::suspect);
+    }
+
+    @Override
+    public Future<ClusterMap> newestMap() {
+        return directory
+                .newestMapAddress()
+                .map(address -> desk.ask(address, new Question.NewestMap(), mapTimeoutMillis))
+                .orElseGet(() -> Future.failedFuture("nobody is known to have a map"))
+                .map(response -> ((Response.Map) response).map().orElseThrow());
+    }
+}

@@ -1,0 +1,120 @@
+package io.trivet.membership;
+
+import io.trivet.bus.Heartbeat;
+import io.trivet.bus.Heartbeat.Duties;
+import io.trivet.bus.Heartbeat.Role;
+import io.trivet.bus.Heartbeat.StoreReport;
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** Maps, heartbeats and rows for tests. */
+public final class MembershipSamples {
+    public static final UUID CLUSTER = new UUID(1, 2);
+
+    private MembershipSamples() {}
+
+    public static UUID identity(int worker) {
+        return new UUID(7, worker);
+    }
+
+    public static DatabaseLineage lineage(int worker, long incarnation, long beat) {
+        return new DatabaseLineage(identity(worker), incarnation, 100 * worker + incarnation, 1, beat);
+    }
+
+    /** Workers 0, 1 and 2, of whom each has each partition; the primary of partition p is p modulo 3. */
+    public static ClusterMap map(int partitions) {
+        return map(CLUSTER, partitions);
+    }
+
+    public static ClusterMap map(UUID cluster, int partitions) {
+        PartitionConfig all = PartitionConfig.of(0, WorkerSet.of(0, 1, 2));
+        List<Worker> workers =
+                IntStream.range(0, 3).mapToObj(MembershipSamples::worker).toList();
+        List<Assignment> assignments = IntStream.range(0, partitions)
+                .mapToObj(partition -> new Assignment(all, partition % 3))
+                .toList();
+        return ClusterMap.first(cluster, 3, workers, assignments, all);
+    }
+
+    public static Worker worker(int number) {
+        return new Worker(number, identity(number), "w" + number, 1, 0, Worker.State.ACTIVE, "http://w" + number, "z");
+    }
+
+    public static Heartbeat.Node node(Role role, String name, String session, OptionalInt number, int lanes) {
+        return new Heartbeat.Node(role, name, session, number, lanes, "http://" + name, "z", "1");
+    }
+
+    /** Of a worker that is in the map and serves. */
+    public static Heartbeat worker(
+            InMemoryNode sender, int number, int lanes, long mapVersion, Map<Integer, Ballot> leads) {
+        return new Heartbeat(
+                node(Role.WORKER, "w" + number, sender.session(), OptionalInt.of(number), lanes),
+                mapVersion > 0 ? Optional.of(CLUSTER) : Optional.empty(),
+                Optional.of(lineage(number, 1, 0)),
+                mapVersion,
+                new Duties(leads, Map.of(), 0, 0),
+                StoreReport.NONE,
+                0,
+                0);
+    }
+
+    /** Of a worker that is in no map. */
+    public static Heartbeat newWorker(InMemoryNode sender, int number, Optional<UUID> cluster) {
+        return new Heartbeat(
+                node(Role.WORKER, "w" + number, sender.session(), OptionalInt.empty(), 1),
+                cluster,
+                Optional.of(lineage(number, 1, 0)),
+                cluster.isPresent() ? 1 : 0,
+                Duties.NONE,
+                StoreReport.NONE,
+                0,
+                0);
+    }
+
+    public static Heartbeat controller(InMemoryNode sender, String name, long activeFor) {
+        return new Heartbeat(
+                node(Role.CONTROLLER, name, sender.session(), OptionalInt.empty(), 0),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Duties.NONE,
+                StoreReport.NONE,
+                activeFor,
+                0);
+    }
+
+    public static Stamp stamp(long step) {
+        return new Stamp(Ballot.of(1, 1, 1), step);
+    }
+
+    public static Row row(long step, String value) {
+        KeyState.Content content = new KeyState.Content.Value(Bytes.utf8(value), "text/plain");
+        return new Row(
+                stamp(step),
+                new KeyState(
+                        content,
+                        stamp(step),
+                        1,
+                        KeyState.NEVER,
+                        1_700_000_000_000L,
+                        VectorClock.NONE,
+                        RecentOperations.NONE));
+    }
+}

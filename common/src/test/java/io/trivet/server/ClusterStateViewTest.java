@@ -1,0 +1,154 @@
+package io.trivet.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.bus.Heartbeat;
+import io.trivet.bus.Heartbeat.Role;
+import io.trivet.bus.Heartbeat.Status;
+import io.trivet.bus.Heartbeat.StoreReport;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.Worker;
+import io.trivet.core.data.Ballot;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Stats;
+import io.trivet.membership.ClusterMapTracker;
+import io.trivet.membership.FailureDetectionSettings;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
+import io.trivet.membership.WorkerAvailability;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+final class ClusterStateViewTest {
+    private final InMemoryNetwork street = new InMemoryNetwork();
+    private final InMemoryNode here = street.addNode("c1", 5_000);
+    private final InMemoryNode one = street.addNode("w1", 0);
+    private final InMemoryNode two = street.addNode("w2", 0);
+    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final WorkerAvailability attendance =
+            new WorkerAvailability(here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
+    private final ClusterStateView view =
+            new ClusterStateView(here.nodeList(), maps, attendance, "c1", Role.CONTROLLER);
+
+    private void hear(InMemoryNode whom, int number, Map<Integer, Ballot> leads) {
+        here.nodeList().heard(MembershipSamples.worker(whom, number, 1, 1, leads));
+    }
+
+    private List<String> names() {
+        return view.nodes().stream().map(node -> node.node().name()).toList();
+    }
+
+    private NodeHealth health(String name) {
+        return view.nodes().stream()
+                .filter(node -> node.node().name().equals(name))
+                .findFirst()
+                .map(NodeStatus::health)
+                .orElseThrow();
+    }
+
+    @Test
+    void beforeAnybodyIsHeardThereIsThisNodeItself() {
+        assertEquals("c1", view.self().node().name());
+        assertEquals(List.of(view.self()), view.nodes());
+    }
+
+    @Test
+    void aMapThatWasRememberedCountsWhenSomebodyIsHeard() {
+        maps.offer(MembershipSamples.map(4));
+        assertEquals(Optional.empty(), view.map());
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        assertEquals(maps.newest(), view.map());
+    }
+
+    @Test
+    void theControllerThatKeepsTheMapIsKnownByName() {
+        assertEquals(Optional.empty(), view.activeController());
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 1));
+        assertEquals(Optional.of("c1"), view.activeController());
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        assertEquals(Optional.empty(), view.activeController(), "it has left");
+    }
+
+    @Test
+    void workersOfTheMapThatWereNeverHeardAreShownToo() {
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        maps.offer(MembershipSamples.map(4));
+        hear(one, 1, Map.of());
+        assertEquals(List.of("w1", "c1", "w0", "w2"), names());
+        assertEquals(NodeStatus.NEVER_HEARD, view.nodes().get(2).heartbeatAgeMillis());
+    }
+
+    @Test
+    void aRemovedWorkerIsShownAsLongAsItIsHeard() {
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        hear(one, 1, Map.of());
+        ClusterMap map = MembershipSamples.map(4);
+        maps.offer(map.next()
+                .worker(map.worker(1).orElseThrow().withState(Worker.State.REMOVED))
+                .build());
+        assertEquals(NodeHealth.UP, health("w1"));
+        street.advance(2_001);
+        assertEquals(List.of("c1", "w0", "w2"), names());
+    }
+
+    /** Started again by mistake, it has ended itself as soon as it knew. */
+    @Test
+    void soIsOneThatWasRemovedBeforeItStarted() {
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().heard(MembershipSamples.newWorker(one, 1, Optional.of(MembershipSamples.CLUSTER)));
+        ClusterMap map = MembershipSamples.map(4);
+        maps.offer(map.next()
+                .worker(map.worker(1).orElseThrow().withState(Worker.State.REMOVED))
+                .build());
+        street.advance(2_001);
+        assertEquals(List.of("c1", "w0", "w2"), names());
+    }
+
+    @Test
+    void aWorkerThatLeavesIsKnownByWhatItsStoreSays() {
+        Heartbeat beat = MembershipSamples.worker(one, 1, 1, 1, Map.of());
+        StoreReport leaves = new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0);
+        Heartbeat last = new Heartbeat(beat.node(), beat.cluster(), beat.life(), 1, beat.duties(), leaves, 0, 0);
+        here.nodeList().heard(last);
+        assertEquals(Stats.LEAVING, view.nodes().get(1).stats().database());
+    }
+
+    @Test
+    void silenceShowsAndTheNodeItselfIsNeverSilent() {
+        attendance.start(maps);
+        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        hear(one, 1, Map.of());
+        street.advance(2_000);
+        assertEquals(NodeHealth.SUSPECT, health("w1"));
+        street.advance(4_000);
+        assertEquals(NodeHealth.DOWN, health("w1"));
+        assertEquals(NodeHealth.UP, view.self().health());
+        assertEquals(0, view.self().heartbeatAgeMillis());
+    }
+
+    @Test
+    void afterAFreezeOfItsOwnNobodyIsDownAtOnce() {
+        attendance.start(maps);
+        hear(one, 1, Map.of());
+        street.advance(1_000);
+        here.freeze(30_000);
+        street.advance(30_000);
+        assertEquals(NodeHealth.UP, health("w1"));
+    }
+
+    @Test
+    void theHighestBallotLeadsAndWhoIsSilentDoesNot() {
+        hear(one, 1, Map.of(0, Ballot.of(0, 9, 1)));
+        hear(two, 2, Map.of(0, Ballot.of(0, 8, 2)));
+        assertEquals(OptionalInt.of(1), view.leader(0));
+        assertEquals(OptionalInt.empty(), view.leader(1));
+        street.advance(2_001);
+        hear(two, 2, Map.of(0, Ballot.of(0, 8, 2)));
+        assertEquals(OptionalInt.of(2), view.leader(0));
+    }
+}

@@ -1,0 +1,100 @@
+package io.trivet.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.Response;
+import io.trivet.bus.Response.Listed;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Query;
+import io.trivet.membership.MembershipSamples;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class PageMergerTest {
+    private static final int PLENTY = 1 << 20;
+
+    private static Query query(int limit, boolean values, int bytes) {
+        return new Query(Bytes.EMPTY, Bytes.EMPTY, limit, values, bytes, 1_000);
+    }
+
+    private static Listed listed(boolean more, String... keys) {
+        return new Listed(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
+    }
+
+    private static Response.Item item(String key) {
+        Row row = MembershipSamples.row(1, "ten bytes.");
+        return Response.Item.of(
+                Bytes.utf8(key),
+                row.state(),
+                (KeyState.Content.Value) row.state().content(),
+                true);
+    }
+
+    private static KeyListing.Page page(Query query, Listed... pages) {
+        PageMerger merging = new PageMerger(query);
+        Stream.of(pages).forEach(merging::add);
+        return merging.page();
+    }
+
+    private static List<String> keys(KeyListing.Page page) {
+        return page.items().stream().map(item -> new String(item.key().array())).toList();
+    }
+
+    @Test
+    void keysOfAllComeInOrder() {
+        KeyListing.Page page =
+                page(query(10, false, PLENTY), listed(false, "b", "d"), listed(false, "a", "c"), listed(false));
+        assertEquals(List.of("a", "b", "c", "d"), keys(page));
+        assertFalse(page.more());
+    }
+
+    @Test
+    void nothingBeyondTheEndOfAPageThatWasCutShort() {
+        KeyListing.Page page = page(
+                query(10, false, PLENTY), listed(true, "a", "c"), listed(false, "b", "d"), listed(true, "a2", "e"));
+        assertEquals(List.of("a", "a2", "b", "c"), keys(page));
+        assertTrue(page.more());
+    }
+
+    @Test
+    void thereIsMoreWhenOnlyTheLastPageWasCutShortAtItsVeryEnd() {
+        KeyListing.Page page = page(query(10, false, PLENTY), listed(true, "a", "b"));
+        assertEquals(List.of("a", "b"), keys(page));
+        assertTrue(page.more());
+    }
+
+    @Test
+    void noMoreThanWereAskedFor() {
+        KeyListing.Page page = page(query(2, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
+        assertEquals(List.of("a", "b"), keys(page));
+        assertTrue(page.more());
+    }
+
+    @Test
+    void exactlyAsManyAsWereAskedForAndNoMore() {
+        KeyListing.Page page = page(query(3, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
+        assertEquals(3, page.items().size());
+        assertFalse(page.more());
+    }
+
+    @Test
+    void valuesCountByTheirSizeButOneItemIsAlwaysThere() {
+        assertEquals(List.of("a", "b"), keys(page(query(10, true, 22), listed(false, "a", "b", "c"))));
+        KeyListing.Page page = page(query(10, true, 3), listed(false, "a", "b"));
+        assertEquals(List.of("a"), keys(page));
+        assertTrue(page.more());
+    }
+
+    @Test
+    void withoutValuesOnlyKeysCount() {
+        assertEquals(
+                3,
+                page(query(10, false, 3), listed(false, "a", "b", "c")).items().size());
+    }
+}

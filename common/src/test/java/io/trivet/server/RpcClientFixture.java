@@ -1,0 +1,64 @@
+package io.trivet.server;
+
+import io.trivet.bus.Desk;
+import io.trivet.bus.Heartbeat;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.data.Ballot;
+import io.trivet.membership.ClusterMapTracker;
+import io.trivet.membership.ClusterMembership.LocalLanes;
+import io.trivet.membership.FailureDetectionSettings;
+import io.trivet.membership.InMemoryNetwork;
+import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.MembershipSamples;
+import io.trivet.membership.NodeListDirectory;
+import io.trivet.membership.WorkerAvailability;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A controller's gateway before three workers of one lane each, which are heard of by their heartbeats. */
+final class RpcClientFixture {
+    static final int PARTITIONS = 6;
+
+    final InMemoryNetwork street = new InMemoryNetwork();
+    final InMemoryNode here = street.addNode("c1", 5_000);
+    final Desk desk = here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
+    final ClusterMapTracker maps = new ClusterMapTracker();
+    final NodeListDirectory directory = new NodeListDirectory(here.nodeList(), () -> LocalLanes.NONE);
+    final WorkerAvailability attendance =
+            new WorkerAvailability(here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
+    final ClusterStateView cluster =
+            new ClusterStateView(here.nodeList(), maps, attendance, "c1", Heartbeat.Role.CONTROLLER);
+    final List<InMemoryNode> workers = new ArrayList<>();
+    final List<StubLane> lanes = new ArrayList<>();
+    final ClusterMap map = MembershipSamples.map(PARTITIONS);
+
+    RpcClientFixture() {
+        maps.offer(map);
+        for (int number = 0; number < 3; number++) {
+            InMemoryNode worker = street.addNode("w" + number, 100_000L * number);
+            StubLane lane = new StubLane();
+            worker.openEndpoint("lane0", lane);
+            workers.add(worker);
+            lanes.add(lane);
+            int self = number;
+            worker.startHeartbeats(() -> MembershipSamples.worker(worker, self, 1, map.version(), leads(self, lane)));
+        }
+        street.advance(10);
+    }
+
+    private static Map<Integer, Ballot> leads(int worker, StubLane lane) {
+        Map<Integer, Ballot> leads = new TreeMap<>();
+        lane.verified.forEach(partition -> leads.put(partition, Ballot.of(0, 1, worker)));
+        return leads;
+    }
+
+    /** Each primary leads its partitions. */
+    void leadAll() {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            lanes.get(map.assignment(partition).primary()).verified.add(partition);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.trivet.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.trivet.bus.NoAnswer;
+import io.trivet.bus.Response;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.gateway.NeverSent;
+import io.trivet.membership.MembershipSamples;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class RpcWorkerClientTest {
+    private final RpcClientFixture gate = new RpcClientFixture();
+    private final RpcWorkerClient workers = new RpcWorkerClient(gate.desk, gate.here.scheduler(), gate.directory, 500);
+
+    private Future<OperationResponse> perform(int worker, long millisLeft) {
+        Operation read = new Operation(
+                OperationId.NONE,
+                Bytes.utf8("key"),
+                new Operation.Action.Get(),
+                Precondition.NONE,
+                0,
+                1,
+                OperationId.NONE);
+        return workers.perform(
+                worker,
+                new OperationRequest(
+                        0, read, false, false, gate.here.scheduler().nowMillis() + millisLeft, 1));
+    }
+
+    @Test
+    void toWhomNobodyKnowsTheWayNothingWasSent() {
+        assertInstanceOf(NeverSent.class, perform(9, 1_000).cause());
+    }
+
+    @Test
+    void withoutASessionNothingWasSent() {
+        gate.here.leave();
+        Future<OperationResponse> performed = perform(1, 1_000);
+        gate.street.advance(10);
+        assertInstanceOf(NeverSent.class, performed.cause());
+    }
+
+    @Test
+    void anOperationWhoseTimeIsOverIsNotSent() {
+        assertInstanceOf(NeverSent.class, perform(1, 0).cause());
+    }
+
+    @Test
+    void silenceLeavesTheOutcomeOpenAndLastsALittleBeyondTheDeadline() {
+        gate.workers.get(1).freeze(60_000);
+        Future<OperationResponse> performed = perform(1, 1_000);
+        gate.street.advance(1_900);
+        assertFalse(performed.isComplete());
+        gate.street.advance(200);
+        assertInstanceOf(NoAnswer.class, performed.cause());
+    }
+
+    @Test
+    void theNewestMapComesFromWhoSaysThatItHasIt() {
+        gate.workers
+                .get(2)
+                .openEndpoint(
+                        "desk", (from, question) -> Future.succeededFuture(new Response.Map(Optional.of(gate.map))));
+        gate.street.advance(2_001);
+        gate.here.nodeList().heard(MembershipSamples.worker(gate.workers.get(2), 2, 1, 9, Map.of()));
+        Future<ClusterMap> map = workers.newestMap();
+        gate.street.advance(10);
+        assertEquals(gate.map, map.result());
+    }
+}

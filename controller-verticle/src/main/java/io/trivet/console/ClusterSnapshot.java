@@ -1,0 +1,99 @@
+package io.trivet.console;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.plan.Progress;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The cluster at one moment.
+ *
+ * @param at milliseconds of a clock that never goes back
+ * @param leaders of each partition; empty where nobody is known to lead
+ * @param preferredLeaders who should lead each partition
+ * @param draining workers that are to hold nothing any more, with the number of copies that they still have
+ */
+record ClusterSnapshot(
+        long at,
+        Map<String, NodeStatus> nodes,
+        List<OptionalInt> leaders,
+        List<Integer> preferredLeaders,
+        Map<String, Integer> draining,
+        Progress progress,
+        Optional<String> activeController) {
+
+    static ClusterSnapshot of(ClusterInfo cluster, long now) {
+        List<Assignment> partitions = cluster.map().map(ClusterMap::partitions).orElse(List.of());
+        return new ClusterSnapshot(
+                now,
+                byName(cluster.nodes()),
+                IntStream.range(0, partitions.size()).mapToObj(cluster::leader).toList(),
+                partitions.stream().map(Assignment::primary).toList(),
+                cluster.map().map(ClusterSnapshot::draining).orElse(Map.of()),
+                cluster.progress(),
+                cluster.activeController());
+    }
+
+    /** While a worker is replaced there are two of its name: the one that is up counts, or else the later. */
+    static Map<String, NodeStatus> byName(List<NodeStatus> all) {
+        Map<String, NodeStatus> nodes = new LinkedHashMap<>();
+        all.forEach(node -> nodes.merge(node.node().name(), node, ClusterSnapshot::preferUp));
+        return nodes;
+    }
+
+    private static NodeStatus preferUp(NodeStatus earlier, NodeStatus later) {
+        return earlier.health() == NodeHealth.UP && later.health() != NodeHealth.UP ? earlier : later;
+    }
+
+    private static Map<String, Integer> draining(ClusterMap map) {
+        return map.workers().stream()
+                .filter(worker -> worker.state() == Worker.State.DRAINING)
+                .collect(Collectors.toMap(Worker::name, worker -> replicaCount(map, worker.number()), Integer::sum));
+    }
+
+    private static int replicaCount(ClusterMap map, int worker) {
+        return (int) map.partitions().stream()
+                .filter(assignment -> assignment.config().members().contains(worker))
+                .count();
+    }
+
+    /** Everything is served. */
+    boolean isFullyAvailable() {
+        return !leaders.isEmpty()
+                && progress.unavailable() == 0
+                && leaders.stream().allMatch(OptionalInt::isPresent);
+    }
+
+    long workerCount() {
+        return nodes.values().stream()
+                .filter(node -> node.role() == NodeStatus.Role.WORKER)
+                .count();
+    }
+
+    List<Integer> ledBy(int worker) {
+        return IntStream.range(0, leaders.size())
+                .filter(partition -> isLedBy(partition, worker))
+                .boxed()
+                .toList();
+    }
+
+    boolean isLedBy(int partition, int worker) {
+        return partition < leaders.size() && leaders.get(partition).orElse(-1) == worker;
+    }
+
+    /** Whether somebody else leads it. */
+    boolean hasOtherLeaderThan(int partition, int worker) {
+        return partition >= leaders.size()
+                || leaders.get(partition).isPresent() && leaders.get(partition).getAsInt() != worker;
+    }
+}

@@ -1,0 +1,121 @@
+package io.trivet.console;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.plan.Progress;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The cluster as the page is told of it, by topics. */
+final class ClusterStateJson {
+    private static final int LATENCY_STEP_MICROS = 100;
+    private static final int NO_LEADER = -1;
+
+    private final ClusterInfo cluster;
+
+    ClusterStateJson(ClusterInfo cluster) {
+        this.cluster = cluster;
+    }
+
+    JsonObject cluster() {
+        Progress progress = cluster.progress();
+        JsonObject json = new JsonObject()
+                .put("self", cluster.self().node().name())
+                .put("moving", progress.moving())
+                .put("waiting", progress.waiting())
+                .put("under_replicated", progress.underReplicated())
+                .put("unavailable", progress.unavailable());
+        cluster.activeController().ifPresent(keeper -> json.put("keeper", keeper));
+        cluster.map()
+                .ifPresent(map -> json.put("id", map.clusterId().toString())
+                        .put("map_version", map.version())
+                        .put("replicas", map.replicas()));
+        return json;
+    }
+
+    JsonArray nodes() {
+        return new JsonArray(cluster.nodes().stream()
+                .sorted(Comparator.comparing((NodeStatus node) -> node.role())
+                        .thenComparing(node -> node.node().name().length())
+                        .thenComparing(node -> node.node().name()))
+                .map(this::node)
+                .collect(Collectors.toList()));
+    }
+
+    private JsonObject node(NodeStatus node) {
+        JsonObject json = new JsonObject()
+                .put("name", node.node().name())
+                .put("role", node.role().name().toLowerCase(Locale.ROOT))
+                .put("health", node.health().name().toLowerCase(Locale.ROOT))
+                .put("url", node.node().url())
+                .put("version", node.node().version());
+        if (node.role() == Role.WORKER) {
+            json.put("stage", stage(node))
+                    .put("store", node.stats().database())
+                    .put("store_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS)
+                    .put("keys", node.stats().keys())
+                    .put("leads", node.stats().leaderCount())
+                    .put("behind", node.stats().keysToRepair());
+            workerInMap(node.node())
+                    .ifPresent(worker -> json.put("number", worker.number()).put("plan", plan(worker)));
+        }
+        return json;
+    }
+
+    private static String stage(NodeStatus node) {
+        if (node.node().number().isEmpty()) {
+            return "starting";
+        }
+        return node.stats().database().equals(Stats.LEAVING) ? "ending" : "serving";
+    }
+
+    private static String plan(Worker worker) {
+        return worker.state().name().toLowerCase(Locale.ROOT);
+    }
+
+    private Optional<Worker> workerInMap(Node node) {
+        return cluster.map().stream()
+                .flatMap(map -> map.workers().stream())
+                .filter(worker -> isSameWorker(node, worker))
+                .findFirst();
+    }
+
+    /** A worker that starts again tells its number only once it serves; until then the map knows it by its name. */
+    private static boolean isSameWorker(Node node, Worker worker) {
+        return node.number().isPresent()
+                ? node.number().getAsInt() == worker.number()
+                : node.name().equals(worker.name()) && worker.state() != Worker.State.REMOVED;
+    }
+
+    /** For each partition who leads it, who should, who has it, and who is to have it if that is another matter. */
+    JsonArray partitions() {
+        JsonArray json = new JsonArray();
+        cluster.map().map(ClusterMap::partitions).ifPresent(all -> {
+            for (int partition = 0; partition < all.size(); partition++) {
+                json.add(partition(partition, all.get(partition)));
+            }
+        });
+        return json;
+    }
+
+    private JsonArray partition(int partition, Assignment assignment) {
+        JsonArray json = new JsonArray()
+                .add(cluster.leader(partition).orElse(NO_LEADER))
+                .add(assignment.primary())
+                .add(new JsonArray(assignment.config().voters().stream().boxed().toList()));
+        return assignment.config().isJoint()
+                ? json.add(new JsonArray(
+                        assignment.config().next().stream().boxed().toList()))
+                : json;
+    }
+}

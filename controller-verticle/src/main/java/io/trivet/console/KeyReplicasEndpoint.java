@@ -1,0 +1,98 @@
+package io.trivet.console;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.Etags;
+import io.trivet.http.service.KnownMap;
+import io.trivet.http.service.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What each worker that holds a key has of it. */
+public final class KeyReplicasEndpoint {
+    private static final long TIMEOUT_MILLIS = 1_500;
+    private static final int MAX_VALUE_BYTES = 400;
+
+    private final ClusterInfo cluster;
+    private final WorkerStorageClient storage;
+    private final ClusterLookup names;
+
+    public KeyReplicasEndpoint(ClusterInfo cluster, WorkerStorageClient storage) {
+        this.cluster = cluster;
+        this.storage = storage;
+        this.names = new ClusterLookup(cluster);
+    }
+
+    /** Complete also where some do not answer, which is then said of them. */
+    public Future<JsonObject> describe(Bytes key) {
+        ClusterMap map = KnownMap.of(cluster);
+        int partition = map.partitionOf(key.array());
+        Assignment assignment = map.assignment(partition);
+        List<Future<Replica>> replicas = assignment.config().members().stream()
+                .mapToObj(worker -> ask(worker, key))
+                .toList();
+        return Future.all(replicas)
+                .map(all -> json(
+                        key, partition, replicas.stream().map(Future::result).toList()))
+                .map(json -> json.put("primary", names.nameOf(assignment.primary())))
+                .onSuccess(json ->
+                        cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader))));
+    }
+
+    /** @param error why it says nothing, if it does not */
+    private record Replica(int worker, Optional<Row> row, Optional<String> error) {}
+
+    private Future<Replica> ask(int worker, Bytes key) {
+        return storage.row(worker, key, TIMEOUT_MILLIS)
+                .map(row -> new Replica(worker, row, Optional.empty()))
+                .recover(cause -> Future.succeededFuture(
+                        new Replica(worker, Optional.empty(), Optional.of("It does not answer."))));
+    }
+
+    private JsonObject json(Bytes key, int partition, List<Replica> replicas) {
+        JsonArray list = new JsonArray();
+        replicas.forEach(replica -> list.add(json(replica)));
+        Stream<Optional<Row>> rows =
+                replicas.stream().filter(replica -> replica.error().isEmpty()).map(Replica::row);
+        return new JsonObject()
+                .put("key", key.text())
+                .put("partition", partition)
+                .put("agree", rows.distinct().count() <= 1)
+                .put("replicas", list);
+    }
+
+    private JsonObject json(Replica replica) {
+        JsonObject json = new JsonObject().put("worker", names.nameOf(replica.worker()));
+        replica.error().ifPresent(why -> json.put("silent", why));
+        replica.row().ifPresent(row -> put(json, row));
+        return json;
+    }
+
+    private static void put(JsonObject json, Row row) {
+        json.put("stamp", row.stamp().toString())
+                .put("version", row.state().version())
+                .put("clock", new JsonObject(Map.copyOf(row.state().clock().counts())))
+                .put("written_at", row.state().writtenAt());
+        if (row.state().content() instanceof KeyState.Content.Value value) {
+            json.put("etag", Etags.format(row.state().etag()))
+                    .put("type", value.mediaType())
+                    .put("size", value.bytes().length());
+            if (value.bytes().length() <= MAX_VALUE_BYTES) {
+                json.put("value", ValueJson.tagged(value.bytes()));
+            }
+        } else {
+            json.put("deleted", true);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.trivet.console;
+
+import io.trivet.core.data.OperationId;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** One call to one node. */
+final class ProbeHttpClient {
+    private static final long CLIENT_TIMEOUT_MILLIS = 2_500;
+    private static final long SERVER_TIMEOUT_MILLIS = 2_000;
+    private static final int MAX_CONNECTIONS = 16;
+    private static final String TTL = "ttl=10m";
+
+    private final HttpClient client;
+    private final Optional<String> token;
+
+    ProbeHttpClient(Vertx vertx, Optional<String> token) {
+        this.client = vertx.createHttpClient(
+                new HttpClientOptions()
+                        .setConnectTimeout((int) CLIENT_TIMEOUT_MILLIS)
+                        .setIdleTimeout(10)
+                        .setIdleTimeoutUnit(TimeUnit.SECONDS),
+                new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS));
+        this.token = token;
+    }
+
+    /** What a node said. */
+    record Reply(boolean isServed, String content) {
+        /** Whoever writes is served when it was done; whoever reads, also when he learns that there is nothing. */
+        static Reply of(HttpMethod method, int status, String content) {
+            boolean served = method == HttpMethod.GET ? status == 200 || status == 404 : status / 100 == 2;
+            return new Reply(served, content);
+        }
+    }
+
+    Future<Reply> read(NodeOrder.Target door, String key) {
+        return call(HttpMethod.GET, door, key + "?timeout=" + SERVER_TIMEOUT_MILLIS + "ms", Optional.empty(), "");
+    }
+
+    /** Under an id, so that it takes effect once however often it is sent, and to whomever. */
+    Future<Reply> write(NodeOrder.Target door, String key, String value, OperationId id) {
+        String query = "?" + TTL + "&timeout=" + SERVER_TIMEOUT_MILLIS + "ms";
+        return call(HttpMethod.PUT, door, key + query, Optional.of(id), value);
+    }
+
+    private Future<Reply> call(
+            HttpMethod method, NodeOrder.Target door, String keyAndQuery, Optional<OperationId> id, String content) {
+        RequestOptions options = new RequestOptions()
+                .setMethod(method)
+                .setAbsoluteURI(door.url() + "/v1/kv/" + keyAndQuery)
+                .setTimeout(CLIENT_TIMEOUT_MILLIS)
+                .setIdleTimeout(CLIENT_TIMEOUT_MILLIS);
+        token.ifPresent(text -> options.putHeader("Authorization", "Bearer " + asHeaderValue(text)));
+        id.ifPresent(operation -> options.putHeader("Idempotency-Key", operation.toString()));
+        if (method == HttpMethod.PUT) {
+            options.putHeader("Content-Type", "text/plain");
+        }
+        // Once it is closed it throws instead of failing.
+        return Future.succeededFuture(options)
+                .compose(client::request)
+                .compose(request -> request.send(Buffer.buffer(content)))
+                .compose(response -> readReply(method, response));
+    }
+
+    /** A field is sent with a byte for each letter, and a node takes those bytes for UTF-8. */
+    private static String asHeaderValue(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
+    private static Future<Reply> readReply(HttpMethod method, HttpClientResponse response) {
+        return response.body().map(body -> Reply.of(method, response.statusCode(), body.toString()));
+    }
+
+    Future<Void> close() {
+        return client.close();
+    }
+}

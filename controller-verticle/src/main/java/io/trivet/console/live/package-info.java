@@ -1,2 +1,0 @@
-/** What all viewers are told while they look on. */
-package io.trivet.console.live;

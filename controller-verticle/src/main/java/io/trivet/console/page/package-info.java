@@ -1,2 +1,0 @@
-/** The files of the page, from the archive to the browser. */
-package io.trivet.console.page;

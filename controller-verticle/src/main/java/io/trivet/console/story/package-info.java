@@ -1,2 +1,0 @@
-/** What happened to the cluster, in plain words. */
-package io.trivet.console.story;

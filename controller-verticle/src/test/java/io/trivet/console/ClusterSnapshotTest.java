@@ -1,0 +1,31 @@
+package io.trivet.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+final class ClusterSnapshotTest {
+    private static NodeStatus worker(int number, NodeHealth health) {
+        Node node = new Node("w3", OptionalInt.of(number), "", "", "");
+        return new NodeStatus(node, Role.WORKER, health, 0, Stats.UNKNOWN);
+    }
+
+    private static NodeStatus seen(NodeStatus... all) {
+        return ClusterSnapshot.byName(List.of(all)).get("w3");
+    }
+
+    @Test
+    void ofTwoOfANameTheOneThatIsUpCounts() {
+        NodeStatus lost = worker(2, NodeHealth.DOWN);
+        NodeStatus itsHeir = worker(4, NodeHealth.UP);
+        assertEquals(itsHeir, seen(lost, itsHeir));
+        assertEquals(itsHeir, seen(itsHeir, lost));
+    }
+}

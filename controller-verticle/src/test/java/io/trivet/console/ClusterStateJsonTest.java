@@ -1,0 +1,67 @@
+package io.trivet.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.plan.Progress;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.backend.NodeStatus.Node;
+import io.trivet.http.backend.NodeStatus.NodeHealth;
+import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stats;
+import io.trivet.membership.MembershipSamples;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+/** What the page is told of w1, which the map knows as worker 1. */
+final class ClusterStateJsonTest {
+    private record OfOne(NodeStatus self) implements ClusterInfo {
+        @Override
+        public Optional<ClusterMap> map() {
+            return Optional.of(MembershipSamples.map(4));
+        }
+
+        @Override
+        public List<NodeStatus> nodes() {
+            return List.of(self);
+        }
+
+        @Override
+        public Progress progress() {
+            return Progress.DONE;
+        }
+
+        @Override
+        public Optional<String> activeController() {
+            return Optional.empty();
+        }
+
+        @Override
+        public OptionalInt leader(int partition) {
+            return OptionalInt.empty();
+        }
+    }
+
+    private static JsonObject told(OptionalInt number, String store) {
+        Stats vitals = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
+        NodeStatus one = new NodeStatus(new Node("w1", number, "", "", ""), Role.WORKER, NodeHealth.UP, 0, vitals);
+        return new ClusterStateJson(new OfOne(one)).nodes().getJsonObject(0);
+    }
+
+    @Test
+    void aWorkerThatStartsAgainKeepsItsNumber() {
+        JsonObject starting = told(OptionalInt.empty(), "it waits for others to vouch for its database");
+        assertEquals("starting", starting.getString("stage"));
+        assertEquals(1, starting.getInteger("number"));
+    }
+
+    @Test
+    void aWorkerThatEndsIsToldFromOneWithoutADatabase() {
+        assertEquals("ending", told(OptionalInt.of(1), Stats.LEAVING).getString("stage"));
+        assertEquals("serving", told(OptionalInt.of(1), "PostgreSQL is away").getString("stage"));
+    }
+}

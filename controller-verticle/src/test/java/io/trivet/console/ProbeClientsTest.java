@@ -1,0 +1,20 @@
+package io.trivet.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.membership.MembershipSamples;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ProbeClientsTest {
+    @Test
+    void hasOneKeyOfEachWorkerThatShouldLead() {
+        ClusterMap map = MembershipSamples.map(128);
+        List<Integer> primaries = OwnKeys.of("c1", "w1", map).stream()
+                .map(key -> map.assignment(OwnKeys.partition(key, map)).primary())
+                .sorted()
+                .toList();
+        assertEquals(List.of(0, 1, 2), primaries);
+    }
+}

@@ -1,0 +1,205 @@
+package io.trivet.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.bus.Response.Ordered;
+import io.trivet.bus.Response.Ordered.Fate;
+import io.trivet.cluster.Worker.State;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.cluster.plan.Order;
+import io.trivet.controller.ControllerFixture.TestController;
+import io.trivet.membership.MembershipSamples;
+import io.vertx.core.Promise;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Controller c1 keeps the map of workers w1 to w4, numbered from 0, of which the first three are its electors. */
+final class ClusterMapManagerCommandsTest {
+    private static final long FOR_GOOD = 100_000_000;
+
+    private final ControllerFixture town = new ControllerFixture();
+    private final TestController only = town.addController("c1");
+
+    ClusterMapManagerCommandsTest() {
+        town.addWorkers(1, 4);
+        town.advance(3_000);
+    }
+
+    private Ordered give(TestController to, Order order) {
+        Promise<Ordered> ordered = Promise.promise();
+        to.at.scheduler().deliver(() -> to.keeper.execute(order).onComplete(ordered));
+        town.advance(15_000);
+        assertTrue(ordered.future().succeeded(), "orders never fail, and end");
+        return ordered.future().result();
+    }
+
+    private State state(int worker) {
+        return only.map().worker(worker).orElseThrow().state();
+    }
+
+    private void freeze(int worker) {
+        town.workers.get(worker).at.freeze(FOR_GOOD);
+    }
+
+    @Test
+    void whatIsOrderedIsInTheMapThatIsNamed() {
+        long before = only.map().version();
+        Ordered ordered = give(only, new Order.Drain(3));
+        assertEquals(Fate.DONE, ordered.fate());
+        assertTrue(ordered.version() > before);
+        assertEquals(State.DRAINING, state(3));
+        assertEquals(Fate.DONE, give(only, new Order.Undrain(3)).fate());
+        assertEquals(State.ACTIVE, state(3));
+    }
+
+    @Test
+    void givenTwiceItDoesNothingMore() {
+        Ordered once = give(only, new Order.Drain(3));
+        long version = only.map().version();
+        assertEquals(once.fate(), give(only, new Order.Drain(3)).fate());
+        assertEquals(version, only.map().version());
+    }
+
+    @Test
+    void whatMustNotBeDoneIsRefusedWithASentence() {
+        assertEquals(Fate.DONE, give(only, new Order.Drain(3)).fate());
+        Ordered ordered = give(only, new Order.Drain(2));
+        assertEquals(Fate.REFUSED, ordered.fate());
+        assertTrue(ordered.why().contains("w3"), ordered.why());
+        assertEquals(State.ACTIVE, state(2));
+    }
+
+    @Test
+    void aControllerThatDoesNotKeepTheMapTakesNothing() {
+        TestController other = town.addController("c2");
+        town.advance(2_000);
+        assertEquals(Fate.NOT_TAKEN, give(other, new Order.Drain(3)).fate());
+        assertEquals(State.ACTIVE, state(3));
+    }
+
+    @Test
+    void anElectorThatIsLostIsReplaced() {
+        freeze(1);
+        town.advance(ControllerFixture.REPLACE_AFTER);
+        assertEquals(WorkerSet.of(0, 1, 2), only.map().electors().voters());
+        town.advance(20_000);
+        assertEquals(WorkerSet.of(0, 2, 3), only.map().electors().voters());
+        assertFalse(only.map().electors().isJoint());
+    }
+
+    @Test
+    void anOperatorNeedNotWaitForThat() {
+        freeze(1);
+        town.advance(7_000);
+        assertEquals(Fate.DONE, give(only, new Order.Rebalance()).fate());
+        assertEquals(WorkerSet.of(0, 2, 3), only.map().electors().voters());
+    }
+
+    @Test
+    void anElectorThatIsDrainedIsReplacedAndAnotherControllerGoesOnFromThere() {
+        assertEquals(Fate.DONE, give(only, new Order.Drain(0)).fate());
+        assertEquals(WorkerSet.of(1, 2, 3), only.map().electors().voters());
+        TestController other = town.addController("c2");
+        town.advance(2_000);
+        only.at.freeze(FOR_GOOD);
+        town.advance(5_000);
+        assertEquals(Fate.DONE, give(other, new Order.Undrain(0)).fate());
+        assertEquals(State.ACTIVE, other.map().worker(0).orElseThrow().state());
+    }
+
+    @Test
+    void whenTheElectorsHaveNoQuorumOnlyTheLastResortHelps() {
+        long before = only.map().version();
+        freeze(0);
+        freeze(1);
+        town.advance(30_000);
+        assertEquals(before, only.map().version(), "nobody can change it");
+        assertEquals(
+                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+        assertFalse(only.map().electors().members().intersects(WorkerSet.of(0, 1)));
+        assertEquals(State.REMOVED, state(0));
+        assertTrue(only.map().recoveredIn() > before, "and the map says so");
+        assertEquals(Fate.DONE, give(only, new Order.Rebalance()).fate());
+    }
+
+    @Test
+    void theLastResortFindsOtherElectorsWhenAllAreLost() {
+        town.addWorkers(5, 7);
+        town.advance(10_000);
+        freeze(0);
+        freeze(1);
+        freeze(2);
+        town.advance(10_000);
+        assertEquals(
+                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1, 2))).fate());
+        assertEquals(WorkerSet.of(3, 4, 5), only.map().electors().voters());
+        assertEquals(Fate.DONE, give(only, new Order.Drain(3)).fate());
+        assertEquals(State.DRAINING, state(3));
+    }
+
+    @Test
+    void theLastResortWaitsForASurvivorThatIsSilent() {
+        long before = only.map().version();
+        freeze(0);
+        freeze(1);
+        town.workers.get(2).at.freeze(40_000);
+        town.advance(10_000);
+        Ordered ordered = give(only, new Order.Recover(WorkerSet.of(0, 1)));
+        assertEquals(Fate.NOT_TAKEN, ordered.fate());
+        assertTrue(ordered.why().contains("start the others"), ordered.why());
+        assertEquals(before, only.map().version());
+        town.advance(20_000);
+        assertEquals(
+                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+        assertTrue(only.map().electors().isMember(2));
+    }
+
+    @Test
+    void theLastResortHasSurvivorsThatWaitForTheLostGoOnFirst() {
+        freeze(0);
+        freeze(1);
+        InMemoryMapVoter restarted = town.workers.get(2).notAdmitted();
+        town.advance(10_000);
+        assertEquals(
+                Fate.NOT_TAKEN,
+                give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+        assertEquals(List.of(MembershipSamples.identity(1), MembershipSamples.identity(2)), restarted.excused);
+        assertEquals(
+                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+        assertTrue(only.map().electors().isMember(2));
+    }
+
+    @Test
+    void theLastResortDoesNotWaitForTheProcessesOfLostDatabases() {
+        town.workers.get(0).losesItsDatabase();
+        town.workers.get(1).losesItsDatabase();
+        town.advance(10_000);
+        assertEquals(
+                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+    }
+
+    @Test
+    void aRefusedOrderTellsNobodyToGoOn() {
+        freeze(0);
+        freeze(1);
+        InMemoryMapVoter restarted = town.workers.get(2).notAdmitted();
+        town.advance(10_000);
+        assertEquals(
+                Fate.REFUSED,
+                give(only, new Order.Recover(WorkerSet.of(0, 1, 3))).fate());
+        assertEquals(List.of(), restarted.excused);
+    }
+
+    @Test
+    void theLastResortIsRefusedForOneThatIsUp() {
+        freeze(0);
+        freeze(1);
+        town.advance(10_000);
+        Ordered ordered = give(only, new Order.Recover(WorkerSet.of(0, 1, 2)));
+        assertEquals(Fate.REFUSED, ordered.fate());
+        assertTrue(ordered.why().contains("w3"), ordered.why());
+        assertEquals(0, only.map().recoveredIn());
+    }
+}
