@@ -1,8 +1,8 @@
 package io.trivet.bus;
 
 import io.trivet.memory.MemoryBudget;
-import io.trivet.simulation.world.NodeTime;
-import io.trivet.simulation.world.WallClock;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
 import io.vertx.core.buffer.Buffer;
 
 /** One process of a town: its session and its desks, each on an event loop of its own. */
@@ -45,7 +45,7 @@ final class House implements Courier {
     }
 
     Seat seat(String name, Answering answering) {
-        NodeTime time = new NodeTime(town.time, clock, WallClock.exact());
+        SimScheduler time = new SimScheduler(town.time, clock, SimWallClock.exact());
         Seat seat = new Seat(town, this, name, time, answering);
         town.open(address(name), bytes -> time.deliver(() -> seat.desk().receive(bytes)));
         return seat;

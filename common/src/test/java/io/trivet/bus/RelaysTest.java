@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.memory.MemoryBudget;
-import io.trivet.simulation.world.NodeTime;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
 import io.trivet.simulation.world.VirtualTime;
-import io.trivet.simulation.world.WallClock;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ class RelaysTest {
     private final class TestNode implements Courier, Relays.Nodes {
         private final String prefix;
         private final MemoryBudget memory = new MemoryBudget(1 << 20);
-        private final Relays relays = new Relays(this, this, new NodeTime(time, 0, WallClock.exact()), memory);
+        private final Relays relays = new Relays(this, this, new SimScheduler(time, 0, SimWallClock.exact()), memory);
         private final Map<String, Long> heardAt = new TreeMap<>();
         private int received;
 

@@ -1,7 +1,7 @@
 package io.trivet.bus;
 
 import io.trivet.bus.DeskCounters.Count;
-import io.trivet.simulation.world.NodeTime;
+import io.trivet.simulation.world.SimScheduler;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 final class Seat {
     static final long LIMIT = 1_000;
 
-    final NodeTime time;
+    final SimScheduler time;
     Supplier<Standing> standing = () -> Standing.NONE;
     private final House house;
     private final String name;
     private final Desk desk;
 
-    Seat(Town town, House house, String name, NodeTime time, Answering answering) {
+    Seat(Town town, House house, String name, SimScheduler time, Answering answering) {
         this.house = house;
         this.name = name;
         this.time = time;

@@ -12,8 +12,8 @@ import io.trivet.memory.MemoryBudget;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
 import io.trivet.node.cluster.RosterListener;
-import io.trivet.simulation.world.NodeTime;
-import io.trivet.simulation.world.WallClock;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class InMemoryNode implements Courier, RosterListener {
 
     private final InMemoryNetwork street;
     private final String name;
-    private final NodeTime scheduler;
+    private final SimScheduler scheduler;
     private final Desks desks = new Desks(this, DeskSettings.DEFAULT, MemoryBudget.ofHeap());
     private final Roster nodeList;
     private final List<Buffer> published = new ArrayList<>();
@@ -36,7 +36,7 @@ public final class InMemoryNode implements Courier, RosterListener {
     InMemoryNode(InMemoryNetwork street, String name, long clock) {
         this.street = street;
         this.name = name;
-        this.scheduler = new NodeTime(street.virtualTime(), clock, WallClock.exact());
+        this.scheduler = new SimScheduler(street.virtualTime(), clock, SimWallClock.exact());
         this.nodeList = new Roster(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
         desks.joined(name, session());
     }
@@ -53,7 +53,7 @@ public final class InMemoryNode implements Courier, RosterListener {
         return Topics.inbox(name, session(), desk);
     }
 
-    public NodeTime scheduler() {
+    public SimScheduler scheduler() {
         return scheduler;
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.simulation;
 
+import io.trivet.simulation.cluster.Simulation;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Combines the digests of a range of seeds into one number. A refactoring must leave that number unchanged. */
@@ -8,17 +9,17 @@ final class BehaviourDigest {
 
     private BehaviourDigest() {}
 
-    static String compute(Options options) throws InterruptedException {
-        long first = options.number(Options.FROM, 1);
-        long end = first + options.atLeastOne(Options.SEEDS, DEFAULT_SEEDS);
+    static String compute(SimulateOptions options) throws InterruptedException {
+        long first = options.number(SimulateOptions.FROM, 1);
+        long end = first + options.positiveNumber(SimulateOptions.SEEDS, DEFAULT_SEEDS);
         int operations = options.operations();
         // A sum does not depend on the order in which the threads finish.
         AtomicLong sum = new AtomicLong();
-        new Sweep(
+        new SeedRunner(
                         options.threads(),
                         first,
                         seed -> seed < end,
-                        seed -> Simulation.runWithDigest(seed, operations, options.has(Options.WATCH)),
+                        seed -> Simulation.runWithDigest(seed, operations, options.has(SimulateOptions.WATCH)),
                         outcome -> sum.addAndGet(outcome.digest()))
                 .run(() -> {});
         return "%016x".formatted(sum.get());

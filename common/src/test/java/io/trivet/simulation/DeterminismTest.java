@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.mutant.Mutant;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The same seed makes the same history, line by line; only so can one that went wrong be looked at again. */
 final class DeterminismTest {
     private static List<String> trace(long seed) {
-        List<String> trace = Simulation.run(seed, Mutant.NONE, Options.USUAL_OPERATIONS, true)
+        List<String> trace = Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, true)
                 .trace();
         assertTrue(trace.size() > 500, () -> "hardly anything happened: " + trace.size() + " lines");
         return trace;
@@ -42,9 +45,9 @@ final class DeterminismTest {
     @Test
     void tracingChangesNothing() {
         for (long seed = 0; seed < 10; seed++) {
-            Counters silent = Simulation.run(seed, Mutant.NONE, Options.USUAL_OPERATIONS, false)
+            RunCounters silent = Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, false)
                     .counters();
-            Counters traced = Simulation.run(seed, Mutant.NONE, Options.USUAL_OPERATIONS, true)
+            RunCounters traced = Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, true)
                     .counters();
             assertEquals(silent.toString(), traced.toString());
         }
@@ -69,12 +72,12 @@ final class DeterminismTest {
     @Test
     void anotherProcessMakesTheSameTrace() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String[] options = {Options.SEED, "42", Options.ALL};
+        String[] options = {SimulateOptions.SEED, "42", SimulateOptions.ALL};
         Process process = new ProcessBuilder(
                         java,
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Simulate.class.getName(),
+                        SimulateCommand.class.getName(),
                         options[0],
                         options[1],
                         options[2])
@@ -83,7 +86,7 @@ final class DeterminismTest {
         String there = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), there);
         ByteArrayOutputStream here = new ByteArrayOutputStream();
-        assertEquals(0, Simulate.run(new PrintStream(here, true, StandardCharsets.UTF_8), options));
+        assertEquals(0, SimulateCommand.run(new PrintStream(here, true, StandardCharsets.UTF_8), options));
         assertLinesMatch(here.toString(StandardCharsets.UTF_8).lines(), there.lines());
     }
 }

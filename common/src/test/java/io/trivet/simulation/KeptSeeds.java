@@ -1,6 +1,8 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.Simulation.Outcome;
+import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.mutant.Mutant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -10,15 +12,15 @@ import java.util.List;
 
 /** The seeds that once showed something, from kept-seeds.txt. */
 final class KeptSeeds {
-    /** @param why what it once showed */
-    record Kept(long seed, String why) {
-        private static Kept of(String line) {
+    /** @param description what it once showed */
+    record KeptSeed(long seed, String description) {
+        private static KeptSeed of(String line) {
             String[] parts = line.split("#", 2);
-            return new Kept(Long.parseLong(parts[0].trim()), parts[1].trim());
+            return new KeptSeed(Long.parseLong(parts[0].trim()), parts[1].trim());
         }
 
         Outcome run() {
-            return Simulation.run(seed, Mutant.NONE, Options.USUAL_OPERATIONS, false);
+            return Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, false);
         }
     }
 
@@ -28,27 +30,28 @@ final class KeptSeeds {
         this.out = out;
     }
 
-    static List<Kept> all() {
+    static List<KeptSeed> all() {
         try (InputStream file = KeptSeeds.class.getResourceAsStream("/kept-seeds.txt")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(Kept::of)
+                    .map(KeptSeed::of)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    boolean areClean() {
-        List<Kept> all = all();
+    boolean runAll() {
+        List<KeptSeed> all = all();
         int violations = 0;
-        for (Kept kept : all) {
+        for (KeptSeed kept : all) {
             Outcome outcome = kept.run();
             if (outcome.violation().isPresent()) {
                 violations++;
-                out.println("kept seed " + kept.seed() + " (" + kept.why() + "): " + Replay.inShort(outcome));
-                out.println("    replay it: deploy/simulate " + Options.SEED + " " + kept.seed());
+                out.println(
+                        "kept seed " + kept.seed() + " (" + kept.description() + "): " + SeedReplay.summarize(outcome));
+                out.println("    replay it: deploy/simulate " + SimulateOptions.SEED + " " + kept.seed());
             }
         }
         out.println("kept seeds: " + all.size() + ", " + violations + " violations");

@@ -9,13 +9,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What was wrong once does not come back. */
 final class KeptSeedsTest {
-    static List<KeptSeeds.Kept> kept() {
+    static List<KeptSeeds.KeptSeed> kept() {
         return KeptSeeds.all();
     }
 
     @ParameterizedTest
     @MethodSource("kept")
-    void isClean(KeptSeeds.Kept kept) {
+    void hasNoViolation(KeptSeeds.KeptSeed kept) {
         assertEquals(Optional.empty(), kept.run().violation());
     }
 }

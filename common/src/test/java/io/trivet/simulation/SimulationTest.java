@@ -3,7 +3,10 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.Simulation.Outcome;
+import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.mutant.Mutant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -18,51 +21,51 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SimulationTest {
     private static final int SEEDS = 250;
 
-    private static final Counters TOTAL = new Counters();
+    private static final RunCounters TOTAL = new RunCounters();
     private static final List<String> VIOLATIONS = new ArrayList<>();
 
     @BeforeAll
     static void run() {
         LongStream.range(0, SEEDS)
-                .mapToObj(seed -> Simulation.run(seed, Mutant.NONE, Options.USUAL_OPERATIONS, false))
+                .mapToObj(seed -> Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, false))
                 .forEach(SimulationTest::add);
     }
 
     private static void add(Outcome outcome) {
         TOTAL.add(outcome.counters());
-        outcome.violation().ifPresent(what -> VIOLATIONS.add("seed " + outcome.seed() + ": " + what));
+        outcome.violation().ifPresent(message -> VIOLATIONS.add("seed " + outcome.seed() + ": " + message));
     }
 
     @Test
-    void findsNothingWrong() {
+    void findsNoViolation() {
         assertEquals(List.of(), VIOLATIONS);
     }
 
-    static List<Arguments> whatMustHappen() {
+    static List<Arguments> requiredEvents() {
         return List.of(
-                happens("leaderships that change hands", counters -> counters.takeovers),
-                happens("leaders that succeed themselves", counters -> counters.successions),
-                happens("rows stamped anew", counters -> counters.restamps),
-                happens("orphans buried", counters -> counters.buried),
-                happens("tombstones purged", counters -> counters.purges),
-                happens("changes of replicas", counters -> counters.configs),
-                happens("changes synced", counters -> counters.synced),
-                happens("rows wiped", counters -> counters.wipes),
-                happens("leaderships verified", counters -> counters.verified),
-                happens("lanes lost", counters -> counters.lanesLost),
-                happens("databases restored from backups", counters -> counters.restored),
-                happens("operations of unknown outcome", counters -> counters.unknown),
-                happens("operations declined", counters -> counters.declined));
+                event("leaderships that change hands", counters -> counters.elections),
+                event("leaders that succeed themselves", counters -> counters.ballotRenewals),
+                event("rows stamped anew", counters -> counters.restamps),
+                event("orphans buried", counters -> counters.orphansOverwritten),
+                event("tombstones purged", counters -> counters.purges),
+                event("changes of replicas", counters -> counters.configs),
+                event("changes synced", counters -> counters.synced),
+                event("rows wiped", counters -> counters.wipes),
+                event("leaderships verified", counters -> counters.verified),
+                event("lanes lost", counters -> counters.lanesLost),
+                event("databases restored from backups", counters -> counters.restored),
+                event("operations of unknown outcome", counters -> counters.unknown),
+                event("operations declined", counters -> counters.declined));
     }
 
-    private static Arguments happens(String name, ToLongFunction<Counters> counter) {
+    private static Arguments event(String name, ToLongFunction<RunCounters> counter) {
         return Arguments.of(name, counter);
     }
 
     /** A fault that never happens is a fault that nothing is tested against. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("whatMustHappen")
-    void goesThrough(String name, ToLongFunction<Counters> counter) {
+    void occursAtLeastOnce(String name, ToLongFunction<RunCounters> counter) {
         assertTrue(counter.applyAsLong(TOTAL) > 0, () -> "no " + name + " in " + SEEDS + " seeds: " + TOTAL);
     }
 

@@ -17,24 +17,24 @@ import java.util.Optional;
  */
 public final class Linearizability {
     /** How many unseen writes of unknown outcome may follow one another: most often there are few. */
-    private static final List<Integer> PATIENCE = List.of(2, 16, Integer.MAX_VALUE);
+    private static final List<Integer> UNSEEN_WRITE_LIMITS = List.of(2, 16, Integer.MAX_VALUE);
 
     private Linearizability() {}
 
-    public static Optional<Violation> check(Collection<Call> calls) {
-        return check(calls, Limits.DEFAULT);
+    public static Optional<HistoryViolation> check(Collection<RecordedCall> calls) {
+        return check(calls, CheckerLimits.DEFAULT);
     }
 
     /** The first key that is wrong or, if none is, the first that is undecided; empty only if every key is right. */
-    public static Optional<Violation> check(Collection<Call> calls, Limits limits) {
-        Map<Bytes, List<Call>> byKey = new LinkedHashMap<>();
-        for (Call call : calls) {
+    public static Optional<HistoryViolation> check(Collection<RecordedCall> calls, CheckerLimits limits) {
+        Map<Bytes, List<RecordedCall>> byKey = new LinkedHashMap<>();
+        for (RecordedCall call : calls) {
             byKey.computeIfAbsent(call.key(), key -> new ArrayList<>()).add(call);
         }
-        Optional<Violation> undecided = Optional.empty();
-        for (Map.Entry<Bytes, List<Call>> entry : byKey.entrySet()) {
-            Optional<Violation> found = checkKey(entry.getKey(), entry.getValue(), limits);
-            if (found.isPresent() && found.get().kind() == Violation.Kind.NOT_LINEARIZABLE) {
+        Optional<HistoryViolation> undecided = Optional.empty();
+        for (Map.Entry<Bytes, List<RecordedCall>> entry : byKey.entrySet()) {
+            Optional<HistoryViolation> found = checkKey(entry.getKey(), entry.getValue(), limits);
+            if (found.isPresent() && found.get().kind() == HistoryViolation.Kind.NOT_LINEARIZABLE) {
                 return found;
             }
             undecided = undecided.or(() -> found);
@@ -42,37 +42,38 @@ public final class Linearizability {
         return undecided;
     }
 
-    private static Optional<Violation> checkKey(Bytes key, List<Call> calls, Limits limits) {
-        return Plausible.check(key, calls).or(() -> search(key, new Subject(calls, limits), limits.states()));
+    private static Optional<HistoryViolation> checkKey(Bytes key, List<RecordedCall> calls, CheckerLimits limits) {
+        return PlausibilityCheck.check(key, calls)
+                .or(() -> search(key, new IndexedHistory(calls, limits), limits.maxStates()));
     }
 
     /**
      * The ETags of a correct store rise from write to write, so that is tried first: it leaves hardly a choice. Where
      * no such order exists the store is broken, whatever the last search has the time to find out.
      */
-    private static Optional<Violation> search(Bytes key, Subject subject, long states) {
-        List<Search> searches = new ArrayList<>();
-        Violation.Kind found = Violation.Kind.UNDECIDED;
-        for (int patience : PATIENCE) {
-            Search search = new Search(subject, true, patience, states);
-            Optional<Violation.Kind> why = search.run();
-            if (why.isEmpty()) {
+    private static Optional<HistoryViolation> search(Bytes key, IndexedHistory history, long states) {
+        List<OrderSearch> searches = new ArrayList<>();
+        HistoryViolation.Kind found = HistoryViolation.Kind.UNDECIDED;
+        for (int maxUnseenWrites : UNSEEN_WRITE_LIMITS) {
+            OrderSearch search = new OrderSearch(history, true, maxUnseenWrites, states);
+            Optional<HistoryViolation.Kind> failure = search.run();
+            if (failure.isEmpty()) {
                 return Optional.empty();
             }
             searches.add(search);
-            found = why.get();
-            if (found == Violation.Kind.NOT_LINEARIZABLE) {
+            found = failure.get();
+            if (found == HistoryViolation.Kind.NOT_LINEARIZABLE) {
                 break;
             }
         }
-        Search last = new Search(subject, false, Integer.MAX_VALUE, states);
-        Optional<Violation.Kind> why = last.run();
-        if (why.isEmpty()) {
+        OrderSearch last = new OrderSearch(history, false, Integer.MAX_VALUE, states);
+        Optional<HistoryViolation.Kind> failure = last.run();
+        if (failure.isEmpty()) {
             return Optional.empty();
         }
         searches.add(last);
-        Violation.Kind kind = why.get() == Violation.Kind.NOT_LINEARIZABLE ? why.get() : found;
-        Search furthest = Collections.min(searches, Comparator.comparingInt(Search::fewestLeft));
-        return Optional.of(new Violation(kind, key, furthest.explanation(), furthest.around()));
+        HistoryViolation.Kind kind = failure.get() == HistoryViolation.Kind.NOT_LINEARIZABLE ? failure.get() : found;
+        OrderSearch furthest = Collections.min(searches, Comparator.comparingInt(OrderSearch::fewestLeft));
+        return Optional.of(new HistoryViolation(kind, key, furthest.explanation(), furthest.relevantCalls()));
     }
 }

@@ -14,14 +14,14 @@ class LongHistoryTest {
 
     private static void check(Mixture mixture) {
         for (int seed = 0; seed < 5; seed++) {
-            List<Call> calls = new RandomHistory(seed, mixture).calls(CALLS);
+            List<RecordedCall> calls = new RandomHistory(seed, mixture).calls(CALLS);
             assertEquals(Optional.empty(), Linearizability.check(calls), "seed " + seed);
         }
     }
 
     @Test
     void decidesTheUsualMixture() {
-        check(Mixture.USUAL);
+        check(Mixture.DEFAULT);
     }
 
     @Test
@@ -42,18 +42,19 @@ class LongHistoryTest {
     @Test
     void findsTheOneStaleReadAtTheEnd() {
         Mixture withoutDeletes = new Mixture(8, 20, 1, 1, 40, 0, 0, 0);
-        List<Call> calls = new ArrayList<>(new RandomHistory(1, withoutDeletes).calls(CALLS));
-        Call first = calls.stream().filter(LongHistoryTest::found).findFirst().orElseThrow();
-        Call last = calls.stream()
+        List<RecordedCall> calls = new ArrayList<>(new RandomHistory(1, withoutDeletes).calls(CALLS));
+        RecordedCall first =
+                calls.stream().filter(LongHistoryTest::found).findFirst().orElseThrow();
+        RecordedCall last = calls.stream()
                 .filter(LongHistoryTest::found)
                 .reduce((a, b) -> b)
                 .orElseThrow();
-        calls.set(calls.indexOf(last), last.ended(first.result(), last.returned()));
-        Optional<Violation> violation = Linearizability.check(calls);
-        assertEquals(Optional.of(Violation.Kind.NOT_LINEARIZABLE), violation.map(Violation::kind));
+        calls.set(calls.indexOf(last), last.withResult(first.result(), last.returned()));
+        Optional<HistoryViolation> violation = Linearizability.check(calls);
+        assertEquals(Optional.of(HistoryViolation.Kind.NOT_LINEARIZABLE), violation.map(HistoryViolation::kind));
     }
 
-    private static boolean found(Call call) {
-        return call.result() instanceof Result.Read read && read.seen().isPresent();
+    private static boolean found(RecordedCall call) {
+        return call.result() instanceof CallResult.Read read && read.seen().isPresent();
     }
 }

@@ -29,8 +29,8 @@ final class RandomHistory {
     private int step;
 
     /** Chances in percent; {@code values} 0 makes every value written another one. */
-    record Mixture(int clients, int duration, int unknown, int failed, int reads, int deletes, int lives, int values) {
-        static final Mixture USUAL = new Mixture(8, 20, 3, 2, 40, 8, 0, 0);
+    record Mixture(int clients, int duration, int unknown, int failed, int reads, int deletes, int ttls, int values) {
+        static final Mixture DEFAULT = new Mixture(8, 20, 3, 2, 40, 8, 0, 0);
     }
 
     private record Planned(long invoked, long effect, long returned, Operation.Action action) {}
@@ -40,7 +40,7 @@ final class RandomHistory {
         this.mixture = mixture;
     }
 
-    List<Call> calls(int count) {
+    List<RecordedCall> calls(int count) {
         List<Planned> plan = new ArrayList<>();
         long[] free = new long[mixture.clients()];
         for (int i = 0; i < count; i++) {
@@ -52,16 +52,16 @@ final class RandomHistory {
             plan.add(new Planned(invoked, effect, returned, action()));
         }
         plan.sort(Comparator.comparingLong(Planned::effect));
-        List<Call> calls = new ArrayList<>();
+        List<RecordedCall> calls = new ArrayList<>();
         List<Planned> late = new ArrayList<>();
         for (Planned planned : plan) {
             run(planned, late, calls);
         }
-        calls.sort(Comparator.comparingLong(Call::invoked));
+        calls.sort(Comparator.comparingLong(RecordedCall::invoked));
         return calls;
     }
 
-    private void run(Planned planned, List<Planned> late, List<Call> calls) {
+    private void run(Planned planned, List<Planned> late, List<RecordedCall> calls) {
         if (!late.isEmpty() && chance(10)) {
             Planned delayed = late.remove(random.nextInt(late.size()));
             perform(
@@ -69,26 +69,26 @@ final class RandomHistory {
                     condition());
         }
         Precondition condition = condition();
-        Result result;
+        CallResult result;
         long returned = planned.returned();
         if (chance(mixture.unknown())) {
-            result = Result.UNKNOWN;
-            returned = Call.NEVER;
+            result = CallResult.UNKNOWN;
+            returned = RecordedCall.NEVER;
             if (chance(50)) {
                 perform(planned, condition);
             } else if (chance(50) && condition.equals(Precondition.NONE)) {
                 late.add(planned);
             }
         } else {
-            result = chance(mixture.failed()) ? Result.FAILED : perform(planned, condition);
+            result = chance(mixture.failed()) ? CallResult.FAILED : perform(planned, condition);
         }
-        Stamp shown = Etags.shown(result);
+        Stamp shown = EtagIndex.etagOf(result);
         if (!shown.equals(Stamp.NONE)) {
             etags.add(shown);
         }
         OperationId id = OperationId.of(planned.invoked(), random.nextLong(), random.nextLong());
         boolean read = planned.action() instanceof Operation.Action.Get;
-        calls.add(new Call(
+        calls.add(new RecordedCall(
                 KEY, id, planned.action(), read ? Precondition.NONE : condition, planned.invoked(), returned, result));
     }
 
@@ -107,53 +107,53 @@ final class RandomHistory {
             return new Operation.Action.Increment(1 + random.nextInt(2));
         }
         if (chance(10)) {
-            return new Operation.Action.Touch(life());
+            return new Operation.Action.Touch(randomTtl());
         }
         String text = mixture.values() > 0 ? "" + random.nextInt(mixture.values()) : "x" + ++written;
         return new Operation.Action.Put(
-                Bytes.utf8(chance(70) ? text : chance(50) ? "v" + text : "" + text.length()), "", life());
+                Bytes.utf8(chance(70) ? text : chance(50) ? "v" + text : "" + text.length()), "", randomTtl());
     }
 
-    private long life() {
-        return chance(mixture.lives()) ? 1 + random.nextInt(60) : Operation.Action.NO_TTL;
+    private long randomTtl() {
+        return chance(mixture.ttls()) ? 1 + random.nextInt(60) : Operation.Action.NO_TTL;
     }
 
     private Precondition condition() {
-        int dice = random.nextInt(20);
-        if (dice < 2) {
+        int draw = random.nextInt(20);
+        if (draw < 2) {
             int last = etags.size() - 1;
             return Precondition.ifMatch(etags.get(chance(80) ? last : random.nextInt(etags.size())));
         }
-        if (dice == 2) {
+        if (draw == 2) {
             Precondition.Match tags = new Precondition.Match.Tags(List.of(etags.get(0), etags.get(etags.size() - 1)));
             return new Precondition(chance(50) ? tags : Precondition.Match.NOT_GIVEN, tags, Precondition.ANY_VERSION);
         }
-        if (dice == 3) {
+        if (draw == 3) {
             return Precondition.ifNextVersion(version + random.nextInt(2));
         }
-        return dice == 4 ? Precondition.ifAbsent() : dice == 5 ? Precondition.ifPresent() : Precondition.NONE;
+        return draw == 4 ? Precondition.ifAbsent() : draw == 5 ? Precondition.ifPresent() : Precondition.NONE;
     }
 
-    private Result perform(Planned planned, Precondition condition) {
+    private CallResult perform(Planned planned, Precondition condition) {
         if (expiresAt <= planned.effect()) {
             clear();
         }
         Operation.Action action = planned.action();
         if (action instanceof Operation.Action.Get) {
-            return version == 0 ? Result.ABSENT : Result.seen(value, etag, version);
+            return version == 0 ? CallResult.ABSENT : CallResult.seen(value, etag, version);
         }
-        Kind refusal = Oracle.refusal(condition, version, etag);
+        Kind refusal = BruteForceChecker.refusal(condition, version, etag);
         if (refusal.isDecline()) {
-            return Result.wrote(refusal, etag, version, 0);
+            return CallResult.wrote(refusal, etag, version, 0);
         }
-        Kind kind = Oracle.kind(action, version, value);
+        Kind kind = BruteForceChecker.kind(action, version, value);
         if (kind == Kind.DELETED) {
             clear();
         } else if (!kind.isDecline()) {
             write(planned, action);
         }
         boolean counted = action instanceof Operation.Action.Increment && !kind.isDecline();
-        return Result.wrote(kind, etag, version, counted ? Long.parseLong(value.text()) : 0);
+        return CallResult.wrote(kind, etag, version, counted ? Long.parseLong(value.text()) : 0);
     }
 
     private void write(Planned planned, Operation.Action action) {

@@ -9,29 +9,29 @@ import java.util.Optional;
  */
 final class SimBackend {
     private final SimDatabase database;
-    private final NodeTime client;
-    private final Latency latency;
-    private final Fence fence;
+    private final SimScheduler client;
+    private final SimLatency latency;
+    private final SimFence fence;
     private final boolean sequenced;
-    private final int era;
-    private final ArrayDeque<Statement> queue = new ArrayDeque<>();
+    private final int generation;
+    private final ArrayDeque<SimStatement> queue = new ArrayDeque<>();
     private final Runnable step = this::step;
-    private Optional<StoreFailure> failure = Optional.empty();
+    private Optional<SimStoreException> failure = Optional.empty();
     private VirtualTime.Event next = new VirtualTime.Event(step);
     private boolean failsNext;
     private boolean severed;
     private long answeredAt;
 
-    SimBackend(SimDatabase database, NodeTime client, Latency latency, Fence fence, boolean sequenced) {
+    SimBackend(SimDatabase database, SimScheduler client, SimLatency latency, SimFence fence, boolean sequenced) {
         this.database = database;
         this.client = client;
         this.latency = latency;
         this.fence = fence;
         this.sequenced = sequenced;
-        this.era = database.era();
+        this.generation = database.generation();
     }
 
-    void receive(Statement statement) {
+    void receive(SimStatement statement) {
         if (!severed) {
             queue.add(statement);
             if (queue.size() == 1) {
@@ -77,7 +77,7 @@ final class SimBackend {
             schedule(stalled);
             return;
         }
-        Statement statement = queue.poll();
+        SimStatement statement = queue.poll();
         execute(statement);
         answer(statement);
         if (!queue.isEmpty()) {
@@ -85,15 +85,15 @@ final class SimBackend {
         }
     }
 
-    private void execute(Statement statement) {
-        if (era != database.era()) {
-            failure = Optional.of(StoreFailure.CONNECTION_LOST);
+    private void execute(SimStatement statement) {
+        if (generation != database.generation()) {
+            failure = Optional.of(SimStoreException.CONNECTION_LOST);
         }
         if (failure.isPresent()) {
             statement.fail(failure.get());
         } else if (failsNext) {
             failsNext = false;
-            statement.fail(StoreFailure.DATABASE_ERROR);
+            statement.fail(SimStoreException.DATABASE_ERROR);
         } else {
             statement.execute(database, fence);
         }
@@ -102,7 +102,7 @@ final class SimBackend {
         }
     }
 
-    private void answer(Statement statement) {
+    private void answer(SimStatement statement) {
         if (!severed) {
             long now = database.time().now();
             answeredAt = Math.max(answeredAt, now + latency.next());

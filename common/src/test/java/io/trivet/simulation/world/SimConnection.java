@@ -11,24 +11,29 @@ import java.util.function.Consumer;
  * travels in the next statement.
  */
 final class SimConnection {
-    private final NodeTime time;
+    private final SimScheduler time;
     private final SimBackend backend;
-    private final int inFlight;
-    private final int batch;
-    private final Consumer<StoreFailure> onFailure;
-    private final ArrayDeque<Call<?>> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Statement> sent = new ArrayDeque<>();
+    private final int maxInFlight;
+    private final int maxBatch;
+    private final Consumer<SimStoreException> onFailure;
+    private final ArrayDeque<SimCall<?>> waiting = new ArrayDeque<>();
+    private final ArrayDeque<SimStatement> sent = new ArrayDeque<>();
     private boolean flushing;
 
     /**
-     * @param inFlight statements under way at once
-     * @param batch calls in one statement at most
+     * @param maxInFlight statements under way at once
+     * @param maxBatch calls in one statement at most
      */
-    SimConnection(NodeTime time, SimBackend backend, int inFlight, int batch, Consumer<StoreFailure> onFailure) {
+    SimConnection(
+            SimScheduler time,
+            SimBackend backend,
+            int maxInFlight,
+            int maxBatch,
+            Consumer<SimStoreException> onFailure) {
         this.time = time;
         this.backend = backend;
-        this.inFlight = inFlight;
-        this.batch = batch;
+        this.maxInFlight = maxInFlight;
+        this.maxBatch = maxBatch;
         this.onFailure = onFailure;
     }
 
@@ -36,9 +41,9 @@ final class SimConnection {
         return backend;
     }
 
-    <T> Future<T> call(Call<T> call) {
+    <T> Future<T> call(SimCall<T> call) {
         waiting.add(call);
-        if (!flushing && sent.size() < inFlight) {
+        if (!flushing && sent.size() < maxInFlight) {
             flushing = true;
             time.runAtEndOfTurn(this::flush);
         }
@@ -47,28 +52,28 @@ final class SimConnection {
 
     private void flush() {
         flushing = false;
-        while (!waiting.isEmpty() && sent.size() < inFlight) {
-            Statement statement = new Statement(this, nextBatch());
+        while (!waiting.isEmpty() && sent.size() < maxInFlight) {
+            SimStatement statement = new SimStatement(this, nextBatch());
             sent.add(statement);
             backend.receive(statement);
         }
     }
 
-    private List<Call<?>> nextBatch() {
-        Call<?> first = waiting.poll();
-        if (first.isAlone() || waiting.isEmpty()) {
+    private List<SimCall<?>> nextBatch() {
+        SimCall<?> first = waiting.poll();
+        if (first.isExclusive() || waiting.isEmpty()) {
             return List.of(first);
         }
-        List<Call<?>> calls = new ArrayList<>();
+        List<SimCall<?>> calls = new ArrayList<>();
         calls.add(first);
-        while (calls.size() < batch && !waiting.isEmpty() && !waiting.peek().isAlone()) {
+        while (calls.size() < maxBatch && !waiting.isEmpty() && !waiting.peek().isExclusive()) {
             calls.add(waiting.poll());
         }
         return calls;
     }
 
     /** An answer arrives. What callers ask for in consequence goes into the next statement at once. */
-    void answered(Statement statement) {
+    void onResponse(SimStatement statement) {
         if (backend.isSevered() || sent.peek() != statement) {
             return;
         }
@@ -78,13 +83,13 @@ final class SimConnection {
         }
         sent.poll();
         flushing = true;
-        statement.calls().forEach(Call::complete);
+        statement.calls().forEach(SimCall::complete);
         flush();
     }
 
     /** Fails everything, in the order in which it was asked for. */
-    void drop(StoreFailure cause) {
-        List<Call<?>> dropped = new ArrayList<>();
+    void failAll(SimStoreException cause) {
+        List<SimCall<?>> dropped = new ArrayList<>();
         sent.forEach(statement -> dropped.addAll(statement.calls()));
         dropped.addAll(waiting);
         sent.clear();

@@ -13,28 +13,28 @@ public final class SimDatabase {
     private final VirtualTime time;
     private InMemoryRows rows = new InMemoryRows(0);
     private long[] fences = new long[1];
-    private DatabaseNode node;
+    private SimNodeRow node;
     private long stalledUntil;
     private long refusesUntil;
-    private int era;
+    private int generation;
     private BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> onCommit = (write, committed) -> {};
 
     public SimDatabase(VirtualTime time, UUID identity) {
         this.time = time;
-        this.node = new DatabaseNode(identity);
+        this.node = new SimNodeRow(identity);
     }
 
     public InMemoryRows rows() {
         return rows;
     }
 
-    public DatabaseNode node() {
+    public SimNodeRow node() {
         return node;
     }
 
     /** What its worker tells others of it. */
-    public DatabaseLineage life(long nonce) {
-        return new DatabaseLineage(node.identity, node.incarnation, nonce, 0, node.beat);
+    public DatabaseLineage lineage(long nonce) {
+        return new DatabaseLineage(node.identity, node.incarnation, nonce, 0, node.commits);
     }
 
     /** Is told of every write at the moment at which it takes effect. */
@@ -44,7 +44,7 @@ public final class SimDatabase {
 
     ReplicaStorage.CommitResult commit(ReplicaStorage.Write write) {
         ReplicaStorage.CommitResult committed = rows.apply(write);
-        node.beat++;
+        node.commits++;
         onCommit.accept(write, committed);
         return committed;
     }
@@ -77,14 +77,14 @@ public final class SimDatabase {
     }
 
     /** Whatever ailed it is over; what hangs in a connection still hangs. */
-    public void wake() {
+    public void heal() {
         stalledUntil = time.now();
         refusesUntil = time.now();
     }
 
     /** PostgreSQL is restarted: what has not committed never will, and nobody can connect for a while. */
     public void restart(long millis) {
-        era++;
+        generation++;
         refusesUntil = Math.max(refusesUntil, time.now() + millis);
     }
 
@@ -95,7 +95,7 @@ public final class SimDatabase {
 
     /** The backup takes the place of what was there. No connection survives that. */
     public void restore(Snapshot backup) {
-        era++;
+        generation++;
         rows = backup.rows.copy();
         fences = backup.fences.clone();
         node = backup.node.copy();
@@ -114,10 +114,10 @@ public final class SimDatabase {
     }
 
     /** Connections made in another era are gone. */
-    int era() {
-        return era;
+    int generation() {
+        return generation;
     }
 
     /** All that is durable, at one moment. Not to be changed. */
-    public record Snapshot(InMemoryRows rows, long[] fences, DatabaseNode node) {}
+    public record Snapshot(InMemoryRows rows, long[] fences, SimNodeRow node) {}
 }

@@ -4,7 +4,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.simulation.world.StoreOptions.Flaw;
+import io.trivet.simulation.world.SimStoreOptions.Flaw;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -16,25 +16,25 @@ import java.util.function.Function;
  * a pipeline, and others for queries and for confirmations. After its first failure it is dead for good.
  */
 public final class SimStore implements ReplicaStorage {
-    private final StoreOptions options;
-    private final NodeTime time;
-    private final Fence fence;
+    private final SimStoreOptions options;
+    private final SimScheduler time;
+    private final SimFence fence;
     private final SimConnection commits;
     private final SimConnection queries;
     private final SimConnection confirmations;
-    private Optional<StoreFailure> failure = Optional.empty();
+    private Optional<SimStoreException> failure = Optional.empty();
 
-    public SimStore(SimDatabase database, int lane, NodeTime time, Latency latency, StoreOptions options) {
+    public SimStore(SimDatabase database, int lane, SimScheduler time, SimLatency latency, SimStoreOptions options) {
         this.options = options;
         this.time = time;
-        this.fence = new Fence(lane, !options.has(Flaw.UNFENCED));
-        Fence onRead = options.has(Flaw.READS_UNFENCED) ? new Fence(lane, false) : fence;
-        Fence onCommit = options.has(Flaw.COMMITS_UNFENCED) ? new Fence(lane, false) : fence;
+        this.fence = new SimFence(lane, !options.has(Flaw.UNFENCED));
+        SimFence onRead = options.has(Flaw.READS_UNFENCED) ? new SimFence(lane, false) : fence;
+        SimFence onCommit = options.has(Flaw.COMMITS_UNFENCED) ? new SimFence(lane, false) : fence;
         this.commits = new SimConnection(
                 time,
                 new SimBackend(database, time, latency, onCommit, !options.has(Flaw.UNSEQUENCED)),
-                options.inFlight(),
-                options.batch(),
+                options.maxInFlight(),
+                options.maxBatch(),
                 this::fail);
         this.queries = query(new SimBackend(database, time, latency, onRead, true));
         this.confirmations = query(new SimBackend(database, time, latency, fence, true));
@@ -47,7 +47,7 @@ public final class SimStore implements ReplicaStorage {
 
     /** Takes the fence. Before this has completed nothing else may be asked. */
     public Future<Void> connect() {
-        return onCommits(new Call<>(this::raise, true));
+        return onCommits(new SimCall<>(this::raise, true));
     }
 
     private Void raise(SimDatabase database) {
@@ -63,12 +63,12 @@ public final class SimStore implements ReplicaStorage {
     @Override
     public Future<CommitResult> commit(Write write) {
         requireOwn(write.partition());
-        return onCommits(new Call.Commit(write, options.has(Flaw.OVERWRITES)));
+        return onCommits(new SimCall.Commit(write, options.has(Flaw.OVERWRITES)));
     }
 
     /** Anything else that a transaction of this lane does, in its turn among the commits. */
     public <T> Future<T> transaction(Function<SimDatabase, T> body) {
-        return onCommits(new Call<>(body, true));
+        return onCommits(new SimCall<>(body, true));
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class SimStore implements ReplicaStorage {
     @Override
     public Future<Void> checkFence() {
         if (failure.isPresent() || options.fenceOnConfirm()) {
-            return ask(confirmations, new Call<>(database -> null, false));
+            return ask(confirmations, new SimCall<>(database -> null, false));
         }
         return Future.succeededFuture();
     }
@@ -97,7 +97,7 @@ public final class SimStore implements ReplicaStorage {
     /** The connections break. The process learns that at once, and of what was under way it knows nothing. */
     public void breakConnection() {
         abandon();
-        time.deliver(() -> fail(StoreFailure.CONNECTION_LOST));
+        time.deliver(() -> fail(SimStoreException.CONNECTION_LOST));
     }
 
     /** The process has died: as {@link #breakConnection()}, but there is nobody to learn of it. */
@@ -118,14 +118,14 @@ public final class SimStore implements ReplicaStorage {
 
     private <T> Future<T> query(int partition, Function<SimDatabase, T> body) {
         requireOwn(partition);
-        return ask(queries, new Call<>(body, false));
+        return ask(queries, new SimCall<>(body, false));
     }
 
-    private <T> Future<T> onCommits(Call<T> call) {
+    private <T> Future<T> onCommits(SimCall<T> call) {
         return ask(commits, call);
     }
 
-    private <T> Future<T> ask(SimConnection connection, Call<T> call) {
+    private <T> Future<T> ask(SimConnection connection, SimCall<T> call) {
         return failure.isPresent() ? Future.failedFuture(failure.get()) : connection.call(call);
     }
 
@@ -139,12 +139,12 @@ public final class SimStore implements ReplicaStorage {
         }
     }
 
-    private void fail(StoreFailure cause) {
+    private void fail(SimStoreException cause) {
         if (failure.isEmpty()) {
             failure = Optional.of(cause);
-            commits.drop(cause);
-            queries.drop(cause);
-            confirmations.drop(cause);
+            commits.failAll(cause);
+            queries.failAll(cause);
+            confirmations.failAll(cause);
         }
     }
 }

@@ -24,7 +24,7 @@ class SimStoreBatchTest {
     private final List<String> log = new ArrayList<>();
 
     @Test
-    void whatIsCommittedInOneTurnIsOneTransaction() {
+    void commitsOfOneTurnShareATransaction() {
         SimStore store = connected(64);
         long before = world.executed();
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 64);
@@ -34,7 +34,7 @@ class SimStoreBatchTest {
     }
 
     @Test
-    void twoAreUnderWayAndTheRestGathers() {
+    void commitsQueueBehindTwoStatementsInFlight() {
         SimStore store = connected(2);
         commits(store, 9);
         List<Integer> sizes = new ArrayList<>(List.of(0));
@@ -50,7 +50,8 @@ class SimStoreBatchTest {
     @Test
     void answersComeInTheOrderOfTheCallsWhateverTheDelays() {
         SimStore store = store(
-                new Latency(new SplittableRandom(3), 0.3), StoreOptions.sound(1).batchingAtMost(3));
+                new SimLatency(new SplittableRandom(3), 0.3),
+                SimStoreOptions.defaults(1).withMaxBatch(3));
         store.connect();
         run();
         for (int i = 0; i < 100; i++) {
@@ -80,7 +81,7 @@ class SimStoreBatchTest {
     }
 
     @Test
-    void whatIsWrittenOverInItsOwnTransactionIsPassedOver() {
+    void aRowOverwrittenInItsOwnTransactionIsNotReportedAsStored() {
         SimStore store = connected(64);
         Future<ReplicaStorage.CommitResult> one = store.commit(write(0, entry("a", 1, 1, "one")));
         Future<ReplicaStorage.CommitResult> two = store.commit(write(0, entry("a", 1, 2, "two")));
@@ -90,7 +91,7 @@ class SimStoreBatchTest {
     }
 
     @Test
-    void oneQueryCarriesAllThatWait() {
+    void waitingQueriesShareAStatement() {
         SimStore store = connected(64);
         store.checkFence();
         store.read(0, List.of());
@@ -115,7 +116,7 @@ class SimStoreBatchTest {
     }
 
     @Test
-    void aTransactionOfOnesOwnTakesItsTurnAmongTheCommits() {
+    void aCustomTransactionRunsInOrderWithCommits() {
         SimStore store = connected(64);
         commits(store, 3);
         Future<Integer> rows = store.transaction(base -> base.rows().entries(0).size());
@@ -132,8 +133,8 @@ class SimStoreBatchTest {
 
     private static List<String> history(int seed) {
         SimStoreBatchTest run = new SimStoreBatchTest();
-        StoreOptions options = StoreOptions.sound(1).batchingAtMost(4);
-        SimStore store = run.store(new Latency(new SplittableRandom(seed), 0.1), options);
+        SimStoreOptions options = SimStoreOptions.defaults(1).withMaxBatch(4);
+        SimStore store = run.store(new SimLatency(new SplittableRandom(seed), 0.1), options);
         store.connect();
         run.run();
         for (int i = 0; i < 200; i++) {
@@ -155,14 +156,15 @@ class SimStoreBatchTest {
 
     private SimStore connected(int batch) {
         SimStore store = store(
-                new Latency(new SplittableRandom(1), 0), StoreOptions.sound(1).batchingAtMost(batch));
+                new SimLatency(new SplittableRandom(1), 0),
+                SimStoreOptions.defaults(1).withMaxBatch(batch));
         store.connect();
         run();
         return store;
     }
 
-    private SimStore store(Latency latency, StoreOptions options) {
-        return new SimStore(database, 0, new NodeTime(world, 0, WallClock.exact()), latency, options);
+    private SimStore store(SimLatency latency, SimStoreOptions options) {
+        return new SimStore(database, 0, new SimScheduler(world, 0, SimWallClock.exact()), latency, options);
     }
 
     private void run() {

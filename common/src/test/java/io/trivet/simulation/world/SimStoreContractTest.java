@@ -10,13 +10,13 @@ import org.junit.jupiter.api.BeforeEach;
 /** The simulated store does what every store does. */
 class SimStoreContractTest extends StorageScanContract {
     private final VirtualTime world = new VirtualTime();
-    private final NodeTime node = new NodeTime(world, 0, WallClock.exact());
+    private final SimScheduler node = new SimScheduler(world, 0, SimWallClock.exact());
     private final SimStore store = new SimStore(
             new SimDatabase(world, new UUID(0, 1)),
             0,
             node,
-            new Latency(new SplittableRandom(1), 0.01),
-            StoreOptions.sound(1).batchingAtMost(5));
+            new SimLatency(new SplittableRandom(1), 0.01),
+            SimStoreOptions.defaults(1).withMaxBatch(5));
 
     @BeforeEach
     void connect() {

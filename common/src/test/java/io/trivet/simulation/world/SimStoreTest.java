@@ -27,46 +27,46 @@ class SimStoreTest {
 
     private final VirtualTime world = new VirtualTime();
     private final SimDatabase database = new SimDatabase(world, new UUID(0, 1));
-    private final NodeTime node = new NodeTime(world, 0, WallClock.exact());
+    private final SimScheduler node = new SimScheduler(world, 0, SimWallClock.exact());
     private final SplittableRandom random = new SplittableRandom(7);
-    private final StoreOptions sound = StoreOptions.sound(2).batchingAtMost(1);
+    private final SimStoreOptions defaults = SimStoreOptions.defaults(2).withMaxBatch(1);
 
     @Test
-    void whatWasCommittedIsRecoveredByTheNextConnection() {
-        SimStore first = connected(sound);
+    void theNextConnectionRecoversCommittedState() {
+        SimStore first = connected(defaults);
         Future<ReplicaStorage.CommitResult> commit =
                 first.commit(ReplicaStorage.Write.acceptorState(P, promised(1), false));
         assertFalse(commit.isComplete());
         run();
         assertTrue(commit.succeeded());
         Future<Map<Integer, ReplicaStorage.AcceptorState>> recovered =
-                connected(sound).recover();
+                connected(defaults).recover();
         run();
         assertEquals(Map.of(P, promised(1)), recovered.result());
         assertEquals(2, database.fence(0));
     }
 
     @Test
-    void aConnectionWhoseFenceIsTakenDoesNothingAnyMore() {
-        SimStore stale = connected(sound);
-        connected(sound);
+    void aFencedConnectionFailsEveryCall() {
+        SimStore stale = connected(defaults);
+        connected(defaults);
         Future<ReplicaStorage.CommitResult> commit = stale.commit(write(P, entry("a", 1, 1, "a")));
         Future<?> confirmation = stale.checkFence();
         Future<?> read = stale.read(P, List.of());
         run();
         assertEquals(
-                List.of(StoreFailure.FENCED, StoreFailure.FENCED, StoreFailure.FENCED),
+                List.of(SimStoreException.FENCED, SimStoreException.FENCED, SimStoreException.FENCED),
                 causes(commit, confirmation, read));
         assertTrue(stale.isDead());
         assertEquals(0, rows());
     }
 
     @Test
-    void eachFenceMutantLetsThroughWhatItShould() {
-        SimStore unfenced = connected(sound.unfenced());
-        SimStore reading = connected(sound.readingUnfenced());
-        SimStore trusting = connected(sound.confirmingFromMemory());
-        connected(sound);
+    void eachFenceFlawBypassesItsCheck() {
+        SimStore unfenced = connected(defaults.unfenced());
+        SimStore reading = connected(defaults.readingUnfenced());
+        SimStore trusting = connected(defaults.confirmingFromMemory());
+        connected(defaults);
         Future<?> commit = unfenced.commit(write(P, entry("a", 1, 1, "a")));
         Future<?> read = reading.read(P, List.of());
         assertTrue(trusting.checkFence().succeeded());
@@ -77,7 +77,7 @@ class SimStoreTest {
 
     @Test
     void aStoppedDatabaseHangsAndThenGoesOnInOrder() {
-        SimStore store = connected(sound);
+        SimStore store = connected(defaults);
         database.stall(5_000);
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 3);
         world.runUntil(world.now() + 4_999);
@@ -87,8 +87,8 @@ class SimStoreTest {
     }
 
     @Test
-    void aFailedStatementTakesAllBehindItAlong() {
-        SimStore store = connected(sound);
+    void aFailedStatementFailsAllLaterOnes() {
+        SimStore store = connected(defaults);
         store.failNextCommit();
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 5);
         run();
@@ -98,8 +98,8 @@ class SimStoreTest {
     }
 
     @Test
-    void unsequencedOneThatWasUnderWayBehindAFailedOneCommits() {
-        SimStore store = connected(sound.unsequenced());
+    void anUnsequencedStoreCommitsAfterAFailedStatement() {
+        SimStore store = connected(defaults.unsequenced());
         store.failNextCommit();
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 5);
         run();
@@ -108,11 +108,11 @@ class SimStoreTest {
     }
 
     @Test
-    void ofABrokenConnectionSomeMayStillCommitButAlwaysTheFirst() {
+    void aBrokenConnectionCommitsAPrefixOfItsStatements() {
         boolean[] seen = new boolean[3];
         for (int i = 0; i < 200; i++) {
             database.rows().apply(ReplicaStorage.Write.acceptorState(P, promised(1), true));
-            SimStore store = connected(sound);
+            SimStore store = connected(defaults);
             List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 4);
             world.step();
             store.breakConnection();
@@ -126,12 +126,12 @@ class SimStoreTest {
     }
 
     @Test
-    void whatArrivesLateOfABrokenConnectionIsFencedOff() {
-        assertEquals(0, lateArrivals(sound));
-        assertTrue(lateArrivals(sound.unfenced()) > 10);
+    void lateStatementsOfABrokenConnectionAreFenced() {
+        assertEquals(0, lateArrivals(defaults));
+        assertTrue(lateArrivals(defaults.unfenced()) > 10);
     }
 
-    private int lateArrivals(StoreOptions options) {
+    private int lateArrivals(SimStoreOptions options) {
         int late = 0;
         for (int i = 0; i < 100; i++) {
             database.rows().apply(ReplicaStorage.Write.acceptorState(P, promised(1), true));
@@ -149,7 +149,7 @@ class SimStoreTest {
 
     @Test
     void theProcessIsFrozenButItsDatabaseIsNot() {
-        SimStore store = connected(sound);
+        SimStore store = connected(defaults);
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 1);
         world.step();
         node.pause(world.now() + 1_000);
@@ -162,7 +162,7 @@ class SimStoreTest {
 
     @Test
     void aDeadProcessLearnsNothing() {
-        SimStore store = connected(sound);
+        SimStore store = connected(defaults);
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 3);
         world.step();
         node.kill();
@@ -173,7 +173,7 @@ class SimStoreTest {
 
     @Test
     void aRestoredBackupBreaksAllConnections() {
-        SimStore store = connected(sound);
+        SimStore store = connected(defaults);
         commits(store, 1);
         run();
         SimDatabase.Snapshot backup = database.snapshot();
@@ -184,26 +184,26 @@ class SimStoreTest {
         assertEquals(List.of("k0"), keys());
         Future<?> failed = store.checkFence();
         run();
-        assertEquals(List.of(StoreFailure.CONNECTION_LOST), causes(failed));
-        connected(sound);
+        assertEquals(List.of(SimStoreException.CONNECTION_LOST), causes(failed));
+        connected(defaults);
     }
 
     @Test
     void aRestartedDatabaseRefusesForAWhile() {
-        SimStore store = connected(sound);
+        SimStore store = connected(defaults);
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 2);
         database.restart(1_000);
-        Future<Void> refused = newStore(sound).connect();
+        Future<Void> refused = newStore(defaults).connect();
         world.runUntil(world.now() + 100);
-        assertEquals(List.of(StoreFailure.REFUSED), causes(refused));
+        assertEquals(List.of(SimStoreException.REFUSED), causes(refused));
         assertTrue(commits.stream().allMatch(Future::failed));
         world.runUntil(world.now() + 900);
-        connected(sound);
+        connected(defaults);
     }
 
     @Test
     void aPartitionOfAnotherLaneIsRefused() {
-        SimStore store = connected(sound);
+        SimStore store = connected(defaults);
         assertThrows(IllegalArgumentException.class, () -> store.read(P + 1, List.of()));
     }
 
@@ -215,7 +215,7 @@ class SimStoreTest {
         return commits;
     }
 
-    private SimStore connected(StoreOptions options) {
+    private SimStore connected(SimStoreOptions options) {
         SimStore store = newStore(options);
         Future<Void> connecting = store.connect();
         while (!connecting.isComplete()) {
@@ -225,8 +225,8 @@ class SimStoreTest {
         return store;
     }
 
-    private SimStore newStore(StoreOptions options) {
-        return new SimStore(database, 0, node, new Latency(random, 0), options);
+    private SimStore newStore(SimStoreOptions options) {
+        return new SimStore(database, 0, node, new SimLatency(random, 0), options);
     }
 
     private void run() {

@@ -8,19 +8,19 @@ import io.trivet.core.Scheduler;
  * in the order in which they were scheduled. It is the only thing that moves a run forward.
  *
  * <p>Nearly all events are due soon, so each of the next milliseconds has a list of its own, to whose end they are
- * added. What is due later waits in {@link LaterEvents}, and moves over before anything else can be added to the list
+ * added. What is due later waits in {@link EventHeap}, and moves over before anything else can be added to the list
  * that it belongs to: so every list is in the order of scheduling.
  */
 public final class VirtualTime {
     /** So many milliseconds from now on have lists. */
-    private static final int NEAR = 1 << 10;
+    private static final int WHEEL_SLOTS = 1 << 10;
 
-    private static final int MASK = NEAR - 1;
+    private static final int MASK = WHEEL_SLOTS - 1;
 
-    private final Event[] firsts = new Event[NEAR];
-    private final Event[] lasts = new Event[NEAR];
-    private final LaterEvents later = new LaterEvents();
-    private int near;
+    private final Event[] heads = new Event[WHEEL_SLOTS];
+    private final Event[] tails = new Event[WHEEL_SLOTS];
+    private final EventHeap later = new EventHeap();
+    private int eventsInWheel;
     private long now;
     private long sequence;
     private long executed;
@@ -46,7 +46,7 @@ public final class VirtualTime {
 
     /** Events that are waiting, some of them perhaps cancelled. */
     public int waiting() {
-        return near + later.size();
+        return eventsInWheel + later.size();
     }
 
     /** Runs the task this many milliseconds from now, behind everything already scheduled for that time. */
@@ -60,7 +60,7 @@ public final class VirtualTime {
     void enqueue(long delay, Event event) {
         event.at = Math.addExact(now, Math.max(0, delay));
         event.sequence = sequence++;
-        if (event.at - now < NEAR) {
+        if (event.at - now < WHEEL_SLOTS) {
             append(event);
         } else {
             later.add(event);
@@ -69,13 +69,13 @@ public final class VirtualTime {
 
     private void append(Event event) {
         int slot = (int) event.at & MASK;
-        if (firsts[slot] == null) {
-            firsts[slot] = event;
+        if (heads[slot] == null) {
+            heads[slot] = event;
         } else {
-            lasts[slot].next = event;
+            tails[slot].next = event;
         }
-        lasts[slot] = event;
-        near++;
+        tails[slot] = event;
+        eventsInWheel++;
     }
 
     /** Runs the next event; false when there is none. */
@@ -108,11 +108,11 @@ public final class VirtualTime {
 
     /** To the time of the next event, unless that is later; false when there is none. */
     private boolean advance(long time) {
-        if (near == 0 && later.size() == 0) {
+        if (eventsInWheel == 0 && later.size() == 0) {
             return false;
         }
-        long next = near == 0 ? later.firstTime() : now;
-        while (near > 0 && firsts[(int) next & MASK] == null) {
+        long next = eventsInWheel == 0 ? later.firstTime() : now;
+        while (eventsInWheel > 0 && heads[(int) next & MASK] == null) {
             next++;
         }
         if (next > time) {
@@ -128,17 +128,17 @@ public final class VirtualTime {
     private void moveTo(long time) {
         now = time;
         executedBefore = executed;
-        while (later.size() > 0 && later.firstTime() - now < NEAR) {
+        while (later.size() > 0 && later.firstTime() - now < WHEEL_SLOTS) {
             append(later.poll());
         }
     }
 
     private Event poll() {
         int slot = (int) now & MASK;
-        Event first = firsts[slot];
-        firsts[slot] = first.next;
+        Event first = heads[slot];
+        heads[slot] = first.next;
         first.next = null;
-        near--;
+        eventsInWheel--;
         return first;
     }
 
@@ -148,7 +148,7 @@ public final class VirtualTime {
 
         private Runnable task;
         private Event next;
-        private LaterEvents queue;
+        private EventHeap queue;
         private long at;
         private long sequence;
 
@@ -161,7 +161,7 @@ public final class VirtualTime {
             if (task != CANCELLED) {
                 task = CANCELLED;
                 if (queue != null) {
-                    queue.cancelledOne();
+                    queue.onCancelled();
                 }
             }
         }
@@ -184,7 +184,7 @@ public final class VirtualTime {
             return at;
         }
 
-        final void waitsIn(LaterEvents place) {
+        final void setHeap(EventHeap place) {
             queue = place;
         }
 

@@ -35,7 +35,7 @@ class VirtualTimeTest {
     }
 
     @Test
-    void whatIsLaterThanTheEndWaits() {
+    void runUntilLeavesLaterEventsQueued() {
         at(2, "in time");
         at(3, "late");
         time.runUntil(2);
@@ -46,7 +46,7 @@ class VirtualTimeTest {
     }
 
     @Test
-    void aNegativeDelayIsNone() {
+    void aNegativeDelayCountsAsZero() {
         time.runUntil(7);
         at(-5, "now");
         time.step();
@@ -54,7 +54,7 @@ class VirtualTimeTest {
     }
 
     @Test
-    void whatIsCancelledDoesNotRun() {
+    void aCancelledEventDoesNotRun() {
         VirtualTime.Event one = at(1, "one");
         VirtualTime.Event two = at(2, "two");
         time.schedule(1, two::cancel);

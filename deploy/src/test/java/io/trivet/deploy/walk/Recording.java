@@ -4,11 +4,12 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.simulation.history.Call;
-import io.trivet.simulation.history.History;
-import io.trivet.simulation.history.Limits;
+import io.trivet.simulation.history.CallHistory;
+import io.trivet.simulation.history.CallResult;
+import io.trivet.simulation.history.CheckerLimits;
+import io.trivet.simulation.history.HistoryViolation;
 import io.trivet.simulation.history.Linearizability;
-import io.trivet.simulation.history.Result;
+import io.trivet.simulation.history.RecordedCall;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -25,9 +26,9 @@ import java.util.function.LongSupplier;
  * mistakes, too narrow a one makes them up.
  */
 final class Recording {
-    private static final Limits LIMITS = Limits.DEFAULT.in(TimeUnit.NANOSECONDS);
+    private static final CheckerLimits LIMITS = CheckerLimits.DEFAULT.withUnit(TimeUnit.NANOSECONDS);
 
-    private final History calls = new History();
+    private final CallHistory calls = new CallHistory();
     private final LongSupplier clock;
     private final long origin;
 
@@ -53,7 +54,7 @@ final class Recording {
             this.number = number;
         }
 
-        void end(Result result) {
+        void end(CallResult result) {
             calls.finish(number, result, now());
         }
     }
@@ -76,21 +77,21 @@ final class Recording {
      */
     String mustBeLinearizable(Duration limit) {
         long begun = System.nanoTime();
-        List<Call> all = calls.calls();
+        List<RecordedCall> all = calls.calls();
         Waiting.result("checking the history", limit, check(all)).ifPresent(found -> {
             throw new Violation("%s", found);
         });
         return "%,d operations on %,d keys, %,d of them of unknown outcome, are linearizable; checked in %.1f s"
                 .formatted(
                         all.size(),
-                        all.stream().map(Call::key).distinct().count(),
-                        all.stream().filter(Call::isUnknown).count(),
+                        all.stream().map(RecordedCall::key).distinct().count(),
+                        all.stream().filter(RecordedCall::isUnknown).count(),
                         Progress.seconds(begun));
     }
 
     /** On a thread of its own, which nobody waits for when it takes too long. */
-    private static Future<Optional<io.trivet.simulation.history.Violation>> check(List<Call> all) {
-        Promise<Optional<io.trivet.simulation.history.Violation>> verdict = Promise.promise();
+    private static Future<Optional<HistoryViolation>> check(List<RecordedCall> all) {
+        Promise<Optional<HistoryViolation>> verdict = Promise.promise();
         Thread checker = new Thread(
                 () -> {
                     try {

@@ -11,7 +11,7 @@ import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Http.Request;
 import io.trivet.deploy.walk.Operation.Ending;
 import io.trivet.http.service.Etags;
-import io.trivet.simulation.history.Result;
+import io.trivet.simulation.history.CallResult;
 import io.vertx.core.http.HttpMethod;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -69,26 +69,26 @@ final class Wire {
         return answer.etag().flatMap(text -> Etags.toStamp(text.substring(1, text.length() - 1)));
     }
 
-    static Result result(Operation.Action action, Ending ending) {
+    static CallResult result(Operation.Action action, Ending ending) {
         Answer answer = ending.answer();
         return switch (ending.kind()) {
-            case UNKNOWN -> Result.UNKNOWN;
-            case NOT_DONE -> Result.FAILED;
+            case UNKNOWN -> CallResult.UNKNOWN;
+            case NOT_DONE -> CallResult.FAILED;
             case DECLINED -> wrote(decline(answer), answer, 0);
             case DONE -> action instanceof Operation.Action.Get ? read(answer) : done(action, answer);
         };
     }
 
-    private static Result read(Answer answer) {
+    private static CallResult read(Answer answer) {
         return answer.status() == NOT_FOUND
-                ? Result.ABSENT
-                : Result.seen(Bytes.utf8(answer.content()), stamp(answer).orElse(Stamp.NONE), version(answer));
+                ? CallResult.ABSENT
+                : CallResult.seen(Bytes.utf8(answer.content()), stamp(answer).orElse(Stamp.NONE), version(answer));
     }
 
-    private static Result done(Operation.Action action, Answer answer) {
+    private static CallResult done(Operation.Action action, Answer answer) {
         long number = action instanceof Operation.Action.Increment ? Long.parseLong(answer.content()) : 0;
         return action instanceof Operation.Action.Delete
-                ? Result.wrote(WriteReply.Kind.DELETED, Stamp.NONE, 0, 0)
+                ? CallResult.wrote(WriteReply.Kind.DELETED, Stamp.NONE, 0, 0)
                 : wrote(
                         answer.status() == CREATED ? WriteReply.Kind.CREATED : WriteReply.Kind.REPLACED,
                         answer,
@@ -107,8 +107,8 @@ final class Wire {
                 : WriteReply.Kind.VERSION_CONFLICT;
     }
 
-    private static Result wrote(WriteReply.Kind kind, Answer answer, long number) {
-        return Result.wrote(kind, stamp(answer).orElse(Stamp.NONE), version(answer), number);
+    private static CallResult wrote(WriteReply.Kind kind, Answer answer, long number) {
+        return CallResult.wrote(kind, stamp(answer).orElse(Stamp.NONE), version(answer), number);
     }
 
     /** Of a key that is not there nothing is said. */

@@ -1,0 +1,89 @@
+package io.trivet.simulation;
+
+import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.Simulation.Outcome;
+import java.io.PrintStream;
+import java.util.function.LongPredicate;
+
+/** So many seeds, or as many as there is time for; fresh ones, unless it is said where to begin. */
+final class SeedCampaign {
+    /** Of many violations the later ones say nothing new. */
+    private static final int MAX_PRINTED_VIOLATIONS = 20;
+
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final PrintStream out;
+    private final SimulateOptions options;
+    private final long firstSeed;
+    private final RunCounters total = new RunCounters();
+    private final double limitSeconds;
+    private long startNanos;
+    private int violations;
+
+    SeedCampaign(PrintStream out, SimulateOptions options) {
+        this.out = out;
+        this.options = options;
+        this.firstSeed = options.number(SimulateOptions.FROM, seedFromClock());
+        this.limitSeconds = options.has(SimulateOptions.SEEDS) ? Double.POSITIVE_INFINITY : 60 * options.minutes();
+    }
+
+    /** Ten for each millisecond: faster than they are used up, so that two campaigns hardly ever share one. */
+    private static long seedFromClock() {
+        return 10 * Math.floorMod(System.currentTimeMillis(), 1_000_000_000L);
+    }
+
+    /** Whether nothing was violated. */
+    boolean run() throws InterruptedException {
+        boolean counted = options.has(SimulateOptions.SEEDS);
+        long end = counted ? firstSeed + options.positiveNumber(SimulateOptions.SEEDS, 1) : Long.MAX_VALUE;
+        String range = counted
+                ? firstSeed + ".." + (end - 1)
+                : "from " + firstSeed + " on for " + formatDuration(limitSeconds);
+        out.println("seeds " + range + ", on " + options.threads() + " threads");
+        LongPredicate wanted = seed -> seed < end && elapsedSeconds() < limitSeconds;
+        startNanos = System.nanoTime();
+        new SeedRunner(options.threads(), firstSeed, wanted, seed -> options.simulate(seed, false), this::add)
+                .run(() -> out.println(progress(end)));
+        printSummary();
+        return violations == 0;
+    }
+
+    private void add(Outcome outcome) {
+        total.add(outcome.counters());
+        if (outcome.violation().isEmpty()) {
+            return;
+        }
+        if (++violations <= MAX_PRINTED_VIOLATIONS) {
+            out.println("seed " + outcome.seed() + ": " + SeedReplay.summarize(outcome));
+            out.println("    replay it: " + options.replayCommand(outcome.seed()));
+        } else if (violations == MAX_PRINTED_VIOLATIONS + 1) {
+            out.println("more violations are counted only");
+        }
+    }
+
+    private String progress(long end) {
+        double rate = total.runs / elapsedSeconds();
+        double left = Math.min(limitSeconds - elapsedSeconds(), (end - firstSeed - total.runs) / rate);
+        return String.format(
+                "  %d seeds, %.0f/s, %s gone, %s to go, %d violations",
+                total.runs, rate, formatDuration(elapsedSeconds()), formatDuration(Math.max(0, left)), violations);
+    }
+
+    private void printSummary() {
+        double seconds = elapsedSeconds();
+        double rate = total.runs / seconds;
+        out.println("seeds " + firstSeed + ".." + (firstSeed + total.runs - 1) + ": " + total);
+        out.printf(
+                "%d histories, %d operations, %d violations, %.1f s: %.1f histories/s, %.1f per core%n",
+                total.runs, total.operations, violations, seconds, rate, rate / options.threads());
+    }
+
+    private double elapsedSeconds() {
+        return (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
+    }
+
+    private static String formatDuration(double seconds) {
+        long whole = Math.round(seconds);
+        return String.format("%d:%02d", whole / 60, whole % 60);
+    }
+}

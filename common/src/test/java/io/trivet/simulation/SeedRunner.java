@@ -1,0 +1,67 @@
+package io.trivet.simulation;
+
+import io.trivet.simulation.cluster.Simulation.Outcome;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+
+/** Runs one seed after the other, without a gap, on several threads: each run is one thread's own from its start on. */
+final class SeedRunner {
+    private static final int TICK_SECONDS = 5;
+
+    private final int threads;
+    private final LongPredicate shouldRun;
+    private final LongFunction<Outcome> simulate;
+    private final Consumer<Outcome> onResult;
+    private long next;
+
+    /** @param shouldRun asked before each seed is begun; like {@code outcomes} it is called by one thread at a time */
+    SeedRunner(
+            int threads,
+            long first,
+            LongPredicate shouldRun,
+            LongFunction<Outcome> simulate,
+            Consumer<Outcome> onResult) {
+        this.threads = threads;
+        this.next = first;
+        this.shouldRun = shouldRun;
+        this.simulate = simulate;
+        this.onResult = onResult;
+    }
+
+    /** Returns when every seed that was begun is done; ticks every few seconds meanwhile. */
+    void run(Runnable tick) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(threads);
+        for (int i = 0; i < threads; i++) {
+            Thread thread = new Thread(() -> work(done), "simulation-" + i);
+            thread.setDaemon(true);
+            thread.start();
+        }
+        while (!done.await(TICK_SECONDS, TimeUnit.SECONDS)) {
+            synchronized (this) {
+                tick.run();
+            }
+        }
+    }
+
+    private void work(CountDownLatch done) {
+        try {
+            for (OptionalLong seed = nextSeed(); seed.isPresent(); seed = nextSeed()) {
+                report(simulate.apply(seed.getAsLong()));
+            }
+        } finally {
+            done.countDown();
+        }
+    }
+
+    private synchronized OptionalLong nextSeed() {
+        return shouldRun.test(next) ? OptionalLong.of(next++) : OptionalLong.empty();
+    }
+
+    private synchronized void report(Outcome outcome) {
+        onResult.accept(outcome);
+    }
+}

@@ -1,0 +1,60 @@
+package io.trivet.simulation;
+
+import io.trivet.simulation.mutant.Mutant;
+import java.io.PrintStream;
+
+/** The command behind deploy/simulate, which says how it is used. */
+public final class SimulateCommand {
+    private static final int EXIT_CLEAN = 0;
+    private static final int EXIT_VIOLATION = 1;
+    private static final int EXIT_USAGE = 2;
+
+    private final PrintStream out;
+    private final SimulateOptions options;
+
+    private SimulateCommand(PrintStream out, SimulateOptions options) {
+        this.out = out;
+        this.options = options;
+    }
+
+    public static void main(String[] arguments) throws InterruptedException {
+        System.exit(run(System.out, arguments));
+    }
+
+    static int run(PrintStream out, String... arguments) throws InterruptedException {
+        try {
+            return new SimulateCommand(out, SimulateOptions.parse(arguments)).run() ? EXIT_CLEAN : EXIT_VIOLATION;
+        } catch (SimulateOptions.UsageException e) {
+            out.println(e.getMessage() + "; see deploy/simulate --help");
+            return EXIT_USAGE;
+        }
+    }
+
+    private boolean run() throws InterruptedException {
+        if (options.has(SimulateOptions.DIGEST)) {
+            out.println(BehaviourDigest.compute(options));
+            return true;
+        }
+        if (options.has(SimulateOptions.SEED)) {
+            long seed = options.number(SimulateOptions.SEED, 0);
+            return new SeedReplay(out, seed, mutant(), options).print(options.has(SimulateOptions.ALL));
+        }
+        if (options.has(SimulateOptions.WATCH) && options.has(SimulateOptions.MUTANTS)) {
+            return new WatchHunt(out, options).run();
+        }
+        if (options.has(SimulateOptions.MUTANT)) {
+            return new MutantCampaign(out, options).run();
+        }
+        KeptSeeds kept = new KeptSeeds(out);
+        if (options.has(SimulateOptions.MUTANTS)) {
+            // Both, so that one run shows all that is wrong.
+            boolean caught = new MutantCampaign(out, options).run();
+            return kept.runAll() & caught;
+        }
+        return kept.runAll() & new SeedCampaign(out, options).run();
+    }
+
+    private Mutant mutant() {
+        return options.has(SimulateOptions.MUTANT) ? options.mutants().get(0) : Mutant.NONE;
+    }
+}

@@ -1,0 +1,130 @@
+package io.trivet.simulation;
+
+import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.mutant.Mutant;
+import io.trivet.simulation.mutant.Mutants;
+import io.trivet.watch.WatchRules;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What was asked for on the command line. */
+public final class SimulateOptions {
+    static final String SEED = "--seed";
+    static final String SEEDS = "--seeds";
+    static final String MINUTES = "--minutes";
+    static final String FROM = "--from";
+    static final String ALL = "--all";
+    static final String WATCH = "--watch";
+    static final String DIGEST = "--digest";
+    static final String MUTANTS = "--mutants";
+    static final String MUTANT = "--mutant";
+    static final String TIMES = "--times";
+    static final String THREADS = "--threads";
+    static final String OPERATIONS = "--operations";
+
+    /** Operations of a history: the same seed with another number of them is another history. */
+    public static final int DEFAULT_OPERATIONS = 200;
+
+    private static final Set<String> FLAGS = Set.of(ALL, MUTANTS, WATCH, DIGEST);
+    private static final Set<String> WITH_VALUE =
+            Set.of(SEED, SEEDS, MINUTES, FROM, MUTANT, TIMES, THREADS, OPERATIONS);
+
+    /** Nothing sensible was asked for. */
+    static final class UsageException extends RuntimeException {
+        UsageException(String message) {
+            super(message);
+        }
+    }
+
+    private final Map<String, String> values = new TreeMap<>();
+
+    private SimulateOptions() {}
+
+    static SimulateOptions parse(String... arguments) {
+        SimulateOptions options = new SimulateOptions();
+        for (int i = 0; i < arguments.length; i++) {
+            String name = arguments[i];
+            if (FLAGS.contains(name)) {
+                options.values.put(name, "");
+            } else if (!WITH_VALUE.contains(name)) {
+                throw new UsageException("there is no option " + name);
+            } else if (++i == arguments.length) {
+                throw new UsageException(name + " needs a value");
+            } else {
+                options.values.put(name, arguments[i]);
+            }
+        }
+        if (options.has(SEEDS) && options.has(MINUTES)) {
+            throw new UsageException("either " + SEEDS + " or " + MINUTES);
+        }
+        if (options.has(WATCH) && options.has(MUTANT)) {
+            throw new UsageException(WATCH + " goes with all of its own mutants only: " + MUTANTS);
+        }
+        return options;
+    }
+
+    boolean has(String name) {
+        return values.containsKey(name);
+    }
+
+    long number(String name, long defaultValue) {
+        try {
+            return has(name) ? Long.parseLong(values.get(name)) : defaultValue;
+        } catch (NumberFormatException e) {
+            throw new UsageException(name + " needs a whole number, not " + values.get(name));
+        }
+    }
+
+    double minutes() {
+        try {
+            return has(MINUTES) ? Double.parseDouble(values.get(MINUTES)) : 1;
+        } catch (NumberFormatException e) {
+            throw new UsageException(MINUTES + " needs a number, not " + values.get(MINUTES));
+        }
+    }
+
+    int threads() {
+        return positiveNumber(THREADS, Runtime.getRuntime().availableProcessors());
+    }
+
+    int operations() {
+        return positiveNumber(OPERATIONS, DEFAULT_OPERATIONS);
+    }
+
+    int positiveNumber(String name, long defaultValue) {
+        long number = number(name, defaultValue);
+        if (number < 1 || number > Integer.MAX_VALUE) {
+            throw new UsageException(name + " needs a number from 1 on");
+        }
+        return (int) number;
+    }
+
+    /** All, or those whose names contain what was given. */
+    List<Mutant> mutants() {
+        String part = values.getOrDefault(MUTANT, "");
+        List<Mutant> found = Mutants.all().stream()
+                .filter(mutant -> mutant.name().contains(part))
+                .toList();
+        if (found.isEmpty()) {
+            throw new UsageException("no mutant has " + part + " in its name");
+        }
+        return found;
+    }
+
+    /** One history, with clients that watch if that is wanted. */
+    Outcome simulate(long seed, boolean traced) {
+        return has(WATCH)
+                ? Simulation.watched(seed, new WatchRules(), operations(), traced)
+                : Simulation.run(seed, Mutant.NONE, operations(), traced);
+    }
+
+    /** What replays this seed as it was run here. */
+    String replayCommand(long seed) {
+        int operations = operations();
+        String changed = operations == DEFAULT_OPERATIONS ? "" : " " + OPERATIONS + " " + operations;
+        return "deploy/simulate " + SEED + " " + seed + changed + (has(WATCH) ? " " + WATCH : "");
+    }
+}

@@ -1,0 +1,56 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.gateway.Result;
+import io.trivet.gateway.Submission;
+import io.trivet.simulation.history.CallResult;
+import java.util.Optional;
+
+/** Reads every key once more, through every gateway, until it is answered. */
+final class FinalReads {
+    private final SimCluster cluster;
+    private int remaining;
+
+    FinalReads(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void start() {
+        for (SimGateway gateway : cluster.gateways()) {
+            for (int key = 0; key < cluster.profile().shape().keys(); key++) {
+                remaining++;
+                read(gateway, cluster.key(key));
+            }
+        }
+    }
+
+    private void read(SimGateway gateway, Bytes key) {
+        int number = cluster.beginOperation(key, new Operation.Action.Get(), Precondition.NONE);
+        gateway.submit(Submission.of(key, new Operation.Action.Get())).onSuccess(result -> {
+            if (result instanceof Result.Found found) {
+                remaining--;
+                cluster.finishOperation(number, CallResult.found(found.row()));
+            } else {
+                cluster.finishOperation(number, CallResult.FAILED);
+                read(gateway, key);
+            }
+        });
+    }
+
+    boolean areDone() {
+        return remaining == 0;
+    }
+
+    Optional<String> violation() {
+        return remaining == 0
+                ? Optional.empty()
+                : Optional.of("stuck: " + remaining + " keys are not readable after all was mended: "
+                        + cluster.workers().stream().map(SimWorker::describe).toList()
+                        + cluster.workers().stream()
+                                .flatMap(node -> node.process().flatMap(SimWorkerProcess::map).stream())
+                                .map(map -> map.version() + " " + map.electors() + map.partitions())
+                                .toList());
+    }
+}

@@ -1,0 +1,71 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Stamp;
+import java.util.Map;
+
+/** Chooses what a client does next. Values are numbers, each written once, so that increments work on all of them. */
+final class RandomOperations {
+    private RandomOperations() {}
+
+    record Choice(Bytes key, Operation.Action action, Precondition condition) {
+        @Override
+        public String toString() {
+            return action.getClass().getSimpleName() + " " + key + detail()
+                    + (condition.equals(Precondition.NONE) ? "" : " if " + condition);
+        }
+
+        private String detail() {
+            return action instanceof Operation.Action.Put put ? " = " + put.value() : "";
+        }
+    }
+
+    static Choice choose(SeededRandom random, SimCluster cluster, Map<Bytes, Stamp> etags) {
+        Bytes key = cluster.key(random.below(cluster.profile().shape().keys()));
+        int draw = random.below(100);
+        if (draw < 35) {
+            return new Choice(key, new Operation.Action.Get(), Precondition.NONE);
+        }
+        if (draw < 52) {
+            return new Choice(key, put(random, cluster), Precondition.NONE);
+        }
+        if (draw < 60) {
+            return new Choice(
+                    key, put(random, cluster), random.oneIn(4) ? Precondition.ifPresent() : Precondition.ifAbsent());
+        }
+        if (draw < 74) {
+            return conditional(random, cluster, key, etags);
+        }
+        if (draw < 86) {
+            return new Choice(key, new Operation.Action.Delete(), Precondition.NONE);
+        }
+        if (draw < 97) {
+            return new Choice(key, new Operation.Action.Increment(random.between(1, 3)), Precondition.NONE);
+        }
+        boolean expiry = cluster.profile().load().expiry();
+        return new Choice(
+                key,
+                expiry ? new Operation.Action.Touch(random.between(50, 800)) : new Operation.Action.Get(),
+                Precondition.NONE);
+    }
+
+    private static Choice conditional(SeededRandom random, SimCluster cluster, Bytes key, Map<Bytes, Stamp> etags) {
+        Stamp etag = etags.getOrDefault(key, Stamp.NONE);
+        Operation.Action action = random.oneIn(5) ? new Operation.Action.Delete() : put(random, cluster);
+        if (etag.equals(Stamp.NONE)) {
+            return new Choice(
+                    key,
+                    put(random, cluster),
+                    random.oneIn(2) ? Precondition.ifNextVersion(1) : Precondition.ifAbsent());
+        }
+        return new Choice(key, action, Precondition.ifMatch(etag));
+    }
+
+    private static Operation.Action put(SeededRandom random, SimCluster cluster) {
+        boolean expires = cluster.profile().load().expiry() && random.oneIn(3);
+        long ttl = expires ? random.between(30, 600) : Operation.Action.NO_TTL;
+        return new Operation.Action.Put(Bytes.utf8(Long.toString(cluster.nextValue())), "text/plain", ttl);
+    }
+}

@@ -1,0 +1,147 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.MapChange;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.simulation.cluster.SimControllerProcess.LastHeartbeat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Plans changes at random: begins, completes, aborts and redirects them, the electors' among them. */
+final class RandomPlanner {
+    private static final long DOWN_AFTER_MILLIS = 400;
+
+    private final SimCluster cluster;
+    private final SimControllerProcess process;
+    private final SeededRandom random;
+    private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
+    private long nextChange;
+
+    RandomPlanner(SimCluster cluster, SimControllerProcess process) {
+        this.cluster = cluster;
+        this.process = process;
+        this.random = cluster.random().fork();
+    }
+
+    void onSynced(int partition, int epoch) {
+        syncedEpochs.merge(partition, epoch, Math::max);
+    }
+
+    static Worker worker(SimWorker node) {
+        return new Worker(node.number(), node.identity(), "w" + node.number(), 0, 0, Worker.State.ACTIVE, "", "");
+    }
+
+    Optional<ClusterMap> plan(ClusterMap map) {
+        MapChange change = map.next();
+        boolean changed = addNewWorkers(map, change);
+        for (int p = ClusterMap.MAP_PARTITION; p < map.partitions().size(); p++) {
+            Optional<PartitionConfig> next = nextConfig(map, p, map.config(p));
+            if (next.isPresent()) {
+                changed = true;
+                apply(change, p, next.get());
+                cluster.counters().configs++;
+            }
+        }
+        return changed ? Optional.of(change.build()) : Optional.empty();
+    }
+
+    private void apply(MapChange change, int partition, PartitionConfig config) {
+        if (partition == ClusterMap.MAP_PARTITION) {
+            change.electors(config);
+        } else {
+            change.partition(
+                    partition,
+                    config,
+                    config.members().get(random.below(config.members().size())));
+        }
+    }
+
+    private boolean addNewWorkers(ClusterMap map, MapChange change) {
+        boolean changed = false;
+        int next = map.nextNumber();
+        for (SimWorker node : cluster.workers()) {
+            if (node.number() == next && process.heard().containsKey(node.identity())) {
+                change.worker(worker(node));
+                next++;
+                changed = true;
+            }
+        }
+        return changed;
+    }
+
+    private Optional<PartitionConfig> nextConfig(ClusterMap map, int partition, PartitionConfig config) {
+        if (config.isJoint()) {
+            return finish(map, partition, config);
+        }
+        long now = process.time().nowMillis();
+        int mean = cluster.profile().faults().changeIntervalMillis();
+        if (cluster.isHealed() || mean == 0 || now < nextChange) {
+            return Optional.empty();
+        }
+        nextChange = now + random.below(2 * mean);
+        return target(map, config).map(config::begin);
+    }
+
+    private Optional<PartitionConfig> finish(ClusterMap map, int partition, PartitionConfig config) {
+        if (syncedEpochs.getOrDefault(partition, -1) == config.epoch()) {
+            return Optional.of(config.complete());
+        }
+        if (cluster.isHealed() && waitsForRetiredWorker(config)) {
+            return Optional.of(config.abort());
+        }
+        if (random.oneIn(cluster.isHealed() ? 60 : 14)) {
+            return random.oneIn(2)
+                    ? Optional.of(config.abort())
+                    : target(map, PartitionConfig.of(config.epoch(), config.voters()))
+                            .map(config::redirect);
+        }
+        return Optional.empty();
+    }
+
+    /** It waits for one that is gone for good, and no copies are looked after meanwhile. The real planner sees it. */
+    private boolean waitsForRetiredWorker(PartitionConfig config) {
+        return config.joiners().stream()
+                .anyMatch(joiner -> cluster.worker(joiner).isRetired());
+    }
+
+    /**
+     * Mostly one voter is replaced: rather one that is down, and by one that is up. At times two, or the size changes.
+     */
+    private Optional<WorkerSet> target(ClusterMap map, PartitionConfig config) {
+        WorkerSet target = config.voters();
+        int changes = random.oneIn(4) ? 2 : 1;
+        for (int i = 0; i < changes; i++) {
+            WorkerSet taken = target.union(config.members());
+            int[] others = map.workers().stream()
+                    .mapToInt(Worker::number)
+                    .filter(number ->
+                            !taken.contains(number) && !cluster.worker(number).isRetired())
+                    .toArray();
+            boolean out = target.size() > 3 || !random.oneIn(8);
+            boolean in = others.length > 0 && (target.size() < 3 || !random.oneIn(8));
+            target = out && target.size() > 1 ? target.without(prefer(target.toArray(), false)) : target;
+            target = in ? target.with(prefer(others, true)) : target;
+        }
+        return target.equals(config.voters()) || target.size() < 3 ? Optional.empty() : Optional.of(target);
+    }
+
+    /** Not always: a worker that is away may be asked to join, and the leader may be asked to go. */
+    private int prefer(int[] numbers, boolean up) {
+        int maxTries = random.oneIn(3) ? 0 : 4;
+        for (int tries = 0; tries < maxTries; tries++) {
+            int number = numbers[random.below(numbers.length)];
+            if (isUp(number) == up) {
+                return number;
+            }
+        }
+        return numbers[random.below(numbers.length)];
+    }
+
+    private boolean isUp(int number) {
+        LastHeartbeat heard = process.heard().get(cluster.workers().get(number).identity());
+        return heard != null && process.time().nowMillis() - heard.at() < DOWN_AFTER_MILLIS;
+    }
+}

@@ -1,0 +1,117 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * When all is mended every voter has to come to the same rows, and whoever is a member no more to none. Reads would not
+ * show it if one did not: they are right as long as a quorum is.
+ */
+final class ReplicaConvergence {
+    private static final int COMPARE_INTERVAL_MILLIS = 20;
+    /** A worker's host sees to partitions that nobody leads ({@code Vacancies}); here it is done by this. */
+    private static final int ELECTION_INTERVAL_MILLIS = 500;
+
+    private final SimCluster cluster;
+    private long nextComparisonAt;
+    private long nextElectionAt;
+    private Optional<String> difference = Optional.of("nobody has looked");
+
+    ReplicaConvergence(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    boolean poll() {
+        if (cluster.time().now() >= nextComparisonAt) {
+            nextComparisonAt = cluster.time().now() + COMPARE_INTERVAL_MILLIS;
+            difference = compare();
+        }
+        if (difference.isPresent() && cluster.time().now() >= nextElectionAt) {
+            nextElectionAt = cluster.time().now() + ELECTION_INTERVAL_MILLIS;
+            electMissingLeaders(newestMap());
+        }
+        return difference.isEmpty();
+    }
+
+    private void electMissingLeaders(ClusterMap map) {
+        for (int partition = 0; partition < map.partitions().size(); partition++) {
+            int current = partition;
+            boolean leaderless = cluster.workers().stream()
+                    .flatMap(node -> replica(node, current).stream())
+                    .noneMatch(replica -> replica.leaderBallots().containsKey(current));
+            if (leaderless) {
+                replica(cluster.worker(map.assignment(partition).primary()), partition)
+                        .ifPresent(replica -> replica.tryToLead(current));
+            }
+        }
+    }
+
+    private static Optional<LaneReplicas> replica(SimWorker node, int partition) {
+        return node.process().flatMap(process -> process.lane(partition).replicas());
+    }
+
+    /** What is left of a difference after all that time. */
+    Optional<String> difference() {
+        return difference.map(message -> "not repaired: " + message);
+    }
+
+    private ClusterMap newestMap() {
+        return cluster.workers().stream()
+                .flatMap(node -> node.process().flatMap(SimWorkerProcess::map).stream())
+                .max(Comparator.comparingLong(ClusterMap::version))
+                .orElseThrow();
+    }
+
+    private Optional<String> compare() {
+        ClusterMap map = newestMap();
+        for (int partition = 0; partition < map.partitions().size(); partition++) {
+            int current = partition;
+            Map<Integer, Map<Bytes, Row>> rowsByVoter = new TreeMap<>();
+            map.config(partition).voters().stream()
+                    .filter(voter -> !cluster.worker(voter).isRetired())
+                    .forEach(voter -> rowsByVoter.put(voter, rows(voter, current)));
+            if (rowsByVoter.values().stream().distinct().count() > 1) {
+                return Optional.of("p" + partition + " " + map.config(partition) + ": " + rowsByVoter);
+            }
+            Optional<SimWorker> removed = findRemovedReplicaWithRows(map, partition);
+            if (removed.isPresent()) {
+                return Optional.of(removed.get() + ", no member of p" + partition + " by " + map.config(partition)
+                        + ", still stores " + rows(removed.get().number(), partition));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The other half of invariant 8: who has seen that it is no member has dropped what it stored. */
+    private Optional<SimWorker> findRemovedReplicaWithRows(ClusterMap map, int partition) {
+        return cluster.workers().stream()
+                .filter(node -> !map.config(partition).isMember(node.number()))
+                .filter(node -> hasSeen(node, map, partition))
+                .filter(node -> !rows(node.number(), partition).isEmpty())
+                .findFirst();
+    }
+
+    /** One whose process or store is away, or has not heard of it yet, will see it later. */
+    private static boolean hasSeen(SimWorker node, ClusterMap map, int partition) {
+        return replica(node, partition)
+                .flatMap(LaneReplicas::map)
+                .filter(seen -> seen.version() == map.version())
+                .isPresent();
+    }
+
+    private Map<Bytes, Row> rows(int worker, int partition) {
+        Map<Bytes, Row> rows = new TreeMap<>();
+        cluster.worker(worker)
+                .database()
+                .rows()
+                .entries(partition)
+                .forEach(entry -> rows.put(entry.key(), entry.row()));
+        return rows;
+    }
+}

@@ -1,0 +1,62 @@
+package io.trivet.simulation.cluster;
+
+/** What a run, or many, went through: so that it shows whether the faults that it was made for did happen. */
+public final class RunCounters {
+    public long runs;
+    public long operations;
+    public long unknown;
+    public long failed;
+    public long declined;
+    public long elections;
+    public long ballotRenewals;
+    long chosen;
+    public long restamps;
+    public long orphansOverwritten;
+    public long purges;
+    public long synced;
+    public long configs;
+    public long wipes;
+    long maps;
+    public long verified;
+    public long lanesLost;
+    public long restored;
+    long events;
+    public long watchEvents;
+    public long resumed;
+    public long resets;
+
+    public void add(RunCounters other) {
+        runs += other.runs;
+        operations += other.operations;
+        unknown += other.unknown;
+        failed += other.failed;
+        declined += other.declined;
+        elections += other.elections;
+        ballotRenewals += other.ballotRenewals;
+        chosen += other.chosen;
+        restamps += other.restamps;
+        orphansOverwritten += other.orphansOverwritten;
+        purges += other.purges;
+        synced += other.synced;
+        configs += other.configs;
+        wipes += other.wipes;
+        maps += other.maps;
+        verified += other.verified;
+        lanesLost += other.lanesLost;
+        restored += other.restored;
+        events += other.events;
+        watchEvents += other.watchEvents;
+        resumed += other.resumed;
+        resets += other.resets;
+    }
+
+    @Override
+    public String toString() {
+        return "operations " + operations + " (unknown " + unknown + ", failed " + failed + ", declined " + declined
+                + "), chosen " + chosen + ", takeovers " + elections + ", successions " + ballotRenewals + ", restamps "
+                + restamps + ", orphans buried " + orphansOverwritten + ", purges " + purges + ", verified " + verified
+                + ", configs " + configs + ", synced " + synced + ", wipes " + wipes + ", maps " + maps
+                + ", lanes lost " + lanesLost + ", restored " + restored + ", events " + events
+                + (watchEvents == 0 ? "" : ", told " + watchEvents + ", resumed " + resumed + ", resets " + resets);
+    }
+}

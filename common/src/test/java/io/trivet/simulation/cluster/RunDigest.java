@@ -1,0 +1,136 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.bus.wire.AnswerCodec;
+import io.trivet.bus.wire.OutcomeCodec;
+import io.trivet.bus.wire.PerformCodec;
+import io.trivet.bus.wire.RequestCodec;
+import io.trivet.bus.wire.WatchCodec;
+import io.trivet.bus.wire.WireWriter;
+import io.trivet.cluster.KeyHash;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.RowDigest;
+import io.trivet.gateway.Result;
+import io.trivet.simulation.world.VirtualTime;
+import io.trivet.watch.Change;
+import io.trivet.watch.Changes;
+import io.trivet.watch.Poll;
+import java.util.function.Consumer;
+
+/**
+ * Hashes the messages, commits and client results of one run into 64 bits. Only times, addresses and wire bytes count,
+ * so renaming a class or rewording a message leaves the digest unchanged.
+ */
+final class RunDigest {
+    private enum Event {
+        REPLICA_REQUEST,
+        REPLICA_RESPONSE,
+        OPERATION_REQUEST,
+        OPERATION_RESPONSE,
+        COMMIT,
+        CLIENT_RESULT,
+        WATCH_REQUEST,
+        WATCH_RESPONSE,
+        WATCH_CHANGE,
+        WATCH_CURSOR,
+        END
+    }
+
+    private final VirtualTime time;
+    private boolean enabled;
+    private long hash;
+
+    RunDigest(VirtualTime time) {
+        this.time = time;
+    }
+
+    /** Hashing is off by default, because encoding every message slows a run down. */
+    void enable() {
+        enabled = true;
+    }
+
+    void addReplicaRequest(int from, int to, ReplicaRequest request) {
+        add(Event.REPLICA_REQUEST, from, to, out -> RequestCodec.write(out, request));
+    }
+
+    void addReplicaResponse(int from, int to, ReplicaResponse response) {
+        add(Event.REPLICA_RESPONSE, from, to, out -> AnswerCodec.write(out, response));
+    }
+
+    void addOperationRequest(int from, int to, OperationRequest request) {
+        add(Event.OPERATION_REQUEST, from, to, out -> PerformCodec.write(out, request));
+    }
+
+    void addOperationResponse(int from, int to, OperationResponse response) {
+        add(Event.OPERATION_RESPONSE, from, to, out -> OutcomeCodec.write(out, response));
+    }
+
+    void addCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult committed) {
+        add(Event.COMMIT, worker, write.partition(), out -> {
+            out.flag(write.clearRows());
+            write.acceptorState().ifPresent(state -> out.ballot(state.promised()));
+            write.rows().forEach(entry -> out.fixed(RowDigest.of(entry.key(), entry.row(), 0)));
+            write.removal().ifPresent(removal -> out.stamp(removal.stamp()));
+            committed.rows().forEach(row -> out.octet(row.ordinal()));
+        });
+    }
+
+    void addClientResult(int operation, Result result) {
+        add(Event.CLIENT_RESULT, operation, 0, out -> {
+            out.id(result.id());
+            out.flag(result instanceof Result.Done);
+            out.flag(result instanceof Result.Found);
+            out.flag(result instanceof Result.Unknown);
+            if (result instanceof Result.DidNotHappen failed) {
+                out.octet(failed.reason().ordinal());
+            }
+        });
+    }
+
+    void addWatchRequest(int from, int to, Poll request) {
+        add(Event.WATCH_REQUEST, from, to, out -> WatchCodec.write(out, request));
+    }
+
+    void addWatchResponse(int from, int to, Changes response) {
+        add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.write(out, response));
+    }
+
+    void addWatchChange(int watcher, Change change) {
+        add(Event.WATCH_CHANGE, watcher, 0, out -> {
+            out.bytes(change.key());
+            out.stamp(change.stamp());
+        });
+    }
+
+    void addWatchCursor(int watcher, String eventId, boolean mustList) {
+        add(Event.WATCH_CURSOR, watcher, 0, out -> {
+            out.text(eventId);
+            out.flag(mustList);
+        });
+    }
+
+    long finish(boolean violated) {
+        add(Event.END, 0, 0, out -> {
+            out.number(time.executed());
+            out.flag(violated);
+        });
+        return hash;
+    }
+
+    private void add(Event event, int source, int target, Consumer<WireWriter> content) {
+        if (!enabled) {
+            return;
+        }
+        WireWriter out = new WireWriter();
+        out.number(time.now());
+        out.octet(event.ordinal());
+        out.fixed(source);
+        out.fixed(target);
+        content.accept(out);
+        byte[] bytes = out.bytes();
+        hash = KeyHash.hash(bytes, 0, bytes.length, hash);
+    }
+}

@@ -1,0 +1,102 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.gateway.GatewaySettings;
+
+/**
+ * What kind of bad day a run has. Drawn from its seed, so that each seed aims at something: rare flaws hide from runs
+ * that do a little of everything.
+ */
+public record RunProfile(
+        Kind kind, Shape shape, Network network, Faults faults, Load load, ConsensusSettings settings) {
+    public enum Kind {
+        /** A little of everything. */
+        GENERAL,
+        /** One replica is away for long, is removed and comes back; tombstones are purged meanwhile. */
+        REJOIN,
+        /** Leaderships change hands all the time. */
+        FAILOVERS,
+        /** Replicas change all the time. */
+        REPLICA_CHANGES,
+        /** Databases break, stall and come back. */
+        DATABASE_FAULTS,
+        /** Processes are replaced while they are frozen; databases are restored from backups. */
+        STALE_WORKERS,
+        /** The cluster is founded under faults; several controllers fight for the map. */
+        CONTROLLER_FAULTS
+    }
+
+    record Shape(int workers, int replicas, int partitions, int keys, int lanes, int gateways, int controllers) {}
+
+    /** Probabilities of each message, and the delays. */
+    record Network(double loss, double late, double duplication, int maxLatencyMillis) {}
+
+    /** Mean milliseconds between two of a kind; 0 for never. */
+    record Faults(int faultIntervalMillis, int changeIntervalMillis, double stallChance, boolean forcedElections) {}
+
+    record Load(int operations, int clients, int thinkMillis, boolean expiry, int clientIdQuarters) {}
+
+    static RunProfile of(SeededRandom random, int operations) {
+        Kind kind = Kind.values()[random.below(Kind.values().length)];
+        Shape shape = new Shape(
+                random.between(4, 6),
+                3,
+                random.between(1, 2),
+                random.between(2, 5),
+                random.between(1, 2),
+                random.between(2, 3),
+                kind == Kind.CONTROLLER_FAULTS || random.oneIn(3) ? 2 : 1);
+        Network network = new Network(
+                random.below(3) * 0.04, random.below(4) * 0.02, random.below(3) * 0.04, random.between(1, 6));
+        boolean slow = kind == Kind.REJOIN;
+        Load load = new Load(
+                operations,
+                random.between(3, 6),
+                slow ? random.between(60, 120) : random.between(2, 30),
+                random.oneIn(4),
+                random.below(4));
+        return new RunProfile(kind, shape, network, faults(kind, random), load, settings(kind, random));
+    }
+
+    private static Faults faults(Kind kind, SeededRandom random) {
+        int faultIntervalMillis = random.between(60, 400);
+        int changeIntervalMillis = switch (kind) {
+            case REPLICA_CHANGES -> random.between(60, 200);
+            case REJOIN, CONTROLLER_FAULTS -> random.between(150, 500);
+            case GENERAL, STALE_WORKERS -> random.between(200, 900);
+            default -> random.oneIn(2) ? 0 : random.between(400, 900);
+        };
+        double stallChance = kind == Kind.DATABASE_FAULTS ? 0.003 : random.oneIn(3) ? 0.0005 : 0;
+        return new Faults(
+                faultIntervalMillis, changeIntervalMillis, stallChance, kind == Kind.FAILOVERS || random.oneIn(3));
+    }
+
+    private static ConsensusSettings settings(Kind kind, SeededRandom random) {
+        long grace = kind == Kind.REJOIN || random.oneIn(2) ? random.between(0, 60) : 100_000;
+        ConsensusSettings.Retention horizons = new ConsensusSettings.Retention(60_000, 3_600_000, grace);
+        int background = kind == Kind.REJOIN ? random.between(20, 60) : random.between(20, 200);
+        ConsensusSettings.Maintenance passes = ConsensusSettings.Maintenance.withoutCooldown(background);
+        ConsensusSettings.Times times =
+                new ConsensusSettings.Times(random.between(15, 40), 200, 6, 300, 2_500, 50, passes, horizons);
+        int ids = random.oneIn(3) ? random.between(1, 3) : random.between(4, 16);
+        int knownKeys = random.between(1, 6);
+        int page = random.between(2, 6);
+        // In half of all runs there is room for one row or two; in the others what is not at hand is forgotten.
+        long packed = page % 2 == 0 ? 500 : 0;
+        return new ConsensusSettings(
+                times,
+                new ConsensusSettings.Limits(
+                        ids, knownKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
+    }
+
+    GatewaySettings gateway() {
+        return new GatewaySettings(
+                700,
+                1_000,
+                100,
+                new GatewaySettings.Attempts(20, 60, 3, 60),
+                new GatewaySettings.Pauses(4, 5, 50),
+                new GatewaySettings.Suspicion(3, 200),
+                new GatewaySettings.Ids(settings.times().retention().retryWindowMillis(), 60_000));
+    }
+}

@@ -1,0 +1,124 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.gateway.Result;
+import io.trivet.gateway.Submission;
+import io.trivet.simulation.history.CallResult;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** A client that does one operation after the other, and tries again elsewhere under the same id when it may. */
+final class SimClient {
+    private static final int TIMEOUT_MILLIS = 900;
+
+    private final SimCluster cluster;
+    private final SeededRandom random;
+    private final Map<Bytes, Stamp> etags = new HashMap<>();
+    private int remaining;
+
+    SimClient(SimCluster cluster, SeededRandom random, int operations) {
+        this.cluster = cluster;
+        this.random = random;
+        this.remaining = operations;
+    }
+
+    void start() {
+        cluster.time().schedule(random.below(60), this::nextOperation);
+    }
+
+    private void nextOperation() {
+        if (remaining-- <= 0) {
+            cluster.clientDone();
+            return;
+        }
+        RandomOperations.Choice choice = RandomOperations.choose(random, cluster, etags);
+        submit(new PendingOperation(choice), Optional.empty());
+    }
+
+    /** One operation as the history has it, through however many submissions. */
+    private final class PendingOperation {
+        private final RandomOperations.Choice choice;
+        private final int number;
+        private boolean ended;
+        private int submissions;
+
+        PendingOperation(RandomOperations.Choice choice) {
+            this.choice = choice;
+            this.number = cluster.beginOperation(choice.key(), choice.action(), choice.condition());
+        }
+    }
+
+    private void submit(PendingOperation operation, Optional<OperationId> id) {
+        SimGateway gateway = cluster.pickGateway(random);
+        int submission = ++operation.submissions;
+        boolean clientChoosesId =
+                id.isPresent() || random.below(4) < cluster.profile().load().clientIdQuarters();
+        OperationId used = id.orElseGet(
+                () -> OperationId.of(gateway.time().wallClockMillis(), random.nextLong(), random.nextLong()));
+        Submission plain = Submission.of(operation.choice.key(), operation.choice.action())
+                .provided(operation.choice.condition())
+                .fingerprinted(operation.number);
+        cluster.trace()
+                .add(() -> "client " + operation.number + " at " + gateway + ": " + operation.choice
+                        + (clientChoosesId ? " id " + used : ""));
+        gateway.submit(clientChoosesId ? plain.under(used) : plain)
+                .onSuccess(result -> onResult(operation, submission, result));
+        cluster.time()
+                .schedule(
+                        TIMEOUT_MILLIS,
+                        () -> onTimeout(operation, submission, clientChoosesId ? Optional.of(used) : Optional.empty()));
+    }
+
+    private void onResult(PendingOperation operation, int submission, Result result) {
+        if (operation.ended || operation.submissions != submission) {
+            return;
+        }
+        cluster.trace().add(() -> "client " + operation.number + " is answered " + result);
+        cluster.digest().addClientResult(operation.number, result);
+        if (result instanceof Result.Unknown && operation.choice.action() instanceof Operation.Action.Get) {
+            cluster.invariants().report("a read ends as unknown: " + operation.choice);
+        }
+        if (result instanceof Result.Done done) {
+            end(operation, new CallResult.Wrote(done.reply()));
+            etags.put(operation.choice.key(), done.reply().etag());
+        } else if (result instanceof Result.Found found) {
+            end(operation, read(operation, found.row()));
+        } else if (result instanceof Result.DidNotHappen && submission == 1) {
+            end(operation, CallResult.FAILED);
+        } else {
+            retryOrGiveUp(operation, Optional.of(result.id()));
+        }
+    }
+
+    private CallResult read(PendingOperation operation, Optional<Row> row) {
+        row.ifPresent(found -> etags.put(operation.choice.key(), found.state().etag()));
+        return CallResult.found(row);
+    }
+
+    private void onTimeout(PendingOperation operation, int submission, Optional<OperationId> id) {
+        if (!operation.ended && operation.submissions == submission) {
+            retryOrGiveUp(operation, id);
+        }
+    }
+
+    /** The outcome is unknown: tried again under the same id, if that is known and luck will have it. */
+    private void retryOrGiveUp(PendingOperation operation, Optional<OperationId> id) {
+        if (id.isPresent() && operation.submissions < 3 && random.oneIn(2)) {
+            submit(operation, id);
+        } else {
+            end(operation, CallResult.UNKNOWN);
+        }
+    }
+
+    private void end(PendingOperation operation, CallResult result) {
+        operation.ended = true;
+        cluster.finishOperation(operation.number, result);
+        int think = cluster.profile().load().thinkMillis();
+        cluster.time().schedule(random.below(2 * think), this::nextOperation);
+    }
+}

@@ -1,0 +1,52 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A controller's machine: keeps nothing between one process and the next. */
+final class SimController {
+    private final SimCluster cluster;
+    private final int address;
+    private Optional<SimControllerProcess> process = Optional.empty();
+
+    SimController(SimCluster cluster, int address) {
+        this.cluster = cluster;
+        this.address = address;
+    }
+
+    void start() {
+        SimScheduler time = new SimScheduler(cluster.time(), cluster.random().below(1_000), SimWallClock.exact());
+        process = Optional.of(new SimControllerProcess(cluster, this, time));
+        process.get().start();
+    }
+
+    void kill() {
+        cluster.trace().add(() -> this + " is killed");
+        process.ifPresent(running -> running.time().kill());
+        process = Optional.empty();
+    }
+
+    void deliver(Consumer<SimControllerProcess> body) {
+        process.ifPresent(running -> running.time().deliver(() -> body.accept(running)));
+    }
+
+    Optional<SimControllerProcess> process() {
+        return process;
+    }
+
+    Optional<ClusterMap> map() {
+        return process.flatMap(SimControllerProcess::map);
+    }
+
+    int address() {
+        return address;
+    }
+
+    @Override
+    public String toString() {
+        return "c" + (address - SimCluster.FIRST_CONTROLLER);
+    }
+}

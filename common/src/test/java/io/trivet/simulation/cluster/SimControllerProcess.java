@@ -1,0 +1,195 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.leader.BallotGenerator;
+import io.trivet.core.consensus.leader.ReplicatedClusterMap;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.BootstrapCheck;
+import io.trivet.core.topology.BootstrapCheck.DiscoveredWorker;
+import io.trivet.simulation.world.SimScheduler;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** One run of a controller: founds the cluster, leads the map, changes replicas at random, publishes. */
+final class SimControllerProcess {
+    private final SimCluster cluster;
+    private final SimController node;
+    private final SimScheduler time;
+    private final int number;
+    private final BallotGenerator ballots;
+    private final RandomPlanner planner;
+    private final Map<UUID, LastHeartbeat> heartbeats = new TreeMap<>();
+    private Optional<ClusterMap> map = Optional.empty();
+    private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
+    private long publishedAt;
+    private boolean changing;
+
+    /** @param map the newest chosen map that the worker has seen */
+    record LastHeartbeat(SimWorker worker, long at, Optional<ClusterMap> map) {}
+
+    SimControllerProcess(SimCluster cluster, SimController node, SimScheduler time) {
+        this.cluster = cluster;
+        this.node = node;
+        this.time = time;
+        this.number = WorkerSet.CONTROLLER_BIT | cluster.random().below(WorkerSet.CONTROLLER_BIT);
+        this.ballots = new BallotGenerator(number, Ballot.NONE);
+        this.planner = new RandomPlanner(cluster, this);
+    }
+
+    void start() {
+        time.schedule(cluster.random().below(100), this::tick);
+    }
+
+    void heard(SimWorker worker, Optional<ClusterMap> known) {
+        heartbeats.put(worker.identity(), new LastHeartbeat(worker, time.nowMillis(), known));
+        known.ifPresent(this::onMap);
+    }
+
+    void onMap(ClusterMap newer) {
+        if (map.map(ClusterMap::version).orElse(0L) < newer.version()) {
+            map = Optional.of(newer);
+            replicatedMap.ifPresent(present -> present.reconfigure(newer.electors()));
+        }
+        publishedAt = time.nowMillis();
+    }
+
+    void onSynced(int partition, int epoch) {
+        planner.onSynced(partition, epoch);
+    }
+
+    private void tick() {
+        time.schedule(40 + cluster.random().below(80), this::tick);
+        replicatedMap = replicatedMap.filter(present -> !present.leader().hasEnded());
+        if (replicatedMap.isEmpty()) {
+            boolean alone = time.nowMillis() - publishedAt > 300;
+            if (alone || cluster.random().oneIn(20)) {
+                tryToBecomeActive();
+            }
+        } else if (replicatedMap.get().leader().isLeading() && map.isPresent()) {
+            maintainMap();
+        }
+    }
+
+    private void tryToBecomeActive() {
+        if (map.isPresent()) {
+            prepare(map.get().electors(), Optional.empty());
+            return;
+        }
+        List<String> mapVoters =
+                cluster.initialMapVoters().stream().map(String::valueOf).toList();
+        Map<String, DiscoveredWorker> byName = new TreeMap<>();
+        heartbeats
+                .values()
+                .forEach(beat -> byName.put(
+                        String.valueOf(beat.worker().number()),
+                        new DiscoveredWorker(
+                                String.valueOf(beat.worker().number()),
+                                beat.worker().identity(),
+                                beat.map().map(ClusterMap::clusterId))));
+        if (BootstrapCheck.decide(mapVoters, byName) instanceof BootstrapCheck.Verdict.Bootstrap) {
+            int[] numbers = cluster.initialMapVoters().stream().mapToInt(i -> i).toArray();
+            PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(numbers));
+            prepare(config, Optional.of(initialMap(config)));
+        }
+    }
+
+    private ClusterMap initialMap(PartitionConfig mapVoters) {
+        List<Worker> workers = new ArrayList<>();
+        while (cluster.isInitial(workers.size())) {
+            SimWorker next = cluster.workers().get(workers.size());
+            if (!mapVoters.isMember(next.number()) && !heartbeats.containsKey(next.identity())) {
+                break;
+            }
+            workers.add(RandomPlanner.worker(next));
+        }
+        List<Assignment> partitions = new ArrayList<>();
+        for (int p = 0; p < cluster.profile().shape().partitions(); p++) {
+            PartitionConfig config = PartitionConfig.of(0, mapVoters.voters());
+            partitions.add(new Assignment(
+                    config, config.voters().get(p % config.voters().size())));
+        }
+        UUID id = new UUID(cluster.random().nextLong(), cluster.random().nextLong());
+        return ClusterMap.first(id, mapVoters.voters().size(), workers, partitions, mapVoters);
+    }
+
+    private void prepare(PartitionConfig mapVoters, Optional<ClusterMap> first) {
+        ReplicaEnvironment environment = new ReplicaEnvironment(
+                number,
+                cluster.random().nextLong() | 1,
+                this::ask,
+                time,
+                cluster.random()::nextLong,
+                cluster.profile().settings(),
+                cluster.rules(),
+                new SimulationListener(cluster, node));
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
+        replicatedMap = Optional.of(attempt);
+        attempt.elected()
+                .compose(led -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
+                .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen));
+    }
+
+    private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {
+        return cluster.call(node.address(), worker, time, process -> process.answer(request));
+    }
+
+    private void onMapChosen(ClusterMap newest) {
+        cluster.invariants().onMapChosen(newest);
+        cluster.counters().maps++;
+        onMap(newest);
+        publish();
+    }
+
+    private void maintainMap() {
+        if (time.nowMillis() - publishedAt > 120) {
+            publish();
+        }
+        if (!changing) {
+            changing = true;
+            Optional<ClusterMap> planned = planner.plan(map.orElseThrow());
+            planned.map(next -> replicatedMap
+                            .get()
+                            .update(known -> follows(known, next) ? Optional.of(next) : Optional.empty()))
+                    .orElse(Future.succeededFuture(Optional.empty()))
+                    .onComplete(done -> {
+                        changing = false;
+                        if (done.succeeded()) {
+                            done.result().ifPresent(this::onMapChosen);
+                        }
+                    });
+        }
+    }
+
+    private static boolean follows(Optional<ClusterMap> known, ClusterMap next) {
+        return known.filter(map -> map.version() + 1 == next.version()).isPresent();
+    }
+
+    private void publish() {
+        publishedAt = time.nowMillis();
+        map.ifPresent(newest -> cluster.publish(node.address(), newest));
+    }
+
+    Optional<ClusterMap> map() {
+        return map;
+    }
+
+    Map<UUID, LastHeartbeat> heard() {
+        return heartbeats;
+    }
+
+    SimScheduler time() {
+        return time;
+    }
+}

@@ -1,0 +1,145 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.gateway.Gateway;
+import io.trivet.gateway.Result;
+import io.trivet.gateway.Submission;
+import io.trivet.gateway.Workers;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.Optional;
+
+/** A gateway's machine, with the real gateway on it. */
+final class SimGateway implements Workers {
+    private final SimCluster cluster;
+    private final int address;
+    private final SimWallClock clock;
+    private SimScheduler time;
+    private Gateway gateway;
+    private Optional<SimWatchHub> hub = Optional.empty();
+    private Optional<ClusterMap> map = Optional.empty();
+
+    SimGateway(SimCluster cluster, int address) {
+        this.cluster = cluster;
+        this.address = address;
+        this.clock = new SimWallClock(cluster.random().below(30), 0);
+        start();
+    }
+
+    void start() {
+        time = new SimScheduler(cluster.time(), cluster.random().below(1_000), clock);
+        gateway = new Gateway(
+                cluster.random().below(Integer.MAX_VALUE),
+                cluster.profile().gateway(),
+                cluster.mutant().gatewayRules(),
+                time,
+                cluster.random()::nextLong,
+                this);
+        map.ifPresent(gateway::see);
+        hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, watchWorkload, this));
+    }
+
+    /** Everything under way is lost; its clients hear nothing. */
+    void restart() {
+        time.kill();
+        start();
+    }
+
+    Future<Result> submit(Submission submission) {
+        Promise<Result> result = Promise.promise();
+        Gateway current = gateway;
+        time.deliver(() -> current.submit(submission).onComplete(result));
+        return result.future();
+    }
+
+    @Override
+    public Future<OperationResponse> perform(int worker, OperationRequest request) {
+        Promise<OperationResponse> promise = Promise.promise();
+        SimScheduler sender = time;
+        long remainingMillis = request.deadlineMillis() - time.nowMillis();
+        cluster.trace().add(() -> this + " sends to w" + worker + " " + request);
+        cluster.digest().addOperationRequest(address, worker, request);
+        cluster.network()
+                .sendAtMostOnce(
+                        address,
+                        worker,
+                        () -> cluster.worker(worker).deliver(process -> {
+                            OperationRequest arrived = new OperationRequest(
+                                    request.partition(),
+                                    request.operation(),
+                                    request.mayBeDuplicate(),
+                                    request.failover(),
+                                    process.time().nowMillis() + remainingMillis,
+                                    request.mapVersion());
+                            process.perform(arrived)
+                                    .onSuccess(response ->
+                                            cluster.digest().addOperationResponse(worker, address, response))
+                                    .onSuccess(response -> cluster.trace()
+                                            .add(() -> this + " hears of "
+                                                    + request.operation().key() + " from w" + worker + " " + response))
+                                    .onSuccess(response -> cluster.network()
+                                            .send(
+                                                    worker,
+                                                    address,
+                                                    () -> sender.deliver(() -> promise.tryComplete(response))));
+                        }));
+        return promise.future();
+    }
+
+    @Override
+    public Future<ClusterMap> newestMap() {
+        Promise<ClusterMap> promise = Promise.promise();
+        SimScheduler caller = time;
+        SimWorker worker = cluster.random().pick(cluster.workers());
+        cluster.call(address, worker.number(), time, process -> Future.succeededFuture(process.map()))
+                .onSuccess(found -> found.ifPresent(newest -> caller.deliver(() -> promise.tryComplete(newest))));
+        return promise.future();
+    }
+
+    void onMap(ClusterMap newest) {
+        time.deliver(() -> {
+            if (map.map(ClusterMap::version).orElse(0L) < newest.version()) {
+                map = Optional.of(newest);
+                gateway.see(newest);
+            }
+        });
+    }
+
+    void onHeartbeat(int worker, Map<Integer, Ballot> leads, Optional<ClusterMap> newest) {
+        newest.ifPresent(this::onMap);
+        time.deliver(() -> gateway.heard(worker, leads));
+        time.deliver(() -> hub.ifPresent(current -> current.heard(leads)));
+    }
+
+    Optional<ClusterMap> map() {
+        return map;
+    }
+
+    /** Of this run of the process. */
+    SimWatchHub hub() {
+        return hub.orElseThrow();
+    }
+
+    SimScheduler time() {
+        return time;
+    }
+
+    int address() {
+        return address;
+    }
+
+    boolean isReady() {
+        return map.isPresent();
+    }
+
+    @Override
+    public String toString() {
+        return "g" + (address - SimCluster.FIRST_GATEWAY);
+    }
+}

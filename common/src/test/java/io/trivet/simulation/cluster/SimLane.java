@@ -1,0 +1,184 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.bus.Topics;
+import io.trivet.bus.wire.RowCodec;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.consensus.replica.MonitoredStorage;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.simulation.world.SimStore;
+import io.trivet.watch.Changes;
+import io.trivet.watch.Poll;
+import io.trivet.watch.leader.Lookout;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** One lane of a worker's process: a store, and the replica over it. When the store is lost both are made anew. */
+final class SimLane implements MonitoredStorage.Listener {
+    private static final long STALL_LIMIT_MILLIS = 60;
+    private static final long RECONNECT_MILLIS = 15;
+
+    private final SimCluster cluster;
+    private final SimWorkerProcess process;
+    private final int index;
+    private final Optional<Lookout> changeFeed;
+    private SimStore store;
+    private Optional<LaneReplicas> replicas = Optional.empty();
+    private boolean stalled;
+
+    SimLane(SimCluster cluster, SimWorkerProcess process, int index) {
+        this.cluster = cluster;
+        this.process = process;
+        this.index = index;
+        this.changeFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newChangeFeed(process.time()));
+        this.changeFeed.ifPresent(watched -> watched.over(() -> replicas));
+        this.store = newStore();
+    }
+
+    private SimStore newStore() {
+        return new SimStore(
+                process.node().database(), index, process.time(), cluster.latency(), cluster.storeOptions());
+    }
+
+    void connect(Consumer<SimLane> then) {
+        store.abandon();
+        store = newStore();
+        store.connect()
+                .onSuccess(connected -> then.accept(this))
+                .onFailure(cause -> process.time().schedule(RECONNECT_MILLIS, () -> connect(then)));
+    }
+
+    /** Before anything is believed of a database that was connected to again. */
+    void checkLineage() {
+        SimStore connected = store;
+        connected
+                .transaction(database -> database.lineage(database.node().nonce))
+                .onSuccess(found -> process.onReconnected(this, found))
+                .onFailure(cause -> process.time().schedule(RECONNECT_MILLIS, () -> connect(SimLane::checkLineage)));
+    }
+
+    void open() {
+        MonitoredStorage watched = new MonitoredStorage(store, process.time(), () -> STALL_LIMIT_MILLIS, this);
+        ReplicaEnvironment environment = new ReplicaEnvironment(
+                process.node().number(),
+                process.session(),
+                this::ask,
+                process.time(),
+                cluster.random()::nextLong,
+                cluster.profile().settings(),
+                cluster.rules(),
+                newListener());
+        stalled = false;
+        LaneReplicas.open(environment, watched, RowCodec.PACKING, this::isOwn).onSuccess(opened -> {
+            replicas = Optional.of(opened);
+            applyMap();
+        });
+    }
+
+    private SimulationListener newListener() {
+        return changeFeed
+                .<SimulationListener>map(watched -> new ChangeFeedForwarder(cluster, process.node(), watched))
+                .orElseGet(() -> new SimulationListener(cluster, process.node()));
+    }
+
+    private boolean isOwn(int partition) {
+        return index == Topics.laneOf(partition, process.lanes().size());
+    }
+
+    private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {
+        if (worker == process.node().number()) {
+            return process.answer(request);
+        }
+        return cluster.callReplica(process, worker, request);
+    }
+
+    @Override
+    public void onLost(Throwable cause) {
+        cluster.counters().lanesLost++;
+        cluster.trace().add(() -> process.node() + " lane " + index + " lost: " + cause.getMessage());
+        replicas.ifPresent(present -> present.close("the store is lost"));
+        replicas = Optional.empty();
+        process.time().schedule(RECONNECT_MILLIS, () -> connect(SimLane::checkLineage));
+    }
+
+    @Override
+    public void onStalled() {
+        stalled = true;
+        replicas.ifPresent(present -> present.resign("the database does not answer"));
+        process.time().schedule(STALL_LIMIT_MILLIS, () -> stalled = false);
+    }
+
+    @Override
+    public void onRecovered() {}
+
+    Future<ReplicaResponse> answer(ReplicaRequest request) {
+        return replicas.map(open -> open.handle(request))
+                .orElseGet(() -> Promise.<ReplicaResponse>promise().future());
+    }
+
+    Future<OperationResponse> perform(OperationRequest request) {
+        return replicas.filter(open -> !stalled)
+                .map(open -> open.execute(request))
+                .orElseGet(() -> Future.succeededFuture(new OperationResponse(Rejected.because(Reason.NOT_LEADER), 0)));
+    }
+
+    Future<Changes> watch(String asker, Poll poll) {
+        return changeFeed.orElseThrow().watch(asker, poll);
+    }
+
+    void applyMap() {
+        process.map().ifPresent(map -> replicas.ifPresent(open -> open.applyMap(map)));
+    }
+
+    /** Writes down what the process has seen of the map and of others, now and then. */
+    void saveLastSeen() {
+        if (replicas.isEmpty()) {
+            return;
+        }
+        Map<UUID, DatabaseLineage> seen = Map.copyOf(process.seenLineages());
+        Optional<ClusterMap> map = process.map();
+        store.transaction(database -> {
+                    database.node().seenLineages.putAll(seen);
+                    database.node().map = map;
+                    return true;
+                })
+                .onFailure(cause -> cluster.trace().add(() -> process.node() + " could not remember"));
+    }
+
+    Map<Integer, Ballot> leads() {
+        return replicas.map(LaneReplicas::leaderBallots).orElse(Map.of());
+    }
+
+    int index() {
+        return index;
+    }
+
+    Optional<LaneReplicas> replicas() {
+        return replicas;
+    }
+
+    SimStore store() {
+        return store;
+    }
+
+    String describe() {
+        return (replicas.isPresent() ? "open" : "closed") + (stalled ? " stalled" : "")
+                + (store.isDead() ? " dead" : "") + " leads " + leads();
+    }
+
+    void abandon() {
+        store.abandon();
+    }
+}

@@ -1,0 +1,91 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.simulation.world.VirtualTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The network between nodes: it loses, repeats, delays and overtakes; and it can be cut, one way or both. */
+final class SimNetwork {
+    private static final int MAX_DELAY_MILLIS = 3_000;
+    private static final int RELEASE_WINDOW_MILLIS = 600;
+
+    private final VirtualTime time;
+    private final SeededRandom random;
+    private final RunProfile.Network profile;
+    private final Set<Long> cutLinks = new HashSet<>();
+    private final List<Runnable> heldUntilHealed = new ArrayList<>();
+    private boolean healed;
+
+    SimNetwork(VirtualTime time, SeededRandom random, RunProfile.Network profile) {
+        this.time = time;
+        this.random = random;
+        this.profile = profile;
+    }
+
+    /** A message that may be delivered more than once. */
+    void send(int from, int to, Runnable deliver) {
+        sendAtMostOnce(from, to, deliver);
+        if (!healed && random.chance(profile.duplication())) {
+            transmit(from, to, deliver, delay() + random.below(200));
+        }
+    }
+
+    /** A message that is delivered at most once. */
+    void sendAtMostOnce(int from, int to, Runnable deliver) {
+        if (healed || !random.chance(profile.loss())) {
+            transmit(from, to, deliver, delay());
+        }
+    }
+
+    private void transmit(int from, int to, Runnable deliver, long delay) {
+        if (isCut(from, to)) {
+            return;
+        }
+        Runnable arrive = () -> {
+            if (!isCut(from, to)) {
+                deliver.run();
+            }
+        };
+        if (delay > MAX_DELAY_MILLIS) {
+            heldUntilHealed.add(arrive);
+        } else {
+            time.schedule(delay, arrive);
+        }
+    }
+
+    /** Mostly a few milliseconds, now and then up to seconds; rarely until all else is over, as if for minutes. */
+    private long delay() {
+        if (!healed && random.chance(profile.late())) {
+            return random.oneIn(25)
+                    ? MAX_DELAY_MILLIS + 1
+                    : 30 + random.below(random.oneIn(3) ? MAX_DELAY_MILLIS - 30 : 400);
+        }
+        return 1 + random.below(profile.maxLatencyMillis());
+    }
+
+    void cut(int from, int to) {
+        cutLinks.add(link(from, to));
+    }
+
+    void restoreLinks() {
+        cutLinks.clear();
+    }
+
+    /** From now on the network is a good one; and what was under way for minutes arrives now. */
+    void heal() {
+        healed = true;
+        restoreLinks();
+        heldUntilHealed.forEach(arrive -> time.schedule(random.below(RELEASE_WINDOW_MILLIS), arrive));
+        heldUntilHealed.clear();
+    }
+
+    private boolean isCut(int from, int to) {
+        return !cutLinks.isEmpty() && cutLinks.contains(link(from, to));
+    }
+
+    private static long link(int from, int to) {
+        return (long) from << 32 | to;
+    }
+}

@@ -1,0 +1,101 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.bus.Topics;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.core.data.Ballot;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.watch.Changes;
+import io.trivet.watch.Poll;
+import io.trivet.watch.hub.Hub;
+import io.trivet.watch.hub.Leaders;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The real hub of one run of a gateway's process, and its way to the workers. */
+final class SimWatchHub implements Leaders {
+    private static final Hub.Bounds LIMITS = new Hub.Bounds(1_000, 10_000);
+    private static final long LEADER_EXPIRY_MILLIS = 1_000;
+
+    private final SimCluster cluster;
+    private final SimGateway gateway;
+    private final SimScheduler time;
+    private final Hub hub;
+    private final String pollerId;
+    private final Map<Integer, KnownLeader> leaders = new TreeMap<>();
+
+    /** Of a partition, by the highest ballot that somebody said lately that he leads it by. */
+    private record KnownLeader(long at, Ballot ballot) {
+        static final KnownLeader NOTHING = new KnownLeader(-LEADER_EXPIRY_MILLIS, Ballot.NONE);
+    }
+
+    SimWatchHub(SimCluster cluster, WatchWorkload watchWorkload, SimGateway gateway) {
+        this.cluster = cluster;
+        this.gateway = gateway;
+        this.time = gateway.time();
+        this.pollerId = gateway + "." + time.nowMillis();
+        this.hub = new Hub(this, time, watchWorkload.rules(), LIMITS);
+    }
+
+    Hub hub() {
+        return hub;
+    }
+
+    void heard(Map<Integer, Ballot> leads) {
+        leads.forEach((partition, ballot) -> {
+            if (!ballot.isBelow(leader(partition))) {
+                leaders.put(partition, new KnownLeader(time.nowMillis(), ballot));
+            }
+        });
+    }
+
+    private Ballot leader(int partition) {
+        KnownLeader last = leaders.getOrDefault(partition, KnownLeader.NOTHING);
+        return time.nowMillis() - last.at > LEADER_EXPIRY_MILLIS ? Ballot.NONE : last.ballot;
+    }
+
+    @Override
+    public Optional<ClusterMap> map() {
+        return gateway.map();
+    }
+
+    @Override
+    public Optional<String> address(int partition) {
+        Ballot highest = leader(partition);
+        int worker = highest.equals(Ballot.NONE)
+                ? map().orElseThrow().assignment(partition).primary()
+                : highest.worker();
+        int lane = Topics.laneOf(partition, cluster.profile().shape().lanes());
+        return Optional.of(worker + "." + lane);
+    }
+
+    @Override
+    public Future<Changes> ask(String address, Poll poll, long limitMillis) {
+        Promise<Changes> answer = Promise.promise();
+        int worker = Integer.parseInt(address.substring(0, address.indexOf('.')));
+        int lane = Integer.parseInt(address.substring(address.indexOf('.') + 1));
+        int self = gateway.address();
+        cluster.digest().addWatchRequest(self, worker, poll);
+        cluster.network()
+                .sendAtMostOnce(
+                        self,
+                        worker,
+                        () -> cluster.worker(worker)
+                                .deliver(process -> process.watch(lane, pollerId, poll)
+                                        .onSuccess(changes -> cluster.digest().addWatchResponse(worker, self, changes))
+                                        .onSuccess(changes -> cluster.network()
+                                                .sendAtMostOnce(
+                                                        worker,
+                                                        self,
+                                                        () -> time.deliver(() -> heard(address, changes, answer))))));
+        time.schedule(limitMillis, () -> answer.tryFail("no answer in time"));
+        return answer.future();
+    }
+
+    private void heard(String address, Changes changes, Promise<Changes> answer) {
+        cluster.trace().add(() -> gateway + " hears of changes from w" + address + ": " + changes);
+        answer.tryComplete(changes);
+    }
+}

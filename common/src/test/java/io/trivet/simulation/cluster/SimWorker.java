@@ -1,0 +1,140 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.simulation.world.SimDatabase;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** A worker: its database, and the processes over it, of which at most one is meant to run. */
+final class SimWorker {
+    private final SimCluster cluster;
+    private final int number;
+    private final UUID identity;
+    private final SimDatabase database;
+    private final SimWallClock clock;
+    private final List<SimDatabase.Snapshot> backups = new ArrayList<>();
+    private Optional<SimWorkerProcess> process = Optional.empty();
+    private boolean retired;
+    private boolean restored;
+
+    SimWorker(SimCluster cluster, int number, UUID identity) {
+        this.cluster = cluster;
+        this.number = number;
+        this.identity = identity;
+        this.database = new SimDatabase(cluster.time(), identity);
+        this.clock = new SimWallClock(cluster.random().below(20), 0);
+        database.onCommit((write, result) -> {
+            cluster.trace().add(() -> this + " commits " + SimulationListener.describeCommit(write, result));
+            cluster.digest().addCommit(number, write, result);
+            cluster.counters().wipes += write.clearRows() ? 1 : 0;
+            cluster.invariants().onCommit(number, write, result);
+        });
+    }
+
+    /** Starts a process; one that is there already, frozen perhaps, is left to find that out. */
+    void start() {
+        if (retired) {
+            return;
+        }
+        cluster.trace().add(() -> this + " starts");
+        SimScheduler time = new SimScheduler(cluster.time(), cluster.random().below(1_000), clock);
+        process = Optional.of(
+                new SimWorkerProcess(cluster, this, time, cluster.random().nextLong() | 1));
+        process.get().start();
+    }
+
+    void kill() {
+        process.ifPresent(running -> {
+            cluster.trace().add(() -> this + " is killed");
+            running.kill();
+        });
+        process = Optional.empty();
+    }
+
+    void onProcessExit(SimWorkerProcess process) {
+        if (this.process.filter(running -> running == process).isPresent()) {
+            this.process = Optional.empty();
+            cluster.time().schedule(20, this::startIfStopped);
+        }
+    }
+
+    void startIfStopped() {
+        if (!isRunning()) {
+            start();
+        }
+    }
+
+    /** Something arrives: the process that runs now gets it, when it is not frozen. */
+    void deliver(Consumer<SimWorkerProcess> body) {
+        process.ifPresent(running -> running.time().deliver(() -> body.accept(running)));
+    }
+
+    /** The database is not what it was: it joins under a new identity, and the old one never comes back. */
+    void startAsNew() {
+        kill();
+        if (!retired) {
+            retired = true;
+            cluster.addWorker();
+        }
+    }
+
+    /** Its database was restored: it will find out when it starts. */
+    void restore(SimDatabase.Snapshot backup) {
+        kill();
+        database.restore(backup);
+        restored = true;
+    }
+
+    boolean wasRestored() {
+        return restored;
+    }
+
+    boolean isRunning() {
+        return process.isPresent();
+    }
+
+    boolean isRetired() {
+        return retired;
+    }
+
+    Optional<SimWorkerProcess> process() {
+        return process;
+    }
+
+    List<SimDatabase.Snapshot> backups() {
+        return backups;
+    }
+
+    SimDatabase database() {
+        return database;
+    }
+
+    UUID identity() {
+        return identity;
+    }
+
+    int number() {
+        return number;
+    }
+
+    /** For whoever wonders why a run is stuck. */
+    String describe() {
+        return this
+                + (retired ? " retired" : "")
+                + process.map(running -> (running.time().isPaused() ? " frozen" : "")
+                                + (running.isServing() ? " serving" : " not serving")
+                                + running.lanes().stream()
+                                        .map(SimLane::describe)
+                                        .toList())
+                        .orElse(" not running");
+    }
+
+    @Override
+    public String toString() {
+        return "w" + number;
+    }
+}

@@ -1,0 +1,236 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.bus.Topics;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.watch.Changes;
+import io.trivet.watch.Poll;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** One run of a worker's process: lanes over its database, what it has seen of others, heartbeats. */
+final class SimWorkerProcess {
+    private static final int HEARTBEAT_MILLIS = 200;
+
+    private final SimCluster cluster;
+    private final SimWorker node;
+    private final SimScheduler time;
+    private final long session;
+    private final List<SimLane> lanes = new ArrayList<>();
+    private final Map<UUID, DatabaseLineage> seenLineages = new TreeMap<>();
+    private Optional<ClusterMap> map = Optional.empty();
+    private long incarnation;
+    private long reportedCommits;
+    private boolean serving;
+
+    SimWorkerProcess(SimCluster cluster, SimWorker node, SimScheduler time, long session) {
+        this.cluster = cluster;
+        this.node = node;
+        this.time = time;
+        this.session = session;
+        for (int lane = 0; lane < cluster.profile().shape().lanes(); lane++) {
+            lanes.add(new SimLane(cluster, this, lane));
+        }
+    }
+
+    void start() {
+        lanes.get(0).connect(this::runStartTransaction);
+    }
+
+    /**
+     * In one transaction every lane's fence is raised, the start is counted, and what the database knows is read.
+     * Not one fence after the other: a former process could take one back in between, and go on raising the beat.
+     */
+    private void runStartTransaction(SimLane first) {
+        first.store()
+                .transaction(database -> {
+                    lanes.forEach(lane -> database.raiseFence(lane.index()));
+                    database.node().incarnation++;
+                    database.node().nonce = session;
+                    seenLineages.putAll(database.node().seenLineages);
+                    map = database.node().map;
+                    incarnation = database.node().incarnation;
+                    return database.lineage(session);
+                })
+                .onSuccess(this::checkLineage)
+                .onFailure(cause -> time.schedule(20, this::start));
+    }
+
+    /** Nothing is served before a majority of the others has said what it saw of this database. */
+    private void checkLineage(DatabaseLineage own) {
+        if (map.isEmpty() || map.get().workers().size() < 2 || !cluster.rules().asksTestimony()) {
+            serve();
+            return;
+        }
+        requestLineages(new TreeMap<>(), own);
+    }
+
+    private void requestLineages(Map<Integer, Optional<DatabaseLineage>> responses, DatabaseLineage own) {
+        if (serving || !time.isAlive()) {
+            return;
+        }
+        WorkerSet asked = map.orElseThrow().holders().without(node.number());
+        int others = asked.size();
+        cluster.workers().stream()
+                .filter(other -> asked.contains(other.number()))
+                .forEach(other -> cluster.call(
+                                node.number(),
+                                other.number(),
+                                time,
+                                process -> process.lastSeenLineage(node.identity()))
+                        .onSuccess(response -> {
+                            responses.putIfAbsent(other.number(), response);
+                            decide(own, List.copyOf(responses.values()), others);
+                        }));
+        time.schedule(60, () -> requestLineages(responses, own));
+    }
+
+    /** What is said once it serves is of its own doing. */
+    private void decide(DatabaseLineage own, List<Optional<DatabaseLineage>> responses, int others) {
+        if (serving) {
+            return;
+        }
+        DatabaseLineage.Verdict verdict = DatabaseLineage.checkAtStart(own, responses, others);
+        if (verdict instanceof DatabaseLineage.Verdict.Serve) {
+            serve();
+        } else if (node.database().node().incarnation != own.incarnation()) {
+            // Started over while it was asking: the other process is the worker now.
+            exit();
+        } else if (verdict instanceof DatabaseLineage.Verdict.Mismatch rejected && time.isAlive()) {
+            cluster.trace().add(() -> node + " is not that worker: " + rejected.reason());
+            time.kill();
+            node.startAsNew();
+        }
+    }
+
+    private void serve() {
+        if (!serving) {
+            serving = true;
+            lanes.forEach(lane -> lane.connect(SimLane::checkLineage));
+            time.schedule(1, this::heartbeat);
+        }
+    }
+
+    // ---------------------------------------------------------------- messages
+
+    Future<ReplicaResponse> answer(ReplicaRequest request) {
+        return serving ? lane(request.partition()).answer(request) : Future.failedFuture("not serving");
+    }
+
+    Future<OperationResponse> perform(OperationRequest request) {
+        return serving
+                ? lane(request.partition()).perform(request)
+                : Promise.<OperationResponse>promise().future();
+    }
+
+    Future<Changes> watch(int lane, String asker, Poll poll) {
+        return serving
+                ? lanes.get(lane).watch(asker, poll)
+                : Promise.<Changes>promise().future();
+    }
+
+    /** Only once it has read what it remembers: before that it would say that it has seen nothing. */
+    Future<Optional<DatabaseLineage>> lastSeenLineage(UUID identity) {
+        return incarnation == 0
+                ? Promise.<Optional<DatabaseLineage>>promise().future()
+                : Future.succeededFuture(Optional.ofNullable(seenLineages.get(identity)));
+    }
+
+    void onLineage(DatabaseLineage other) {
+        seenLineages.merge(other.identity(), other, DatabaseLineage::merge);
+    }
+
+    void onMap(ClusterMap newer) {
+        boolean sameCluster = map.isEmpty() || map.get().clusterId().equals(newer.clusterId());
+        if (sameCluster && map.map(ClusterMap::version).orElse(0L) < newer.version()) {
+            map = Optional.of(newer);
+            lanes.forEach(SimLane::applyMap);
+        }
+    }
+
+    private void heartbeat() {
+        time.schedule(HEARTBEAT_MILLIS, this::heartbeat);
+        lanes.get(0).saveLastSeen();
+        Map<Integer, Ballot> leads = new TreeMap<>();
+        lanes.forEach(lane -> leads.putAll(lane.leads()));
+        DatabaseLineage now = life();
+        cluster.sendHeartbeat(node, now, leads, map);
+    }
+
+    /** Told with every answer that somebody counts: this process' own start, and how far the database has lived. */
+    DatabaseLineage life() {
+        reportedCommits = Math.max(reportedCommits, node.database().node().commits);
+        return new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
+    }
+
+    /** What a lane finds when it connects again must be the database that this process knows. */
+    void onReconnected(SimLane lane, DatabaseLineage found) {
+        DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
+        if (cluster.rules().asksTestimony()
+                && DatabaseLineage.checkOnReconnect(known, found).isPresent()) {
+            exit();
+        } else {
+            lane.open();
+        }
+    }
+
+    SimLane lane(int partition) {
+        return lanes.get(Topics.laneOf(partition, lanes.size()));
+    }
+
+    List<SimLane> lanes() {
+        return lanes;
+    }
+
+    Map<UUID, DatabaseLineage> seenLineages() {
+        return seenLineages;
+    }
+
+    SimCluster cluster() {
+        return cluster;
+    }
+
+    Optional<ClusterMap> map() {
+        return map;
+    }
+
+    boolean isServing() {
+        return serving;
+    }
+
+    SimScheduler time() {
+        return time;
+    }
+
+    long session() {
+        return session;
+    }
+
+    SimWorker node() {
+        return node;
+    }
+
+    /** It finds that it must not go on; whoever supervises it starts another, unless there is one. */
+    private void exit() {
+        kill();
+        node.onProcessExit(this);
+    }
+
+    void kill() {
+        time.kill();
+        lanes.forEach(SimLane::abandon);
+    }
+}

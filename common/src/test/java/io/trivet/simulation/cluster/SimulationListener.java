@@ -1,0 +1,123 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import java.util.Optional;
+
+/** Hears what one node's replicas and leaders do: for the invariants, the counters, the trace and the controllers. */
+class SimulationListener implements ConsensusListener {
+    private final SimCluster cluster;
+    private final Object node;
+
+    SimulationListener(SimCluster cluster, Object node) {
+        this.cluster = cluster;
+        this.node = node;
+    }
+
+    @Override
+    public void onElected(int partition, Ballot ballot, PartitionConfig config) {
+        cluster.counters().elections++;
+        cluster.invariants().onElected(partition, ballot, config);
+        cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " by " + config);
+    }
+
+    @Override
+    public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
+        cluster.counters().ballotRenewals++;
+        cluster.trace()
+                .add(() -> node + " succeeds itself p" + partition + " " + from + " by " + to
+                        + (kept ? " and keeps what it knows" : " and forgets"));
+    }
+
+    @Override
+    public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
+        cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " no more: " + reason);
+    }
+
+    @Override
+    public void onProposed(int partition, Bytes key, Row row, String reason) {
+        cluster.invariants().onRowSent(partition, key, row);
+        count(reason);
+        cluster.trace().add(() -> node + " sends p" + partition + "/" + name(key) + " " + row + " (" + reason + ")");
+    }
+
+    private void count(String reason) {
+        if (reason.equals("restamp")) {
+            cluster.counters().restamps++;
+        } else if (reason.endsWith("orphan")) {
+            cluster.counters().orphansOverwritten++;
+        }
+    }
+
+    @Override
+    public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
+        cluster.counters().chosen++;
+        cluster.trace().add(() -> node + " has chosen p" + partition + "/" + name(key) + " " + row);
+    }
+
+    @Override
+    public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
+        cluster.invariants().onRowLearned(partition, ballot, key, row);
+        cluster.trace()
+                .add(() -> node + " knows p" + partition + "/" + name(key) + " "
+                        + row.map(Row::toString).orElse("absent") + " under " + ballot);
+    }
+
+    @Override
+    public void onConflictingRows(int partition) {
+        cluster.invariants().report("invariant 1: " + node + " met two rows with one stamp in p" + partition);
+    }
+
+    @Override
+    public void onInternalError(int partition, Throwable bug) {
+        cluster.invariants().report("a mistake at " + node + " in p" + partition + ": " + bug);
+    }
+
+    @Override
+    public void onVerified(int partition, Ballot ballot) {
+        cluster.counters().verified++;
+        cluster.trace().add(() -> node + " has verified p" + partition + " " + ballot);
+    }
+
+    @Override
+    public void onSynced(int partition, Ballot ballot) {
+        cluster.counters().synced++;
+        cluster.trace().add(() -> node + " has synced p" + partition + " " + ballot);
+        cluster.reportSynced(node, partition, ballot.epoch());
+    }
+
+    @Override
+    public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
+        cluster.counters().purges++;
+        cluster.invariants().onPurge(partition, ballot, key, tombstone);
+        cluster.trace().add(() -> node + " purges p" + partition + "/" + name(key) + " " + tombstone);
+    }
+
+    static String describeCommit(ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
+        StringBuilder text = new StringBuilder("p").append(write.partition());
+        write.acceptorState()
+                .ifPresent(memory -> text.append(" promise ")
+                        .append(memory.promised())
+                        .append(" config ")
+                        .append(memory.config().map(String::valueOf).orElse("-")));
+        text.append(write.clearRows() ? " and clears" : "");
+        for (int i = 0; i < write.rows().size(); i++) {
+            text.append(" ")
+                    .append(name(write.rows().get(i).key()))
+                    .append(" ")
+                    .append(write.rows().get(i).row());
+            text.append(" ").append(result.rows().get(i));
+        }
+        write.removal().ifPresent(removal -> text.append(" without ").append(name(removal.key())));
+        return text.toString();
+    }
+
+    private static String name(Bytes key) {
+        return key.equals(PurgeWatermark.KEY) ? "floor" : key.toString();
+    }
+}

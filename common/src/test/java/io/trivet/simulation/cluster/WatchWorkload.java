@@ -1,0 +1,50 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.Scheduler;
+import io.trivet.watch.WatchRules;
+import io.trivet.watch.leader.Lookout;
+import io.trivet.watch.leader.WatchBounds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Clients that watch, and what they are promised. Bounds are small, so that rings overflow. */
+final class WatchWorkload {
+    private static final int CLIENTS = 3;
+
+    private final WatchRules rules;
+    private final SeededRandom random;
+    private final WatchBounds bounds;
+    private final List<SimWatchClient> clients = new ArrayList<>();
+
+    WatchWorkload(WatchRules rules, SeededRandom random) {
+        this.rules = rules;
+        this.random = random;
+        this.bounds = new WatchBounds(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
+    }
+
+    WatchRules rules() {
+        return rules;
+    }
+
+    Lookout newChangeFeed(Scheduler scheduler) {
+        return new Lookout(scheduler, bounds, rules);
+    }
+
+    void start(SimCluster cluster) {
+        for (int i = 0; i < CLIENTS; i++) {
+            SimWatchClient client = new SimWatchClient(cluster, random.fork(), i);
+            clients.add(client);
+            client.start();
+        }
+    }
+
+    boolean isDone() {
+        return difference().isEmpty();
+    }
+
+    /** How what somebody has in the end differs from what is there. */
+    Optional<String> difference() {
+        return clients.stream().flatMap(client -> client.difference().stream()).findFirst();
+    }
+}

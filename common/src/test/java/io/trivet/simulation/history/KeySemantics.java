@@ -1,0 +1,115 @@
+package io.trivet.simulation.history;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.WriteReply.Kind;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What an operation does to a key, and what must be answered. */
+record KeySemantics(ValueIndex values, EtagIndex etags) {
+    private static final KeyState.Content ANY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
+
+    /** The state after an answered call, if the answer is the one that this state calls for. */
+    Optional<KeyModel> answered(KeyModel state, IndexedCall op) {
+        if (!op.admits(state) || hasExpired(state, op)) {
+            return Optional.empty();
+        }
+        if (op.call().result() instanceof CallResult.Wrote wrote) {
+            return wrote(state, op, wrote.reply());
+        }
+        return op.value() == state.value() ? Optional.of(state) : Optional.empty();
+    }
+
+    private Optional<KeyModel> wrote(KeyModel state, IndexedCall op, WriteReply reply) {
+        Kind kind = kind(state, op);
+        if (kind != reply.kind()) {
+            return Optional.empty();
+        }
+        KeyModel next = kind.isDecline() ? state : after(state, op, op.etag());
+        boolean counted = !kind.isDecline() && op.call().action() instanceof Operation.Action.Increment;
+        boolean fits = next.version() == reply.version()
+                && next.etag() == op.etag()
+                && (counted ? values.decimal(next.value()) : OptionalLong.of(0))
+                        .equals(OptionalLong.of(reply.counter()));
+        return fits ? Optional.of(next) : Optional.empty();
+    }
+
+    /** The state after a call of unknown outcome that took effect; empty if it would have been declined. */
+    Optional<KeyModel> unanswered(KeyModel state, IndexedCall op, int etag) {
+        return hasExpired(state, op) || kind(state, op).isDecline()
+                ? Optional.empty()
+                : Optional.of(after(state, op, etag));
+    }
+
+    /** Whoever comes after the end of a value's time to live must find the key absent. */
+    private static boolean hasExpired(KeyModel state, IndexedCall op) {
+        return op.call().invoked() > state.latestExpiry();
+    }
+
+    private Kind kind(KeyModel state, IndexedCall op) {
+        Precondition condition = op.call().condition();
+        Optional<Kind> refusal =
+                condition.equals(Precondition.NONE) ? Optional.empty() : condition.check(asState(state));
+        return refusal.orElseGet(() -> unconditionally(state, op.call().action()));
+    }
+
+    private Kind unconditionally(KeyModel state, Operation.Action action) {
+        boolean present = state.isPresent();
+        if (action instanceof Operation.Action.Delete) {
+            return present ? Kind.DELETED : Kind.ABSENT;
+        }
+        if (action instanceof Operation.Action.Touch) {
+            return present ? Kind.TOUCHED : Kind.ABSENT;
+        }
+        boolean possible = !(action instanceof Operation.Action.Increment increment)
+                || sum(state, increment.delta()) != ValueIndex.NONE;
+        return !possible ? Kind.NOT_A_NUMBER : present ? Kind.REPLACED : Kind.CREATED;
+    }
+
+    private KeyModel after(KeyModel state, IndexedCall op, int etag) {
+        Operation.Action action = op.call().action();
+        if (action instanceof Operation.Action.Put) {
+            return state.put(op.value(), etag, op.earliestExpiry(), op.latestExpiry());
+        }
+        if (action instanceof Operation.Action.Increment increment) {
+            return state.incremented(sum(state, increment.delta()), etag);
+        }
+        return action instanceof Operation.Action.Touch
+                ? state.touched(op.earliestExpiry(), op.latestExpiry())
+                : KeyModel.ABSENT;
+    }
+
+    /** The value that it is counted up to, if it can be counted. */
+    private int sum(KeyModel state, long by) {
+        if (state.value() == ValueIndex.UNSEEN_NUMBER) {
+            return ValueIndex.UNSEEN_NUMBER;
+        }
+        OptionalLong old = state.isPresent() ? values.decimal(state.value()) : OptionalLong.of(0);
+        try {
+            return old.isPresent() ? values.ofDecimal(Math.addExact(old.getAsLong(), by)) : ValueIndex.NONE;
+        } catch (ArithmeticException overflow) {
+            return ValueIndex.NONE;
+        }
+    }
+
+    private KeyState asState(KeyModel state) {
+        if (!state.isPresent()) {
+            return KeyState.absent(VectorClock.NONE, OperationId.NONE);
+        }
+        return new KeyState(
+                ANY_VALUE,
+                etags.stamp(state.etag()),
+                state.version(),
+                KeyState.NEVER,
+                0,
+                VectorClock.NONE,
+                RecentOperations.NONE);
+    }
+}

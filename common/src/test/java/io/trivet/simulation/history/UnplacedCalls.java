@@ -1,0 +1,96 @@
+package io.trivet.simulation.history;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The answered calls that have no place in the order yet, as a list whose links are undone in the reverse order. Those
+ * that may come next are the ones invoked before any of the pending ones returned.
+ */
+final class UnplacedCalls {
+    private static final int LOOKAHEAD = 300;
+
+    private final List<IndexedCall> ops;
+    private final int end;
+    private final int[] next;
+    private final int[] previous;
+    private final IndexedCall[] enabled;
+    private int enabledCount;
+    private long earliestReturn;
+    private int remaining;
+
+    UnplacedCalls(List<IndexedCall> ops) {
+        this.ops = ops;
+        end = ops.size();
+        remaining = end;
+        next = new int[end + 1];
+        previous = new int[end + 1];
+        enabled = new IndexedCall[end];
+        for (int i = 0; i <= end; i++) {
+            next[i] = i == end ? 0 : i + 1;
+            previous[i] = i == 0 ? end : i - 1;
+        }
+    }
+
+    boolean isEmpty() {
+        return remaining == 0;
+    }
+
+    int remaining() {
+        return remaining;
+    }
+
+    void remove(IndexedCall op) {
+        int i = op.number();
+        next[previous[i]] = next[i];
+        previous[next[i]] = previous[i];
+        remaining--;
+    }
+
+    void restore(IndexedCall op) {
+        int i = op.number();
+        next[previous[i]] = i;
+        previous[next[i]] = i;
+        remaining++;
+    }
+
+    /** Finds out which ones may come next. */
+    void scan() {
+        enabledCount = 0;
+        earliestReturn = RecordedCall.NEVER;
+        for (int i = next[end]; i != end; i = next[i]) {
+            IndexedCall op = ops.get(i);
+            if (op.call().invoked() > earliestReturn) {
+                return;
+            }
+            earliestReturn = Math.min(earliestReturn, op.call().returned());
+            enabled[enabledCount++] = op;
+        }
+    }
+
+    int enabledCount() {
+        return enabledCount;
+    }
+
+    IndexedCall enabled(int i) {
+        return enabled[i];
+    }
+
+    /** When the first of the pending ones returned: whatever comes next took effect until then. */
+    long earliestReturn() {
+        return earliestReturn;
+    }
+
+    /** Calls that must still see this ETag but were invoked later, if there are any among the next few hundred. */
+    List<RecordedCall> laterCallsRequiring(int etag) {
+        List<RecordedCall> found = new ArrayList<>();
+        int i = next[end];
+        for (int steps = 0; i != end && steps < enabledCount + LOOKAHEAD; steps++) {
+            if (etag >= 0 && ops.get(i).requiredEtag() == etag && steps >= enabledCount) {
+                found.add(ops.get(i).call());
+            }
+            i = next[i];
+        }
+        return found;
+    }
+}

@@ -1,0 +1,96 @@
+package io.trivet.simulation.scenario;
+
+import static io.trivet.simulation.scenario.ScriptedCluster.A;
+import static io.trivet.simulation.scenario.ScriptedCluster.B;
+import static io.trivet.simulation.scenario.ScriptedCluster.C;
+import static io.trivet.simulation.scenario.ScriptedCluster.D;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.simulation.mutant.Mutant;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Whom the leader A compares itself with, while C is away and when it is back. */
+class AntiEntropyScenarioTest {
+    private static final Cooldown NEVER_AGAIN = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private static final Cooldown NONE = new Cooldown(0, 0);
+
+    private final Set<Integer> compared = new TreeSet<>();
+
+    private void isolateC(ScriptedCluster cluster, boolean isolated) {
+        compared.clear();
+        cluster.drop(message -> {
+            if (message.isRequest(ReplicaRequest.Digest.class)) {
+                compared.add(message.to());
+            }
+            return isolated && ScriptedCluster.isolate(C).test(message);
+        });
+    }
+
+    @Test
+    void anUnreachableReplicaDoesNotBlockOtherComparisons() {
+        ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+        cluster.lead(A);
+        isolateC(cluster, true);
+        cluster.worker(A).put("k", "v");
+        cluster.run(500);
+
+        isolateC(cluster, true);
+        cluster.run(2_000);
+        assertEquals(Set.of(B), compared, "and nobody spends a turn on C");
+    }
+
+    /** A has led only since C is away, and knows nothing of what C missed before. */
+    @Test
+    void aReturningReplicaIsComparedAtOnce() {
+        ScriptedCluster cluster = new ScriptedCluster(
+                Mutant.NONE, new Maintenance(ScriptedCluster.MAINTENANCE_PAUSE_MILLIS, NONE, NEVER_AGAIN, NEVER_AGAIN));
+        isolateC(cluster, true);
+        cluster.lead(A);
+        cluster.run(5_000);
+
+        isolateC(cluster, true);
+        cluster.run(5_000);
+        assertFalse(compared.contains(B));
+
+        isolateC(cluster, false);
+        cluster.run(1_000);
+        assertTrue(compared.contains(C));
+    }
+
+    /** Under the former config A asks C, to compare itself with it. That fails, and the next pass must come soon. */
+    @Test
+    void aReplicaChangeDoesNotWaitForTheRunningPass() {
+        ScriptedCluster cluster =
+                new ScriptedCluster(Mutant.NONE, new Maintenance(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));
+        cluster.lead(A);
+        cluster.worker(A).put("k", "v");
+        cluster.run(100);
+        Set<Integer> probed = new TreeSet<>();
+        Set<Integer> filled = new TreeSet<>();
+        cluster.drop(message -> {
+            if (message.isRequest(ReplicaRequest.Confirm.class)) {
+                probed.add(message.to());
+            }
+            if (message.isRequest(ReplicaRequest.Accept.class)) {
+                filled.add(message.to());
+            }
+            return ScriptedCluster.isolate(C).test(message);
+        });
+        for (int waited = 0; !probed.contains(C) && waited < 120_000; waited += 10) {
+            cluster.run(10);
+        }
+        assertTrue(probed.contains(C));
+
+        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, D);
+        cluster.run(300);
+        assertTrue(filled.contains(D));
+    }
+}

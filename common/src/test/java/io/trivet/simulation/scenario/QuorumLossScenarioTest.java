@@ -1,0 +1,64 @@
+package io.trivet.simulation.scenario;
+
+import static io.trivet.simulation.scenario.ScriptedCluster.A;
+import static io.trivet.simulation.scenario.ScriptedCluster.B;
+import static io.trivet.simulation.scenario.ScriptedCluster.C;
+import static io.trivet.simulation.scenario.ScriptedCluster.D;
+import static io.trivet.simulation.scenario.ScriptedCluster.E;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.simulation.mutant.Mutant;
+import io.vertx.core.Future;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A and B are gone for good, and C goes on alone, until D and E have what it has. */
+class QuorumLossScenarioTest {
+    private final ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+
+    private Optional<String> read(int at, String key) {
+        Future<OperationResponse> read = cluster.worker(at).get(key);
+        cluster.run(200);
+        return ScriptedWorker.valueOf(read);
+    }
+
+    private void loseAandB() {
+        cluster.lead(A);
+        cluster.worker(A).put("k", "old");
+        cluster.run(100);
+        cluster.drop(ScriptedCluster.isolate(A).or(ScriptedCluster.isolate(B)));
+        cluster.change(cluster.config().recover(WorkerSet.of(C)), C, C, D, E);
+        cluster.lead(C);
+    }
+
+    @Test
+    void theSurvivorServesWhatItStoredAndFillsOthers() {
+        loseAandB();
+        assertEquals(Optional.of("old"), read(C, "k"));
+        Future<OperationResponse> written = cluster.worker(C).put("k", "new");
+        cluster.change(cluster.config().begin(WorkerSet.of(C, D, E)), C, C, D, E);
+        cluster.run(2_000);
+        assertTrue(ScriptedWorker.isDone(written));
+        assertTrue(cluster.worker(C).hasSynced());
+        cluster.change(cluster.config().complete(), D, C, D, E);
+        cluster.drop(ScriptedCluster.isolate(A).or(ScriptedCluster.isolate(B)).or(ScriptedCluster.isolate(C)));
+        cluster.lead(D);
+        assertEquals(Optional.of("new"), read(D, "k"));
+    }
+
+    @Test
+    void theRecoverySurvivesARestart() {
+        loseAandB();
+        Future<OperationResponse> written = cluster.worker(C).put("k", "new");
+        cluster.run(100);
+        assertTrue(ScriptedWorker.isDone(written));
+        LaneReplicas other = cluster.worker(C).startAnother();
+        cluster.worker(C).switchOver(other);
+        cluster.lead(C);
+        assertEquals(Optional.of("new"), read(C, "k"));
+    }
+}

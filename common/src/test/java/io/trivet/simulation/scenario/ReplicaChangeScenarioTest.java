@@ -1,0 +1,57 @@
+package io.trivet.simulation.scenario;
+
+import static io.trivet.simulation.scenario.ScriptedCluster.A;
+import static io.trivet.simulation.scenario.ScriptedCluster.B;
+import static io.trivet.simulation.scenario.ScriptedCluster.C;
+import static io.trivet.simulation.scenario.ScriptedCluster.D;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.simulation.mutant.Mutant;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What is sent when A, which led, is gone for good, and B takes over and fills D in its place. */
+class ReplicaChangeScenarioTest {
+    private final ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+    private final Set<Integer> compared = new TreeSet<>();
+    private final Set<Integer> filled = new TreeSet<>();
+
+    @BeforeEach
+    void keysAreWrittenAndAIsLost() {
+        cluster.lead(A);
+        for (int i = 0; i < 20; i++) {
+            cluster.worker(A).put("k" + i, "v");
+        }
+        cluster.run(300);
+        cluster.drop(message -> {
+            if (message.isRequest(ReplicaRequest.Digest.class)
+                    && !cluster.worker(B).hasSynced()) {
+                compared.add(message.to());
+            }
+            if (message.isRequest(ReplicaRequest.Accept.class)) {
+                filled.add(message.to());
+            }
+            return ScriptedCluster.isolate(A).test(message);
+        });
+        cluster.change(cluster.config().begin(WorkerSet.of(B, C, D)), B, B, C, D);
+    }
+
+    @Test
+    void antiEntropySkipsTheJoiningReplica() {
+        assertTrue(cluster.worker(B).hasSynced());
+        assertTrue(compared.contains(C));
+        assertFalse(compared.contains(D));
+    }
+
+    @Test
+    void rowsAreSentOnlyToTheJoiningReplica() {
+        assertTrue(cluster.worker(B).hasSynced());
+        assertEquals(Set.of(D), filled);
+    }
+}

@@ -1,0 +1,206 @@
+package io.trivet.simulation.scenario;
+
+import io.trivet.cluster.Assignment;
+import io.trivet.cluster.ClusterMap;
+import io.trivet.cluster.PartitionConfig;
+import io.trivet.cluster.Worker;
+import io.trivet.cluster.WorkerSet;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.simulation.cluster.Invariants;
+import io.trivet.simulation.mutant.Mutant;
+import io.trivet.simulation.world.VirtualTime;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Five workers, a partition, and a schedule written by hand: for mistakes that a random schedule meets too rarely.
+ * Messages take a millisecond, unless the script drops them or holds them back. There is another partition, which
+ * nobody leads before a script writes there.
+ */
+final class ScriptedCluster {
+    static final int A = 0;
+    static final int B = 1;
+    static final int C = 2;
+    static final int D = 3;
+    static final int E = 4;
+
+    static final long MAINTENANCE_PAUSE_MILLIS = 20;
+
+    /** A question under way, or its answer. */
+    record Message(int from, int to, ReplicaRequest request, Optional<ReplicaResponse> response) {
+        boolean isRequest(Class<? extends ReplicaRequest> kind) {
+            return response.isEmpty() && kind.isInstance(request);
+        }
+
+        boolean isResponse(Class<? extends ReplicaResponse> kind) {
+            return response.filter(kind::isInstance).isPresent();
+        }
+    }
+
+    private final VirtualTime time = new VirtualTime();
+    private final Invariants invariants = new Invariants();
+    private final Mutant mutant;
+    private final ConsensusSettings.Maintenance maintenance;
+    private final List<ScriptedWorker> scriptedWorkers = new ArrayList<>();
+    private final List<Runnable> held = new ArrayList<>();
+    private Predicate<Message> dropped = message -> false;
+    private Predicate<Message> delayed = message -> false;
+    private ClusterMap map;
+
+    /** All five know a first map, by which the first three are the replicas. */
+    ScriptedCluster(Mutant mutant) {
+        this(mutant, ConsensusSettings.Maintenance.withoutCooldown(MAINTENANCE_PAUSE_MILLIS));
+    }
+
+    ScriptedCluster(Mutant mutant, ConsensusSettings.Maintenance maintenance) {
+        this.mutant = mutant;
+        this.maintenance = maintenance;
+        PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(A, B, C));
+        List<Worker> workers = IntStream.range(0, 5)
+                .mapToObj(i -> new Worker(i, new UUID(1, i), "w" + i, 0, 0, Worker.State.ACTIVE, "", ""))
+                .toList();
+        Assignment first = new Assignment(config, A);
+        this.map = ClusterMap.first(new UUID(0, 1), 3, workers, List.of(first, first), config);
+        for (int number = 0; number < 5; number++) {
+            scriptedWorkers.add(new ScriptedWorker(this, number));
+        }
+        scriptedWorkers.forEach(worker -> worker.onMap(map));
+        run(50);
+    }
+
+    // ---------------------------------------------------------------- what the script says
+
+    void run(long millis) {
+        time.runUntil(time.now() + millis);
+    }
+
+    ScriptedWorker worker(int number) {
+        return scriptedWorkers.get(number);
+    }
+
+    void lead(int number) {
+        worker(number).lead();
+        run(50);
+    }
+
+    /** The next map has this config; these workers hear of it. */
+    void change(PartitionConfig config, int preferredLeader, int... recipients) {
+        change(map.withPartition(0, config, preferredLeader), recipients);
+    }
+
+    /** The same for both partitions. */
+    void changeBoth(PartitionConfig config, int preferredLeader, int... recipients) {
+        change(map.withPartition(0, config, preferredLeader).withPartition(1, config, preferredLeader), recipients);
+    }
+
+    private void change(ClusterMap next, int... recipients) {
+        map = next;
+        for (int number : recipients) {
+            worker(number).onMap(map);
+        }
+        run(300);
+    }
+
+    PartitionConfig config() {
+        return map.config(0);
+    }
+
+    void drop(Predicate<Message> filter) {
+        dropped = filter;
+    }
+
+    /** Nothing passes between this worker and the others. */
+    static Predicate<Message> isolate(int number) {
+        return message -> message.from() == number || message.to() == number;
+    }
+
+    void hold(Predicate<Message> filter) {
+        delayed = filter;
+    }
+
+    void release() {
+        delayed = message -> false;
+        List<Runnable> all = List.copyOf(held);
+        held.clear();
+        all.forEach(Runnable::run);
+        run(50);
+    }
+
+    /** What a worker still stores from a time when it was a member; the others have purged it since. */
+    void plantStaleRow(int number, String key, String value) {
+        Stamp stamp = new Stamp(Ballot.of(0, 1, C), 1);
+        RecentOperations recent = RecentOperations.droppedUpTo(OperationId.NONE);
+        KeyState state = new KeyState(
+                new KeyState.Content.Value(Bytes.utf8(value), ""),
+                stamp,
+                1,
+                KeyState.NEVER,
+                0,
+                VectorClock.NONE.tick("local"),
+                recent);
+        worker(number).store(new Row.Entry(Bytes.utf8(key), new Row(stamp, state)));
+    }
+
+    Optional<String> violation() {
+        return invariants.violation();
+    }
+
+    // ---------------------------------------------------------------- what the workers use
+
+    Future<ReplicaResponse> ask(int from, int to, ReplicaRequest request) {
+        Promise<ReplicaResponse> promise = Promise.promise();
+        transmit(
+                new Message(from, to, request, Optional.empty()),
+                () -> worker(to)
+                        .answer(request)
+                        .onSuccess(response -> transmit(
+                                new Message(to, from, request, Optional.of(response)),
+                                () -> promise.tryComplete(response))));
+        return promise.future();
+    }
+
+    private void transmit(Message message, Runnable arrive) {
+        if (message.from() == message.to()) {
+            arrive.run();
+        } else if (delayed.test(message)) {
+            held.add(arrive);
+        } else if (!dropped.test(message)) {
+            time.schedule(1, arrive);
+        }
+    }
+
+    VirtualTime time() {
+        return time;
+    }
+
+    Mutant mutant() {
+        return mutant;
+    }
+
+    Invariants invariants() {
+        return invariants;
+    }
+
+    ConsensusSettings settings() {
+        ConsensusSettings.Retention horizons = new ConsensusSettings.Retention(60_000, 3_600_000, 100_000);
+        ConsensusSettings.Times times = new ConsensusSettings.Times(20, 200, 8, 300, 2_000, 40, maintenance, horizons);
+        return new ConsensusSettings(
+                times, new ConsensusSettings.Limits(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 100, 10));
+    }
+}

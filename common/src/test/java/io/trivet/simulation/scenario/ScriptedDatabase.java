@@ -1,0 +1,84 @@
+package io.trivet.simulation.scenario;
+
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/** Rows that are durable at once, for whoever connected last. */
+final class ScriptedDatabase {
+    private final InMemoryRows rows;
+    private int fence;
+
+    ScriptedDatabase(InMemoryRows rows) {
+        this.rows = rows;
+    }
+
+    ReplicaStorage connect(
+            boolean checksFenceOnConfirm, BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> onCommit) {
+        return new Connection(++fence, checksFenceOnConfirm, onCommit);
+    }
+
+    void force(Row.Entry entry) {
+        rows.apply(ReplicaStorage.Write.rows(0, Optional.empty(), List.of(entry)));
+    }
+
+    private final class Connection implements ReplicaStorage {
+        private final int ownFence;
+        private final boolean checksFenceOnConfirm;
+        private final BiConsumer<Write, CommitResult> onCommit;
+
+        Connection(int ownFence, boolean checksFenceOnConfirm, BiConsumer<Write, CommitResult> onCommit) {
+            this.ownFence = ownFence;
+            this.checksFenceOnConfirm = checksFenceOnConfirm;
+            this.onCommit = onCommit;
+        }
+
+        private <T> Future<T> fenced(Supplier<T> body) {
+            return ownFence == fence
+                    ? Future.succeededFuture(body.get())
+                    : Future.failedFuture("another one connected");
+        }
+
+        @Override
+        public Future<Map<Integer, AcceptorState>> recover() {
+            return fenced(() -> rows.recover(partition -> true));
+        }
+
+        @Override
+        public Future<CommitResult> commit(Write write) {
+            return fenced(() -> {
+                CommitResult committed = rows.apply(write);
+                onCommit.accept(write, committed);
+                return committed;
+            });
+        }
+
+        @Override
+        public Future<List<Optional<Row>>> read(int partition, List<Bytes> keys) {
+            return fenced(() -> rows.read(partition, keys));
+        }
+
+        @Override
+        public Future<List<Long>> digests(int partition) {
+            return fenced(() -> rows.digests(partition));
+        }
+
+        @Override
+        public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
+            return fenced(() -> rows.listKeys(partition, bucket, after, limit));
+        }
+
+        @Override
+        public Future<Void> checkFence() {
+            return checksFenceOnConfirm ? fenced(() -> null) : Future.succeededFuture();
+        }
+    }
+}
