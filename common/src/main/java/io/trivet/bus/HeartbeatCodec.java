@@ -10,7 +10,7 @@ import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.bus.wire.LifeCodec;
 import io.trivet.bus.wire.WireReader;
 import io.trivet.bus.wire.WireWriter;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.buffer.Buffer;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.trivet.bus;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.ClusterMapCodec;
-import io.trivet.cluster.MapDifference;
-import io.trivet.cluster.MapDifferenceCodec;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.topology.MapDifferenceCodec;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public final class MapCodec {
         return Buffer.buffer().appendByte(WHOLE).appendBytes(ClusterMapCodec.encode(map));
     }
 
-    public static Buffer encode(MapDifference difference) {
+    public static Buffer encode(ClusterMapDiff difference) {
         return Buffer.buffer().appendByte(DIFFERENCE).appendBytes(MapDifferenceCodec.encode(difference));
     }
 
@@ -34,7 +34,7 @@ public final class MapCodec {
         byte[] rest = body.getBytes(1, body.length());
         return switch (body.getByte(0)) {
             case WHOLE -> Optional.of(ClusterMapCodec.decode(rest));
-            case DIFFERENCE -> known.flatMap(MapDifferenceCodec.decode(rest)::on);
+            case DIFFERENCE -> known.flatMap(MapDifferenceCodec.decode(rest)::applyTo);
             default -> throw new IllegalArgumentException("published in an unknown format: " + body.getByte(0));
         };
     }

@@ -1,13 +1,13 @@
 package io.trivet.bus;
 
-import io.trivet.cluster.plan.Order;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.watch.Poll;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.watch.ChangePoll;
 import java.util.List;
 import java.util.UUID;
 
@@ -174,7 +174,7 @@ public sealed interface Question {
     }
 
     /** What has changed in partitions that this lane leads? Answered when something has, or the time is over. */
-    record Watch(Poll poll) implements Question {
+    record Watch(ChangePoll poll) implements Question {
         @Override
         public boolean isAnsweredBy(Response response) {
             return response instanceof Response.Watched;
@@ -182,7 +182,7 @@ public sealed interface Question {
     }
 
     /** An operator's order, for the controller that keeps the map. */
-    record CarryOut(Order order) implements Question {
+    record CarryOut(AdminCommand order) implements Question {
         @Override
         public boolean isAnsweredBy(Response response) {
             return response instanceof Response.Ordered;

@@ -1,6 +1,5 @@
 package io.trivet.bus;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
@@ -8,7 +7,8 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.watch.Changes;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.watch.ChangeBatch;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ public sealed interface Response {
         }
     }
 
-    record Watched(Changes changes) implements Response {}
+    record Watched(ChangeBatch changes) implements Response {}
 
     record Found(Optional<Row> row) implements Response {}
 

@@ -9,7 +9,7 @@ import io.trivet.bus.wire.RowCodec;
 import io.trivet.bus.wire.WatchCodec;
 import io.trivet.bus.wire.WireReader;
 import io.trivet.bus.wire.WireWriter;
-import io.trivet.cluster.ClusterMapCodec;
+import io.trivet.core.topology.ClusterMapCodec;
 import java.util.List;
 
 /** Responses as bytes. */

@@ -5,7 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
-import io.trivet.cluster.plan.Order;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
@@ -174,9 +174,9 @@ final class ApiRoutes {
         AdminEndpoints giving =
                 new AdminEndpoints(ports.admin(), progress, settings.timeouts().requestMillis());
         String worker = "/v1/workers/{id}";
-        order(POST, worker + "/drain", 0, new WorkerOrder(giving, cluster, Order.Drain::new));
-        order(POST, worker + "/undrain", 0, new WorkerOrder(giving, cluster, Order.Undrain::new));
-        order(DELETE, worker, 0, new WorkerOrder(giving, cluster, Order.Remove::new));
+        order(POST, worker + "/drain", 0, new WorkerOrder(giving, cluster, AdminCommand.Drain::new));
+        order(POST, worker + "/undrain", 0, new WorkerOrder(giving, cluster, AdminCommand.Undrain::new));
+        order(DELETE, worker, 0, new WorkerOrder(giving, cluster, AdminCommand.Remove::new));
         order(POST, "/v1/rebalance", 0, new Rebalance(giving));
         order(POST, "/rebalance", 0, new Rebalance(giving));
         order(POST, "/v1/leave", 0, new Leave(ports.admin(), settings.timeouts().requestMillis()));

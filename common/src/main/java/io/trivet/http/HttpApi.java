@@ -1,6 +1,6 @@
 package io.trivet.http;
 
-import io.trivet.gateway.Result;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -80,7 +80,7 @@ public final class HttpApi {
         RebalanceTracker pace = new RebalanceTracker(System::nanoTime);
         vertx.setPeriodic(
                 RebalanceTracker.INTERVAL_MILLIS,
-                tick -> pace.sample(cluster.progress().left()));
+                tick -> pace.sample(cluster.progress().remaining()));
         return pace;
     }
 
@@ -95,7 +95,8 @@ public final class HttpApi {
             long begun = System.nanoTime();
             return operations.submit(submission).onSuccess(result -> {
                 // A large value is slow by its size, and has its own queue.
-                if (result instanceof Result.Happened && submission.action().largeBytes() == 0) {
+                if (result instanceof OperationResult.Served
+                        && submission.action().largeBytes() == 0) {
                     admission.recordLatency(System.nanoTime() - begun);
                 }
             });

@@ -3,7 +3,7 @@ package io.trivet.membership;
 import io.trivet.bus.MapCodec;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.trivet.membership;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.node.cluster.Roster;
 import java.util.Optional;
 
@@ -21,12 +21,12 @@ final class QuorumReachability {
     /** @param self the number of this worker; any other number if it is none */
     Optional<String> trouble(ClusterMap map, int self) {
         WorkerSet heard = WorkerSet.of(map.workers().stream()
-                .filter(worker -> worker.state() != Worker.State.REMOVED)
-                .mapToInt(Worker::number)
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
+                .mapToInt(WorkerInfo::number)
                 .filter(number -> number == self || roster.reachable(number).isPresent())
                 .toArray());
         boolean servesAny = map.partitions().stream()
-                .anyMatch(assignment -> Quorum.of(assignment.config()).won(heard));
+                .anyMatch(assignment -> Quorum.of(assignment.config()).isReachedBy(heard));
         return servesAny
                 ? Optional.empty()
                 : Optional.of(

@@ -2,12 +2,12 @@ package io.trivet.membership;
 
 import io.trivet.bus.Heartbeat.Role;
 import io.trivet.bus.Heartbeat.Status;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Situation;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
@@ -58,7 +58,7 @@ public final class WorkerAvailability {
         lastServingAt.keySet().removeIf(identity -> map.worker(identity).isEmpty());
         downSince.keySet().removeIf(identity -> map.worker(identity).isEmpty());
         inMapSince.keySet().removeIf(identity -> map.worker(identity).isEmpty());
-        for (Worker worker : map.workers()) {
+        for (WorkerInfo worker : map.workers()) {
             inMapSince.putIfAbsent(worker.identity(), now);
             if (health(worker, now) == NodeHealth.DOWN && !isStarting(worker, now)) {
                 downSince.putIfAbsent(worker.identity(), now);
@@ -69,7 +69,7 @@ public final class WorkerAvailability {
     }
 
     /** A worker can serve only after the map names it. Without this time its partitions would move away at once. */
-    private boolean isStarting(Worker worker, long now) {
+    private boolean isStarting(WorkerInfo worker, long now) {
         Optional<UUID> identity = Optional.of(worker.identity());
         return detector.health(now - inMapSince.get(worker.identity()), now) != NodeHealth.DOWN
                 && roster.heardLately().stream().anyMatch(peer -> identity(peer).equals(identity));
@@ -86,7 +86,7 @@ public final class WorkerAvailability {
         return peer.heartbeat().life().map(DatabaseLineage::identity);
     }
 
-    private NodeHealth health(Worker worker, long now) {
+    private NodeHealth health(WorkerInfo worker, long now) {
         long silenceMillis = Optional.ofNullable(lastServingAt.get(worker.identity()))
                 .map(at -> now - at)
                 .orElse(FailureDetector.NEVER_HEARD);
@@ -104,29 +104,29 @@ public final class WorkerAvailability {
     }
 
     /** What a planner has to know beside the map. */
-    public Situation clusterHealth(ClusterMap map) {
+    public ClusterHealth clusterHealth(ClusterMap map) {
         update(map);
         long now = timing.nowMillis();
         WorkerSet up = detector.isReliable(now) ? workersMatching(map, worker -> isUp(worker, now)) : WorkerSet.empty();
         WorkerSet down = workersMatching(map, worker -> downSince.containsKey(worker.identity()));
         WorkerSet lost = workersMatching(
                 map, worker -> down.contains(worker.number()) && isLost(worker, map.workers(), up, now));
-        return new Situation(up, down, lost, synced());
+        return new ClusterHealth(up, down, lost, synced());
     }
 
-    private boolean isUp(Worker worker, long now) {
+    private boolean isUp(WorkerInfo worker, long now) {
         return lastServingAt.containsKey(worker.identity()) && health(worker, now) == NodeHealth.UP;
     }
 
-    private static WorkerSet workersMatching(ClusterMap map, Predicate<Worker> condition) {
+    private static WorkerSet workersMatching(ClusterMap map, Predicate<WorkerInfo> condition) {
         return WorkerSet.of(map.workers().stream()
                 .filter(condition)
-                .mapToInt(Worker::number)
+                .mapToInt(WorkerInfo::number)
                 .toArray());
     }
 
     /** Its time is over, or a worker of its name has come with another database. */
-    private boolean isLost(Worker worker, List<Worker> all, WorkerSet up, long now) {
+    private boolean isLost(WorkerInfo worker, List<WorkerInfo> all, WorkerSet up, long now) {
         boolean replaced = all.stream()
                 .anyMatch(other -> other.number() > worker.number()
                         && other.name().equals(worker.name())

@@ -6,8 +6,8 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response.Ordered;
 import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.bus.Topics;
-import io.trivet.cluster.plan.Order;
 import io.trivet.core.Scheduler;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.membership.ActiveController;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
@@ -27,11 +27,11 @@ final class AdminCommandCall {
     private final Desk desk;
     private final Roster roster;
     private final Scheduler timing;
-    private final Order order;
+    private final AdminCommand order;
     private final long deadline;
     private Optional<Ordered> unknown = Optional.empty();
 
-    AdminCommandCall(Desk desk, Roster roster, Scheduler timing, Order order, long timeoutMillis) {
+    AdminCommandCall(Desk desk, Roster roster, Scheduler timing, AdminCommand order, long timeoutMillis) {
         this.desk = desk;
         this.roster = roster;
         this.timing = timing;

@@ -3,8 +3,8 @@ package io.trivet.server;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response.Listed;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
@@ -122,7 +122,7 @@ final class ClusterKeyListing implements KeyListing {
 
     private int presumedLeader(int partition) {
         return cluster.leader(partition)
-                .orElseGet(() -> newestMap().assignment(partition).primary());
+                .orElseGet(() -> newestMap().assignment(partition).preferredLeader());
     }
 
     private ClusterMap newestMap() {

@@ -1,10 +1,10 @@
 package io.trivet.server;
 
 import io.trivet.bus.Heartbeat;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.plan.PlanSettings;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.Planner;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
@@ -61,7 +61,7 @@ final class ClusterStateView implements ClusterInfo {
         peers.stream().filter(peer -> !isRemovedAndSilent(peer)).forEach(peer -> nodes.add(status(peer)));
         maps.newest()
                 .ifPresent(map -> map.workers().stream()
-                        .filter(worker -> worker.state() != Worker.State.REMOVED && !hasHeartbeat(peers, worker))
+                        .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && !hasHeartbeat(peers, worker))
                         .forEach(worker -> nodes.add(workerWithoutHeartbeat(
                                 worker.name(), OptionalInt.of(worker.number()), worker.address(), worker.zone()))));
         return nodes;
@@ -73,21 +73,22 @@ final class ClusterStateView implements ClusterInfo {
                 && peer.heartbeat()
                         .life()
                         .flatMap(life -> maps.newest().flatMap(map -> map.worker(life.identity())))
-                        .filter(worker -> worker.state() == Worker.State.REMOVED)
+                        .filter(worker -> worker.state() == WorkerInfo.State.REMOVED)
                         .isPresent();
     }
 
-    private static boolean hasHeartbeat(List<Peer> peers, Worker worker) {
+    private static boolean hasHeartbeat(List<Peer> peers, WorkerInfo worker) {
         return peers.stream()
                 .flatMap(peer -> peer.heartbeat().life().stream())
                 .anyMatch(life -> life.identity().equals(worker.identity()));
     }
 
     @Override
-    public Progress progress() {
+    public RebalanceProgress progress() {
         return maps.newest()
-                .map(map -> Progress.of(map, attendance.clusterHealth(map), new PlanSettings(map.replicas(), 1)))
-                .orElse(Progress.DONE);
+                .map(map -> RebalanceProgress.of(
+                        map, attendance.clusterHealth(map), new Planner.Settings(map.replicationFactor(), 1)))
+                .orElse(RebalanceProgress.DONE);
     }
 
     @Override

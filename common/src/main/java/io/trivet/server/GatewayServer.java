@@ -3,11 +3,13 @@ package io.trivet.server;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Heartbeat;
 import io.trivet.core.Scheduler;
-import io.trivet.gateway.Gateway;
-import io.trivet.gateway.GatewayRules;
-import io.trivet.gateway.GatewaySettings;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayRules;
+import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.routing.OperationResult;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchRules;
 import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.Backend;
@@ -17,8 +19,6 @@ import io.trivet.membership.PortUnavailableException;
 import io.trivet.membership.WorkerAvailability;
 import io.trivet.telemetry.HealthChecks;
 import io.trivet.telemetry.Metrics;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.hub.Hub;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -54,11 +54,11 @@ public final class GatewayServer {
     private final ClusterStateView cluster;
     private final HealthChecks health = new HealthChecks();
     private final Metrics metrics;
-    private final Hub watchHub;
+    private final WatchHub watchHub;
     private final Backend backend;
     private final Router router;
     private final HttpServer server;
-    private final List<BiConsumer<Submission, Result>> operationListeners = new ArrayList<>();
+    private final List<BiConsumer<ClientOperation, OperationResult>> operationListeners = new ArrayList<>();
     private final Supplier<Future<Void>> handOver;
     private volatile boolean leaving;
 
@@ -92,15 +92,15 @@ public final class GatewayServer {
         this.backend = createBackend();
         this.router = Router.router(vertx);
         this.server = createHttpServer();
-        membership.maps().onNewer(gateway::see);
+        membership.maps().onNewer(gateway::updateMap);
         membership.onHeartbeat((peer, beat) -> beat.node()
                 .number()
-                .ifPresent(number -> gateway.heard(number, beat.duties().leads())));
+                .ifPresent(number -> gateway.onHeartbeat(number, beat.duties().leads())));
         startWarmUp();
         health.addReadinessCheck(
                 "staying", () -> leaving ? Optional.of("this process is about to end") : Optional.empty());
         ServerMetrics.register(metrics, gateway, membership, endpoint);
-        metrics.gauge("watchers", "Streams of changes and long polls", watchHub, Hub::watchers);
+        metrics.gauge("watchers", "Streams of changes and long polls", watchHub, WatchHub::watchers);
     }
 
     /** Its ids have to be distinct, not secret: whoever may write at all may write under any id. */
@@ -115,12 +115,13 @@ public final class GatewayServer {
                 new RpcWorkerClient(endpoint, membership.scheduler(), membership.directory(), MAP_TIMEOUT_MILLIS));
     }
 
-    private Hub createWatchHub() {
-        return new Hub(
+    private WatchHub createWatchHub() {
+        return new WatchHub(
                 new RpcChangeSource(endpoint, cluster, membership.directory()),
                 membership.scheduler(),
                 new WatchRules(),
-                new Hub.Bounds(settings.watch().maxWatchers(), settings.watch().heartbeatMillis()));
+                new WatchHub.Settings(
+                        settings.watch().maxWatchers(), settings.watch().heartbeatMillis()));
     }
 
     private Backend createBackend() {
@@ -157,13 +158,13 @@ public final class GatewayServer {
         return handedOver.onFailure(refused -> leaving = false);
     }
 
-    private Future<Result> submit(Submission submission) {
+    private Future<OperationResult> submit(ClientOperation submission) {
         return gateway.submit(submission)
                 .onSuccess(result -> operationListeners.forEach(listener -> listener.accept(submission, result)));
     }
 
     /** Is told of every operation that was seen through for a client of this process, on the main event loop. */
-    public void onOperation(BiConsumer<Submission, Result> listener) {
+    public void onOperation(BiConsumer<ClientOperation, OperationResult> listener) {
         operationListeners.add(listener);
     }
 

@@ -1,10 +1,10 @@
 package io.trivet.server;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.Backend;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -34,15 +34,16 @@ final class LeaderSearch {
         List<Future<?>> reads = new ArrayList<>();
         oneKeyPerPartition(map, Set.copyOf(partitions))
                 .forEach((partition, key) -> reads.add(read(key, timeoutMillis).onSuccess(result -> {
-                    if (result instanceof Result.Happened happened) {
+                    if (result instanceof OperationResult.Served happened) {
                         leaders.put(partition, happened.worker());
                     }
                 })));
         return Future.join(reads).map(leaders).otherwise(leaders);
     }
 
-    private Future<Result> read(Bytes key, long timeoutMillis) {
-        return gateway.submit(Submission.of(key, new Operation.Action.Get()).within(timeoutMillis));
+    private Future<OperationResult> read(Bytes key, long timeoutMillis) {
+        return gateway.submit(
+                ClientOperation.of(key, new Operation.Action.Get()).withTimeoutMillis(timeoutMillis));
     }
 
     private static Map<Integer, Bytes> oneKeyPerPartition(ClusterMap map, Set<Integer> partitions) {

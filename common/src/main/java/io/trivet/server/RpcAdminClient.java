@@ -2,9 +2,8 @@ package io.trivet.server;
 
 import io.trivet.bus.Desk;
 import io.trivet.bus.Response.Ordered;
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.OrderRefused;
 import io.trivet.core.Scheduler;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.node.cluster.Roster;
@@ -30,7 +29,7 @@ final class RpcAdminClient implements AdminClient {
     }
 
     @Override
-    public Future<Long> execute(Order order, long timeoutMillis) {
+    public Future<Long> execute(AdminCommand order, long timeoutMillis) {
         return new AdminCommandCall(desk, roster, timing, order, timeoutMillis)
                 .run()
                 .compose(RpcAdminClient::judge);
@@ -49,7 +48,7 @@ final class RpcAdminClient implements AdminClient {
     private static Future<Long> judge(Ordered ordered) {
         return switch (ordered.fate()) {
             case DONE -> Future.succeededFuture(ordered.version());
-            case REFUSED -> Future.failedFuture(new OrderRefused(ordered.why()));
+            case REFUSED -> Future.failedFuture(new AdminCommand.RefusedException(ordered.why()));
             case NOT_TAKEN -> Future.failedFuture(new UnavailableException(ordered.why()));
             case UNKNOWN ->
                 Future.failedFuture(new AdminClient.OutcomeUnknownException(

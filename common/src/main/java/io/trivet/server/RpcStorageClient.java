@@ -4,11 +4,11 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Listed;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.Copies;
 import io.trivet.http.backend.KeyListing;
@@ -99,7 +99,7 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
         WorkerSet[] found = {known};
         long remainingMillis = search.deadline() - timing.nowMillis();
         List<Future<Void>> requests = new ArrayList<>();
-        cluster.map().orElseThrow().config(search.partition()).members().minus(known).stream()
+        cluster.map().orElseThrow().config(search.partition()).replicas().minus(known).stream()
                 .forEach(worker -> requests.add(ask(
                                 directory.laneAddress(worker, search.partition()),
                                 new Question.Stored(search.partition(), search.key()),

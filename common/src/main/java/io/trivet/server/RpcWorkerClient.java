@@ -4,18 +4,17 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.NotSent;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.gateway.NeverSent;
-import io.trivet.gateway.Workers;
+import io.trivet.core.routing.WorkerClient;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.WorkerDirectory;
 import io.vertx.core.Future;
 import java.util.Optional;
 
 /** The way from a gateway to the workers' lanes, over the bus. */
-final class RpcWorkerClient implements Workers {
+final class RpcWorkerClient implements WorkerClient {
     /** An answer may still say that nothing was done when its operation is long over: that is worth a short wait. */
     private static final long GRACE_MILLIS = 1_000;
 
@@ -32,27 +31,28 @@ final class RpcWorkerClient implements Workers {
     }
 
     @Override
-    public Future<OperationResponse> perform(int worker, OperationRequest send) {
+    public Future<OperationResponse> send(int worker, OperationRequest send) {
         Optional<String> address = directory.laneAddress(worker, send.partition());
         if (address.isEmpty()) {
-            return Future.failedFuture(new NeverSent("worker " + worker + " was not heard of lately"));
+            return Future.failedFuture(
+                    new WorkerClient.NeverSentException("worker " + worker + " was not heard of lately"));
         }
         long timeoutMillis = send.deadlineMillis() - timing.nowMillis() + GRACE_MILLIS;
         return desk.ask(address.get(), new Question.Operate(send), timeoutMillis)
                 .map(response -> ((Response.Operated) response).performed())
                 .recover(cause -> Future.failedFuture(
                         cause instanceof NotSent notSent
-                                ? new NeverSent(notSent.getMessage(), notSent.isForWantOfRoom())
+                                ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.isForWantOfRoom())
                                 : cause));
     }
 
     @Override
-    public void unanswered(int worker) {
+    public void onTimeout(int worker) {
         directory.laneAddress(worker, 0).ifPresent(desk::suspect);
     }
 
     @Override
-    public Future<ClusterMap> newestMap() {
+    public Future<ClusterMap> fetchNewestMap() {
         return directory
                 .newestMapAddress()
                 .map(address -> desk.ask(address, new Question.NewestMap(), mapTimeoutMillis))

@@ -4,7 +4,7 @@ import io.trivet.bus.Desk;
 import io.trivet.bus.DeskCounters;
 import io.trivet.bus.DeskCounters.Count;
 import io.trivet.bus.Relays;
-import io.trivet.gateway.Gateway;
+import io.trivet.core.routing.Gateway;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.telemetry.Metrics;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.DeskCounters.Count;
 import io.trivet.bus.wire.Damage;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.MapDifference;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -89,11 +89,11 @@ class GarbageTest {
     @Test
     void falseLengthsInPublishedMapsAllocateLittle() {
         ClusterMap map = new ParcelSamples(5).map();
-        Worker added = new Worker(4, new UUID(1, 2), "w4", 1, 1, Worker.State.ACTIVE, "address", "zone");
+        WorkerInfo added = new WorkerInfo(4, new UUID(1, 2), "w4", 1, 1, WorkerInfo.State.ACTIVE, "address", "zone");
         PartitionConfig moved = PartitionConfig.of(map.config(0).epoch() + 1, WorkerSet.of(3));
         ClusterMap next = map.withWorker(added).withPartition(0, moved, 3);
 
-        for (Buffer published : List.of(MapCodec.encode(next), MapCodec.encode(MapDifference.between(map, next)))) {
+        for (Buffer published : List.of(MapCodec.encode(next), MapCodec.encode(ClusterMapDiff.between(map, next)))) {
             Damage.assertFalseLengthsAllocateLittle(
                     published.getBytes(), bytes -> MapCodec.decode(Buffer.buffer(bytes), Optional.of(map)));
         }

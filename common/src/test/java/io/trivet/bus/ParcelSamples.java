@@ -2,17 +2,16 @@ package io.trivet.bus;
 
 import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.bus.wire.MessageSamples;
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
 import io.trivet.core.data.Stamp;
-import io.trivet.watch.Change;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Poll;
-import io.trivet.watch.Position;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.WatchPosition;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -54,36 +53,40 @@ final class ParcelSamples extends MessageSamples {
                 () -> new Response.Failed(text()));
     }
 
-    private Poll poll() {
-        return new Poll(some(4, () -> new Poll.Place(partition(), position())), random.nextBoolean(), natural());
+    private ChangePoll poll() {
+        return new ChangePoll(
+                some(4, () -> new ChangePoll.PartitionPosition(partition(), position())),
+                random.nextBoolean(),
+                natural());
     }
 
-    private Changes changes() {
-        return new Changes(some(3, this::part), some(4, this::partition));
+    private ChangeBatch changes() {
+        return new ChangeBatch(some(3, this::part), some(4, this::partition));
     }
 
-    private Changes.Part part() {
-        return new Changes.Part(partition(), position(), position(), random.nextBoolean(), some(3, this::change));
+    private ChangeBatch.PartitionChanges part() {
+        return new ChangeBatch.PartitionChanges(
+                partition(), position(), position(), random.nextBoolean(), some(3, this::change));
     }
 
-    private Position position() {
+    private WatchPosition position() {
         Stamp stamp = stamp();
-        return new Position(stamp.ballot(), stamp.step());
+        return new WatchPosition(stamp.ballot(), stamp.step());
     }
 
     private Change change() {
         Change.Kind kind = Change.Kind.values()[random.nextInt(3)];
-        Change.Facts facts = new Change.Facts(stamp(), number(), number(), number(), text(), natural());
+        Change.Metadata facts = new Change.Metadata(stamp(), number(), number(), number(), text(), natural());
         return new Change(bytes(), stamp(), kind, facts, perhaps(this::bytes));
     }
 
-    private Order order() {
+    private AdminCommand order() {
         return oneOf(List.of(
-                () -> new Order.Drain(worker()),
-                () -> new Order.Undrain(worker()),
-                () -> new Order.Remove(worker()),
-                Order.Rebalance::new,
-                () -> new Order.Recover(WorkerSet.of(worker(), worker()))));
+                () -> new AdminCommand.Drain(worker()),
+                () -> new AdminCommand.Undrain(worker()),
+                () -> new AdminCommand.Remove(worker()),
+                AdminCommand.Rebalance::new,
+                () -> new AdminCommand.Recover(WorkerSet.of(worker(), worker()))));
     }
 
     private int worker() {
@@ -102,9 +105,10 @@ final class ParcelSamples extends MessageSamples {
     }
 
     ClusterMap map() {
-        Worker worker = new Worker(3, uuid(), text(), natural(), natural(), Worker.State.ACTIVE, text(), text());
+        WorkerInfo worker =
+                new WorkerInfo(3, uuid(), text(), natural(), natural(), WorkerInfo.State.ACTIVE, text(), text());
         PartitionConfig config = PartitionConfig.of(natural() >>> 12, WorkerSet.of(3));
-        return ClusterMap.first(uuid(), 3, List.of(worker), List.of(new Assignment(config, 3)), config);
+        return ClusterMap.initial(uuid(), 3, List.of(worker), List.of(new ClusterMap.Assignment(config, 3)), config);
     }
 
     Parcel.Item parcelItem() {

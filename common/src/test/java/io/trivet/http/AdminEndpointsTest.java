@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.OrderRefused;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Access;
@@ -42,12 +41,12 @@ class AdminEndpointsTest {
         STAGE.cluster.orders.clear();
         STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP);
         STAGE.cluster.answer = Future.succeededFuture(12L);
-        STAGE.cluster.progress = Progress.DONE;
+        STAGE.cluster.progress = RebalanceProgress.DONE;
         STAGE.cluster.twin = false;
         STAGE.cluster.departure = Future.succeededFuture();
     }
 
-    private static void assertGiven(Order... orders) {
+    private static void assertGiven(AdminCommand... orders) {
         assertEquals(List.of(orders), STAGE.cluster.orders);
     }
 
@@ -57,11 +56,11 @@ class AdminEndpointsTest {
 
     @Test
     void anOrderIsAnsweredByTheMapThatHoldsIt() {
-        STAGE.cluster.progress = new Progress(1, 95, 0, 0);
+        STAGE.cluster.progress = new RebalanceProgress(1, 95, 0, 0);
         RawHttpResponse answer = STAGE.post("/v1/workers/w2/drain").is(202).has("location", "/v1/cluster");
         assertEquals(12, answer.json().getInteger("map_version"));
         assertEquals(95, answer.json().getJsonObject("progress").getInteger("waiting"));
-        assertGiven(new Order.Drain(1));
+        assertGiven(new AdminCommand.Drain(1));
     }
 
     @Test
@@ -69,14 +68,14 @@ class AdminEndpointsTest {
         STAGE.post("/v1/workers/1/drain?timeout=1s").is(202);
         STAGE.post("/v1/workers/w2/undrain").is(202);
         STAGE.delete("/v1/workers/w4").is(202);
-        assertGiven(new Order.Drain(1), new Order.Undrain(1), new Order.Remove(3));
+        assertGiven(new AdminCommand.Drain(1), new AdminCommand.Undrain(1), new AdminCommand.Remove(3));
     }
 
     @Test
     void bothFacesRebalance() {
         STAGE.post("/v1/rebalance").is(202);
         STAGE.post("/rebalance").is(202);
-        assertGiven(new Order.Rebalance(), new Order.Rebalance());
+        assertGiven(new AdminCommand.Rebalance(), new AdminCommand.Rebalance());
     }
 
     @ParameterizedTest
@@ -114,7 +113,7 @@ class AdminEndpointsTest {
 
     @Test
     void whatMustNotBeDoneIsRefusedWithItsReason() {
-        STAGE.cluster.answer = Future.failedFuture(new OrderRefused("Three workers are the least."));
+        STAGE.cluster.answer = Future.failedFuture(new AdminCommand.RefusedException("Three workers are the least."));
         RawHttpResponse answer = STAGE.delete("/v1/workers/w1").problem(409, "order-refused");
         assertEquals("Three workers are the least.", answer.json().getString("detail"));
     }
@@ -147,7 +146,8 @@ class AdminEndpointsTest {
     @Test
     void whoIsAskedToLeaveSaysWhenNothingRestsOnItAnyMore() {
         STAGE.post("/v1/leave").is(204);
-        STAGE.cluster.departure = Future.failedFuture(new OrderRefused("Without this worker 3 would not be served."));
+        STAGE.cluster.departure =
+                Future.failedFuture(new AdminCommand.RefusedException("Without this worker 3 would not be served."));
         STAGE.post("/v1/leave").problem(409, "order-refused");
         STAGE.cluster.departure = Promise.<Void>promise().future();
         STAGE.post("/v1/leave?timeout=100ms").problem(504, "outcome-unknown");
@@ -170,17 +170,18 @@ class AdminEndpointsTest {
     @Test
     void aConfirmedRecoveryIsGiven() {
         recover("{\"lost\":[\"w1\",\"1\",\"w1\"],\"confirm\":\"" + ID + "\"}").is(202);
-        assertGiven(new Order.Recover(WorkerSet.of(0, 1)));
+        assertGiven(new AdminCommand.Recover(WorkerSet.of(0, 1)));
     }
 
     /** A worker whose disk is lost comes back as another one, under its old name. */
     @Test
     void whoHasComeInThePlaceOfALostWorkerIsNotMeant() {
-        Worker lost = FakeAdminCluster.MAP.worker(3).orElseThrow();
-        Worker other = new Worker(4, new UUID(7, 4), lost.name(), 1, 0, lost.state(), lost.address(), lost.zone());
+        WorkerInfo lost = FakeAdminCluster.MAP.worker(3).orElseThrow();
+        WorkerInfo other =
+                new WorkerInfo(4, new UUID(7, 4), lost.name(), 1, 0, lost.state(), lost.address(), lost.zone());
         STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP.withWorker(other));
         recover("{\"lost\":[\"w4\"],\"confirm\":\"" + ID + "\"}").is(202);
-        assertGiven(new Order.Recover(WorkerSet.of(3)));
+        assertGiven(new AdminCommand.Recover(WorkerSet.of(3)));
     }
 
     @Test
@@ -221,7 +222,7 @@ class AdminEndpointsTest {
 
     @Test
     void whoWasRemovedBeforeIsLostToo() {
-        Worker first = FakeAdminCluster.MAP.worker(0).orElseThrow().withState(Worker.State.REMOVED);
+        WorkerInfo first = FakeAdminCluster.MAP.worker(0).orElseThrow().withState(WorkerInfo.State.REMOVED);
         STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP.withWorker(first));
         String detail = recover("{\"lost\":[\"w2\"]}").json().getString("detail");
         assertTrue(detail.startsWith("Without w2 the survivors"), detail);

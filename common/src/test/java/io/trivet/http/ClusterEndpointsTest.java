@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -31,7 +31,7 @@ class ClusterEndpointsTest {
         STAGE.reset();
         STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP);
         STAGE.cluster.self = FakeAdminCluster.worker(0);
-        STAGE.cluster.progress = Progress.DONE;
+        STAGE.cluster.progress = RebalanceProgress.DONE;
         STAGE.cluster.down = Set.of(3);
         STAGE.ports.ready = true;
     }
@@ -56,7 +56,7 @@ class ClusterEndpointsTest {
     @Test
     void howFarTheClusterIs() {
         assertEquals(0, json("/v1/cluster").getJsonObject("progress").getInteger("seconds_left"));
-        STAGE.cluster.progress = new Progress(2, 5, 3, 1);
+        STAGE.cluster.progress = new RebalanceProgress(2, 5, 3, 1);
         JsonObject progress = json("/v1/cluster").getJsonObject("progress");
         assertEquals(2, progress.getInteger("moving"));
         assertEquals(5, progress.getInteger("waiting"));
@@ -94,7 +94,7 @@ class ClusterEndpointsTest {
         assertFalse(json("/v1/partitions?state=unavailable&limit=2&after=2").containsKey("next"));
         WorkerSet next = WorkerSet.of(0, 1, 3);
         STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP.withPartition(
-                4, FakeAdminCluster.MAP.config(4).begin(next), 0));
+                4, FakeAdminCluster.MAP.config(4).beginChange(next), 0));
         assertEquals(List.of(4), partitions("state=moving"));
         STAGE.get("/v1/partitions?state=lost").problem(400, "malformed-parameter");
     }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import java.util.Optional;
 import java.util.UUID;

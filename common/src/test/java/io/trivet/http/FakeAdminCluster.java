@@ -1,12 +1,11 @@
 package io.trivet.http;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
@@ -31,7 +30,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
 
     volatile Optional<ClusterMap> map = Optional.of(MAP);
     volatile NodeStatus self = worker(0);
-    volatile Progress progress = Progress.DONE;
+    volatile RebalanceProgress progress = RebalanceProgress.DONE;
     volatile Set<Integer> down = Set.of(3);
     /** Another w4 that is down, too: number 4. */
     volatile boolean twin;
@@ -39,19 +38,26 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     volatile Future<Long> answer = Future.succeededFuture(2L);
     volatile Future<Void> departure = Future.succeededFuture();
     private volatile boolean leaving;
-    final List<Order> orders = new CopyOnWriteArrayList<>();
+    final List<AdminCommand> orders = new CopyOnWriteArrayList<>();
 
     private static ClusterMap firstMap() {
-        List<Worker> workers = IntStream.range(0, 4)
-                .mapToObj(i -> new Worker(
-                        i, new UUID(7, i), "w" + (i + 1), 1, 0, Worker.State.ACTIVE, "127.0.0.1:" + (5702 + i), "z"))
+        List<WorkerInfo> workers = IntStream.range(0, 4)
+                .mapToObj(i -> new WorkerInfo(
+                        i,
+                        new UUID(7, i),
+                        "w" + (i + 1),
+                        1,
+                        0,
+                        WorkerInfo.State.ACTIVE,
+                        "127.0.0.1:" + (5702 + i),
+                        "z"))
                 .toList();
-        List<Assignment> partitions = IntStream.range(0, PARTITIONS)
-                .mapToObj(p ->
-                        new Assignment(PartitionConfig.of(0, WorkerSet.of(p % 4, (p + 1) % 4, (p + 2) % 4)), p % 4))
+        List<ClusterMap.Assignment> partitions = IntStream.range(0, PARTITIONS)
+                .mapToObj(p -> new ClusterMap.Assignment(
+                        PartitionConfig.of(0, WorkerSet.of(p % 4, (p + 1) % 4, (p + 2) % 4)), p % 4))
                 .toList();
         PartitionConfig electors = PartitionConfig.of(0, WorkerSet.of(0, 1, 2));
-        return ClusterMap.first(new UUID(1, 2), 3, workers, partitions, electors);
+        return ClusterMap.initial(new UUID(1, 2), 3, workers, partitions, electors);
     }
 
     static NodeStatus worker(int number) {
@@ -100,7 +106,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     }
 
     @Override
-    public Progress progress() {
+    public RebalanceProgress progress() {
         return progress;
     }
 
@@ -116,7 +122,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     }
 
     @Override
-    public Future<Long> execute(Order order, long timeoutMillis) {
+    public Future<Long> execute(AdminCommand order, long timeoutMillis) {
         orders.add(order);
         return answer;
     }

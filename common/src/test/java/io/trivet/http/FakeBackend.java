@@ -1,10 +1,10 @@
 package io.trivet.http;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.Copies;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.TelemetrySource;

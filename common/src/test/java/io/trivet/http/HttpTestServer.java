@@ -1,16 +1,16 @@
 package io.trivet.http;
 
-import io.trivet.gateway.Gateway;
-import io.trivet.gateway.GatewayRules;
-import io.trivet.gateway.GatewaySettings;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayRules;
+import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchRules;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.server.VertxScheduler;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.hub.Hub;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,7 +37,7 @@ final class HttpTestServer implements AutoCloseable {
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
     private HttpApi api;
-    private Hub hub;
+    private WatchHub hub;
     private RawHttpClient client;
 
     HttpTestServer() {
@@ -67,13 +67,13 @@ final class HttpTestServer implements AutoCloseable {
                 VertxScheduler.forCurrentEventLoop(vertx),
                 new Random(1)::nextLong,
                 workers);
-        gateway.see(FakeAdminCluster.MAP);
+        gateway.updateMap(FakeAdminCluster.MAP);
         Backend all = new Backend(gateway::submit, ports, ports, ports, cluster, cluster, ports, workers::wallClock);
-        hub = new Hub(
+        hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),
                 new WatchRules(),
-                new Hub.Bounds(watch.maxWatchers(), watch.heartbeatMillis()));
+                new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         workers.onChange = leaders::changed;
         context.complete(vertx.getOrCreateContext());
         api = new HttpApi(vertx, all, new WatchService(hub::watch, watch.backlogBytes()), settings, memory);
@@ -104,7 +104,7 @@ final class HttpTestServer implements AutoCloseable {
         return api;
     }
 
-    Hub hub() {
+    WatchHub hub() {
         return hub;
     }
 

@@ -1,16 +1,16 @@
 package io.trivet.http;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.watch.Change;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Changes.Part;
-import io.trivet.watch.Poll;
-import io.trivet.watch.Poll.Place;
-import io.trivet.watch.Position;
-import io.trivet.watch.hub.Leaders;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangeBatch.PartitionChanges;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.ChangePoll.PartitionPosition;
+import io.trivet.core.watch.ChangeSource;
+import io.trivet.core.watch.WatchPosition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** One leader of everything, which tells of what changes in memory. On the event loop that it is asked on. */
-final class InMemoryChangeSource implements Leaders {
+final class InMemoryChangeSource implements ChangeSource {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final int MOST_VALUE = 64 << 10;
 
@@ -31,7 +31,7 @@ final class InMemoryChangeSource implements Leaders {
 
     private record Noted(long number, int partition, Change change) {}
 
-    private record Waiting(Poll poll, Promise<Changes> answer) {}
+    private record Waiting(ChangePoll poll, Promise<ChangeBatch> answer) {}
 
     void changed(Bytes key, Row row) {
         changes.add(
@@ -58,14 +58,14 @@ final class InMemoryChangeSource implements Leaders {
     }
 
     @Override
-    public Optional<String> address(int partition) {
+    public Optional<String> leaderAddress(int partition) {
         return Optional.of("lane");
     }
 
     @Override
-    public Future<Changes> ask(String address, Poll poll, long limitMillis) {
-        Changes now = answer(poll);
-        if (!poll.isPatient() || !now.parts().isEmpty()) {
+    public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
+        ChangeBatch now = answer(poll);
+        if (!poll.isLongPoll() || !now.partitions().isEmpty()) {
             return Future.succeededFuture(now);
         }
         Waiting mine = new Waiting(poll, Promise.promise());
@@ -73,33 +73,33 @@ final class InMemoryChangeSource implements Leaders {
         return mine.answer.future();
     }
 
-    private Changes answer(Poll poll) {
-        List<Part> parts = new ArrayList<>();
-        poll.places().stream()
-                .filter(place -> !poll.isPatient() || isNews(place))
+    private ChangeBatch answer(ChangePoll poll) {
+        List<PartitionChanges> parts = new ArrayList<>();
+        poll.positions().stream()
+                .filter(place -> !poll.isLongPoll() || isNews(place))
                 .forEach(place -> parts.add(part(place)));
-        return new Changes(parts, List.of());
+        return new ChangeBatch(parts, List.of());
     }
 
-    private boolean isNews(Place place) {
-        Position from = place.position();
-        return from.equals(Position.NONE)
-                || from.number() < forgotten
+    private boolean isNews(PartitionPosition place) {
+        WatchPosition from = place.position();
+        return from.equals(WatchPosition.NONE)
+                || from.sequence() < forgotten
                 || !since(place).isEmpty();
     }
 
-    private Part part(Place place) {
-        Position from = place.position();
-        boolean missing = !from.equals(Position.NONE) && from.number() < forgotten;
-        boolean fresh = from.equals(Position.NONE) || missing;
+    private PartitionChanges part(PartitionPosition place) {
+        WatchPosition from = place.position();
+        boolean missing = !from.equals(WatchPosition.NONE) && from.sequence() < forgotten;
+        boolean fresh = from.equals(WatchPosition.NONE) || missing;
         List<Change> told = fresh ? List.of() : since(place);
-        return new Part(place.partition(), from, new Position(BALLOT, number), missing, told);
+        return new PartitionChanges(place.partition(), from, new WatchPosition(BALLOT, number), missing, told);
     }
 
-    private List<Change> since(Place place) {
+    private List<Change> since(PartitionPosition place) {
         return changes.stream()
                 .filter(noted -> noted.partition == place.partition()
-                        && noted.number > place.position().number())
+                        && noted.number > place.position().sequence())
                 .map(Noted::change)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.trivet.http;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -10,8 +9,8 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.gateway.NeverSent;
-import io.trivet.gateway.Workers;
+import io.trivet.core.routing.WorkerClient;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -22,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /** Workers that are one map in memory, and answer as a test wants them to. */
-final class InMemoryWorkers implements Workers {
+final class InMemoryWorkers implements WorkerClient {
     /** How they answer. */
     enum Behavior {
         WELL,
@@ -53,12 +52,12 @@ final class InMemoryWorkers implements Workers {
     }
 
     @Override
-    public Future<ClusterMap> newestMap() {
+    public Future<ClusterMap> fetchNewestMap() {
         return Future.succeededFuture(map);
     }
 
     @Override
-    public Future<OperationResponse> perform(int worker, OperationRequest send) {
+    public Future<OperationResponse> send(int worker, OperationRequest send) {
         sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Behavior.SILENT : mood) {
@@ -71,7 +70,7 @@ final class InMemoryWorkers implements Workers {
             }
             case OVERLOADED ->
                 Future.succeededFuture(new OperationResponse(Rejected.because(OperationOutcome.Reason.OVERLOADED), 0));
-            case AWAY -> Future.failedFuture(new NeverSent("they are away"));
+            case AWAY -> Future.failedFuture(new WorkerClient.NeverSentException("they are away"));
         };
     }
 

@@ -3,9 +3,9 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.watch.SampleEventIds;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
-import io.trivet.watch.hub.SomeIds;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.Set;
@@ -132,7 +132,7 @@ class WatchEndpointTest {
 
     @Test
     void anIdOfAnotherClusterIsAReset() {
-        assertReset(SomeIds.ofOnePartition());
+        assertReset(SampleEventIds.ofOnePartition());
     }
 
     @Test

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.bus.MapCodec;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.MapDifference;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapDiff;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -64,7 +64,7 @@ final class ClusterMapTrackerTest {
 
     @Test
     void aDifferenceIsSeenByWhoeverHasTheVersionBefore() {
-        Buffer difference = MapCodec.encode(MapDifference.between(first, second));
+        Buffer difference = MapCodec.encode(ClusterMapDiff.between(first, second));
         maps.receivePublished(difference);
         assertEquals(Optional.empty(), maps.newest());
         maps.offer(first);

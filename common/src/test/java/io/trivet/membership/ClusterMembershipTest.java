@@ -3,7 +3,7 @@ package io.trivet.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

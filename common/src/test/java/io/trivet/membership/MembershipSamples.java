@@ -4,11 +4,6 @@ import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Heartbeat.Duties;
 import io.trivet.bus.Heartbeat.Role;
 import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
@@ -17,6 +12,10 @@ import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,16 +44,17 @@ public final class MembershipSamples {
 
     public static ClusterMap map(UUID cluster, int partitions) {
         PartitionConfig all = PartitionConfig.of(0, WorkerSet.of(0, 1, 2));
-        List<Worker> workers =
+        List<WorkerInfo> workers =
                 IntStream.range(0, 3).mapToObj(MembershipSamples::worker).toList();
-        List<Assignment> assignments = IntStream.range(0, partitions)
-                .mapToObj(partition -> new Assignment(all, partition % 3))
+        List<ClusterMap.Assignment> assignments = IntStream.range(0, partitions)
+                .mapToObj(partition -> new ClusterMap.Assignment(all, partition % 3))
                 .toList();
-        return ClusterMap.first(cluster, 3, workers, assignments, all);
+        return ClusterMap.initial(cluster, 3, workers, assignments, all);
     }
 
-    public static Worker worker(int number) {
-        return new Worker(number, identity(number), "w" + number, 1, 0, Worker.State.ACTIVE, "http://w" + number, "z");
+    public static WorkerInfo worker(int number) {
+        return new WorkerInfo(
+                number, identity(number), "w" + number, 1, 0, WorkerInfo.State.ACTIVE, "http://w" + number, "z");
     }
 
     public static Heartbeat.Node node(Role role, String name, String session, OptionalInt number, int lanes) {

@@ -6,10 +6,10 @@ import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Heartbeat.Duties;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Situation;
+import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,7 +50,7 @@ final class WorkerAvailabilityTest {
                 0);
     }
 
-    private Situation situation() {
+    private ClusterHealth situation() {
         return attendance.clusterHealth(map);
     }
 
@@ -136,7 +136,8 @@ final class WorkerAvailabilityTest {
 
     @Test
     void whoWasReplacedUnderItsNameIsLostAtOnce() {
-        map = map.withWorker(new Worker(3, MembershipSamples.identity(9), "w2", 1, 0, Worker.State.ACTIVE, "", ""));
+        map = map.withWorker(
+                new WorkerInfo(3, MembershipSamples.identity(9), "w2", 1, 0, WorkerInfo.State.ACTIVE, "", ""));
         maps.offer(map);
         street.advance(7_000);
         assertEquals(workers(), situation().lost());
@@ -155,7 +156,7 @@ final class WorkerAvailabilityTest {
     @Test
     void whatLeadersSayIsSyncedIsKnown() {
         street.advance(1_000);
-        assertEquals(Map.of(3, 7), situation().synced());
+        assertEquals(Map.of(3, 7), situation().syncedEpochs());
     }
 
     @Test

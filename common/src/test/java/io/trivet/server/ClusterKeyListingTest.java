@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
-import io.trivet.gateway.Result;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
@@ -23,8 +23,8 @@ final class ClusterKeyListingTest {
     private final RpcClientFixture gate = new RpcClientFixture();
 
     private Future<KeyListing.Page> list() {
-        return list(submission ->
-                Future.succeededFuture(new Result.DidNotHappen(OperationId.NONE, Result.Reason.DEADLINE)));
+        return list(submission -> Future.succeededFuture(
+                new OperationResult.NotApplied(OperationId.NONE, OperationResult.Reason.DEADLINE)));
     }
 
     private Future<KeyListing.Page> list(Backend.Operations reads) {
@@ -85,7 +85,7 @@ final class ClusterKeyListingTest {
         gate.lanes.get(1).store("taken over", 1);
         Future<KeyListing.Page> page = list(read -> {
             gate.lanes.get(1).verified.add(gate.map.partitionOf(read.key().array()));
-            return Future.succeededFuture(new Result.Found(OperationId.NONE, 1, Optional.empty()));
+            return Future.succeededFuture(new OperationResult.Found(OperationId.NONE, 1, Optional.empty()));
         });
         gate.street.advance(LIMIT / 10);
         assertEquals(List.of("taken over"), keys(page));

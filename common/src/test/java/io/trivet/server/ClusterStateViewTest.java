@@ -6,9 +6,9 @@ import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Heartbeat.Role;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Stats;
@@ -88,8 +88,8 @@ final class ClusterStateViewTest {
         here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
         hear(one, 1, Map.of());
         ClusterMap map = MembershipSamples.map(4);
-        maps.offer(map.next()
-                .worker(map.worker(1).orElseThrow().withState(Worker.State.REMOVED))
+        maps.offer(map.nextVersion()
+                .worker(map.worker(1).orElseThrow().withState(WorkerInfo.State.REMOVED))
                 .build());
         assertEquals(NodeHealth.UP, health("w1"));
         street.advance(2_001);
@@ -102,8 +102,8 @@ final class ClusterStateViewTest {
         here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
         here.nodeList().heard(MembershipSamples.newWorker(one, 1, Optional.of(MembershipSamples.CLUSTER)));
         ClusterMap map = MembershipSamples.map(4);
-        maps.offer(map.next()
-                .worker(map.worker(1).orElseThrow().withState(Worker.State.REMOVED))
+        maps.offer(map.nextVersion()
+                .worker(map.worker(1).orElseThrow().withState(WorkerInfo.State.REMOVED))
                 .build());
         street.advance(2_001);
         assertEquals(List.of("c1", "w0", "w2"), names());

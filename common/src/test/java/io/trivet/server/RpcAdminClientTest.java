@@ -9,8 +9,7 @@ import io.trivet.bus.Response;
 import io.trivet.bus.Response.Ordered;
 import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.bus.Topics;
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.OrderRefused;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.InMemoryNetwork;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Orders given at worker w1, with controllers c1, which is active, and c2. */
 final class RpcAdminClientTest {
-    private static final Order ORDER = new Order.Drain(1);
+    private static final AdminCommand ORDER = new AdminCommand.Drain(1);
 
     private final InMemoryNetwork street = new InMemoryNetwork();
     private final InMemoryNode here = street.addNode("w1", 5_000);
@@ -31,7 +30,7 @@ final class RpcAdminClientTest {
             here.openEndpoint(Topics.DESK, (from, question) -> Future.failedFuture("asks only")),
             here.nodeList(),
             here.scheduler(),
-            () -> Future.failedFuture(new OrderRefused("It has to stay.")),
+            () -> Future.failedFuture(new AdminCommand.RefusedException("It has to stay.")),
             () -> false);
     private final List<String> asked = new ArrayList<>();
     private Future<Response> answer = Future.succeededFuture(new Ordered(Fate.DONE, 7, ""));
@@ -72,7 +71,7 @@ final class RpcAdminClientTest {
         answer = Future.succeededFuture(new Ordered(Fate.REFUSED, 0, "w1 is the last one."));
         assertEquals(
                 "w1 is the last one.",
-                assertInstanceOf(OrderRefused.class, failure()).getMessage());
+                assertInstanceOf(AdminCommand.RefusedException.class, failure()).getMessage());
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.trivet.server;
 
 import io.trivet.bus.Desk;
 import io.trivet.bus.Heartbeat;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership.LocalLanes;
 import io.trivet.membership.FailureDetectionSettings;
@@ -58,7 +58,7 @@ final class RpcClientFixture {
     /** Each primary leads its partitions. */
     void leadAll() {
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            lanes.get(map.assignment(partition).primary()).verified.add(partition);
+            lanes.get(map.assignment(partition).preferredLeader()).verified.add(partition);
         }
     }
 }

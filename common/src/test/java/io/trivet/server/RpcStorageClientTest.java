@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Question;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.MembershipSamples;

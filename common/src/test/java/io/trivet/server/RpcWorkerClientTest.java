@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trivet.bus.NoAnswer;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.gateway.NeverSent;
+import io.trivet.core.routing.WorkerClient;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.MembershipSamples;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class RpcWorkerClientTest {
                 0,
                 1,
                 OperationId.NONE);
-        return workers.perform(
+        return workers.send(
                 worker,
                 new OperationRequest(
                         0, read, false, false, gate.here.scheduler().nowMillis() + millisLeft, 1));
@@ -41,7 +41,8 @@ final class RpcWorkerClientTest {
 
     @Test
     void toWhomNobodyKnowsTheWayNothingWasSent() {
-        assertInstanceOf(NeverSent.class, perform(9, 1_000).cause());
+        assertInstanceOf(
+                WorkerClient.NeverSentException.class, perform(9, 1_000).cause());
     }
 
     @Test
@@ -49,12 +50,12 @@ final class RpcWorkerClientTest {
         gate.here.leave();
         Future<OperationResponse> performed = perform(1, 1_000);
         gate.street.advance(10);
-        assertInstanceOf(NeverSent.class, performed.cause());
+        assertInstanceOf(WorkerClient.NeverSentException.class, performed.cause());
     }
 
     @Test
     void anOperationWhoseTimeIsOverIsNotSent() {
-        assertInstanceOf(NeverSent.class, perform(1, 0).cause());
+        assertInstanceOf(WorkerClient.NeverSentException.class, perform(1, 0).cause());
     }
 
     @Test
@@ -75,7 +76,7 @@ final class RpcWorkerClientTest {
                         "desk", (from, question) -> Future.succeededFuture(new Response.Map(Optional.of(gate.map))));
         gate.street.advance(2_001);
         gate.here.nodeList().heard(MembershipSamples.worker(gate.workers.get(2), 2, 1, 9, Map.of()));
-        Future<ClusterMap> map = workers.newestMap();
+        Future<ClusterMap> map = workers.fetchNewestMap();
         gate.street.advance(10);
         assertEquals(gate.map, map.result());
     }

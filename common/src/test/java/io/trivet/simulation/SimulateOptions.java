@@ -1,10 +1,10 @@
 package io.trivet.simulation;
 
+import io.trivet.core.watch.WatchRules;
 import io.trivet.simulation.cluster.Simulation;
 import io.trivet.simulation.cluster.Simulation.Outcome;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
-import io.trivet.watch.WatchRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,11 +3,11 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.watch.WatchRules;
 import io.trivet.simulation.cluster.RunCounters;
 import io.trivet.simulation.cluster.Simulation;
 import io.trivet.simulation.mutant.WatchMutants;
 import io.trivet.simulation.mutant.WatchMutants.WatchMutant;
-import io.trivet.watch.WatchRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

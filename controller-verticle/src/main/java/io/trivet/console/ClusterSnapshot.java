@@ -1,9 +1,8 @@
 package io.trivet.console;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
@@ -29,16 +28,17 @@ record ClusterSnapshot(
         List<OptionalInt> leaders,
         List<Integer> preferredLeaders,
         Map<String, Integer> draining,
-        Progress progress,
+        RebalanceProgress progress,
         Optional<String> activeController) {
 
     static ClusterSnapshot of(ClusterInfo cluster, long now) {
-        List<Assignment> partitions = cluster.map().map(ClusterMap::partitions).orElse(List.of());
+        List<ClusterMap.Assignment> partitions =
+                cluster.map().map(ClusterMap::partitions).orElse(List.of());
         return new ClusterSnapshot(
                 now,
                 byName(cluster.nodes()),
                 IntStream.range(0, partitions.size()).mapToObj(cluster::leader).toList(),
-                partitions.stream().map(Assignment::primary).toList(),
+                partitions.stream().map(ClusterMap.Assignment::preferredLeader).toList(),
                 cluster.map().map(ClusterSnapshot::draining).orElse(Map.of()),
                 cluster.progress(),
                 cluster.activeController());
@@ -57,13 +57,14 @@ record ClusterSnapshot(
 
     private static Map<String, Integer> draining(ClusterMap map) {
         return map.workers().stream()
-                .filter(worker -> worker.state() == Worker.State.DRAINING)
-                .collect(Collectors.toMap(Worker::name, worker -> replicaCount(map, worker.number()), Integer::sum));
+                .filter(worker -> worker.state() == WorkerInfo.State.DRAINING)
+                .collect(
+                        Collectors.toMap(WorkerInfo::name, worker -> replicaCount(map, worker.number()), Integer::sum));
     }
 
     private static int replicaCount(ClusterMap map, int worker) {
         return (int) map.partitions().stream()
-                .filter(assignment -> assignment.config().members().contains(worker))
+                .filter(assignment -> assignment.config().replicas().contains(worker))
                 .count();
     }
 

@@ -1,9 +1,8 @@
 package io.trivet.console;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
@@ -28,7 +27,7 @@ final class ClusterStateJson {
     }
 
     JsonObject cluster() {
-        Progress progress = cluster.progress();
+        RebalanceProgress progress = cluster.progress();
         JsonObject json = new JsonObject()
                 .put("self", cluster.self().node().name())
                 .put("moving", progress.moving())
@@ -39,7 +38,7 @@ final class ClusterStateJson {
         cluster.map()
                 .ifPresent(map -> json.put("id", map.clusterId().toString())
                         .put("map_version", map.version())
-                        .put("replicas", map.replicas()));
+                        .put("replicas", map.replicationFactor()));
         return json;
     }
 
@@ -79,11 +78,11 @@ final class ClusterStateJson {
         return node.stats().database().equals(Stats.LEAVING) ? "ending" : "serving";
     }
 
-    private static String plan(Worker worker) {
+    private static String plan(WorkerInfo worker) {
         return worker.state().name().toLowerCase(Locale.ROOT);
     }
 
-    private Optional<Worker> workerInMap(Node node) {
+    private Optional<WorkerInfo> workerInMap(Node node) {
         return cluster.map().stream()
                 .flatMap(map -> map.workers().stream())
                 .filter(worker -> isSameWorker(node, worker))
@@ -91,10 +90,10 @@ final class ClusterStateJson {
     }
 
     /** A worker that starts again tells its number only once it serves; until then the map knows it by its name. */
-    private static boolean isSameWorker(Node node, Worker worker) {
+    private static boolean isSameWorker(Node node, WorkerInfo worker) {
         return node.number().isPresent()
                 ? node.number().getAsInt() == worker.number()
-                : node.name().equals(worker.name()) && worker.state() != Worker.State.REMOVED;
+                : node.name().equals(worker.name()) && worker.state() != WorkerInfo.State.REMOVED;
     }
 
     /** For each partition who leads it, who should, who has it, and who is to have it if that is another matter. */
@@ -108,14 +107,14 @@ final class ClusterStateJson {
         return json;
     }
 
-    private JsonArray partition(int partition, Assignment assignment) {
+    private JsonArray partition(int partition, ClusterMap.Assignment assignment) {
         JsonArray json = new JsonArray()
                 .add(cluster.leader(partition).orElse(NO_LEADER))
-                .add(assignment.primary())
+                .add(assignment.preferredLeader())
                 .add(new JsonArray(assignment.config().voters().stream().boxed().toList()));
         return assignment.config().isJoint()
                 ? json.add(new JsonArray(
-                        assignment.config().next().stream().boxed().toList()))
+                        assignment.config().nextVoters().stream().boxed().toList()))
                 : json;
     }
 }

@@ -1,8 +1,8 @@
 package io.trivet.console;
 
 import io.trivet.core.Scheduler;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings.Access;
 import io.trivet.http.server.AccessGuard;
@@ -74,7 +74,7 @@ public final class Console {
         audience.publishState("timeline", chronicle.toJson().encode());
     }
 
-    private void passed(Submission submission, Result result) {
+    private void passed(ClientOperation submission, OperationResult result) {
         cluster.map()
                 .ifPresent(map -> traffic.add(
                         cluster.self().node().name(),

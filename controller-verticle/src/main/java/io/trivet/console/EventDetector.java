@@ -1,6 +1,6 @@
 package io.trivet.console;
 
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Role;
@@ -78,7 +78,7 @@ final class EventDetector {
                                 + before.activeController().get() + " did before."));
     }
 
-    private void progress(Progress earlier, Progress later) {
+    private void progress(RebalanceProgress earlier, RebalanceProgress later) {
         if (earlier.unavailable() == 0 && later.unavailable() > 0) {
             say(
                     ClusterEvent.Kind.HARM,
@@ -97,12 +97,13 @@ final class EventDetector {
         } else if (earlier.underReplicated() > 0 && later.underReplicated() == 0) {
             say(ClusterEvent.Kind.WELL, "", "Every partition has all its copies again.");
         }
-        if (earlier.left() == 0 && later.left() > 0 && later.underReplicated() == 0) {
+        if (earlier.remaining() == 0 && later.remaining() > 0 && later.underReplicated() == 0) {
             say(
                     ClusterEvent.Kind.NEWS,
                     "",
-                    partitions(later.left()) + (later.left() == 1 ? " is" : " are") + " being moved to other workers.");
-        } else if (earlier.left() > 0 && later.left() == 0 && earlier.underReplicated() == 0) {
+                    partitions(later.remaining()) + (later.remaining() == 1 ? " is" : " are")
+                            + " being moved to other workers.");
+        } else if (earlier.remaining() > 0 && later.remaining() == 0 && earlier.underReplicated() == 0) {
             say(ClusterEvent.Kind.WELL, "", "Every partition is where it belongs.");
         }
     }

@@ -122,7 +122,7 @@ public final class EventLog {
                     .filter(primary -> primary == number)
                     .count();
             long leads = glance.ledBy(number).size();
-            if (preferred > 0 && leads >= preferred && glance.progress().left() == 0) {
+            if (preferred > 0 && leads >= preferred && glance.progress().remaining() == 0) {
                 awaitingLeadership.remove(name);
                 add(ClusterEvent.Kind.WELL, name, name + " leads its " + leads + " partitions again.");
             }

@@ -1,10 +1,9 @@
 package io.trivet.console;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.http.service.ClusterLookup;
@@ -38,14 +37,14 @@ public final class KeyReplicasEndpoint {
     public Future<JsonObject> describe(Bytes key) {
         ClusterMap map = KnownMap.of(cluster);
         int partition = map.partitionOf(key.array());
-        Assignment assignment = map.assignment(partition);
-        List<Future<Replica>> replicas = assignment.config().members().stream()
+        ClusterMap.Assignment assignment = map.assignment(partition);
+        List<Future<Replica>> replicas = assignment.config().replicas().stream()
                 .mapToObj(worker -> ask(worker, key))
                 .toList();
         return Future.all(replicas)
                 .map(all -> json(
                         key, partition, replicas.stream().map(Future::result).toList()))
-                .map(json -> json.put("primary", names.nameOf(assignment.primary())))
+                .map(json -> json.put("primary", names.nameOf(assignment.preferredLeader())))
                 .onSuccess(json ->
                         cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader))));
     }

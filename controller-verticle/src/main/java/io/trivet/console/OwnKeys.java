@@ -1,7 +1,6 @@
 package io.trivet.console;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,13 +16,13 @@ final class OwnKeys {
     /** @param self the controller, for another one has clients of its own */
     static List<String> of(String self, String client, ClusterMap map) {
         long primaries = map.partitions().stream()
-                .mapToInt(Assignment::primary)
+                .mapToInt(ClusterMap.Assignment::preferredLeader)
                 .distinct()
                 .count();
         Map<Integer, String> byPrimary = new LinkedHashMap<>();
         for (int i = 0; i < MOST_TRIES && byPrimary.size() < primaries; i++) {
             String key = PREFIX + "/" + self + "/" + client + "/" + i;
-            byPrimary.putIfAbsent(map.assignment(partition(key, map)).primary(), key);
+            byPrimary.putIfAbsent(map.assignment(partition(key, map)).preferredLeader(), key);
         }
         return List.copyOf(byPrimary.values());
     }

@@ -1,8 +1,8 @@
 package io.trivet.console;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.vertx.core.Vertx;

@@ -1,13 +1,13 @@
 package io.trivet.controller;
 
 import io.trivet.bus.Desk;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.Rules;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.node.cluster.Peer;
 import java.security.SecureRandom;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.trivet.controller;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.core.topology.BootstrapCheck.Verdict;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.node.cluster.Peer;
 import java.util.ArrayList;
 import java.util.Comparator;

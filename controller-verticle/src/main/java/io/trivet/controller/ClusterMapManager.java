@@ -6,20 +6,19 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response.Ordered;
 import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.bus.Topics;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.MapDifference;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.OrderRefused;
-import io.trivet.cluster.plan.Orders;
-import io.trivet.cluster.plan.Situation;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.planning.AdminCommandPlanner;
+import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.node.cluster.Peer;
 import io.trivet.server.AdminCommandHandler;
@@ -78,7 +77,7 @@ final class ClusterMapManager {
     }
 
     void start() {
-        maps.onNewer(map -> register.ifPresent(current -> current.reconfigure(map.electors())));
+        maps.onNewer(map -> register.ifPresent(current -> current.reconfigure(map.mapVoters())));
         tick();
     }
 
@@ -112,9 +111,9 @@ final class ClusterMapManager {
     private void tryToLead() {
         Optional<ClusterMap> known = maps.newest();
         if (known.isPresent()) {
-            prepare(known.get().electors(), Optional.empty());
+            prepare(known.get().mapVoters(), Optional.empty());
         } else {
-            founder.propose().ifPresent(first -> prepare(first.electors(), Optional.of(first)));
+            founder.propose().ifPresent(first -> prepare(first.mapVoters(), Optional.of(first)));
         }
     }
 
@@ -151,7 +150,7 @@ final class ClusterMapManager {
             logChange(before, map);
             maps.offer(map);
             // Who lacks the version before hears of this one by heartbeats, and asks for it.
-            before.map(known -> MapCodec.encode(MapDifference.between(known, map)))
+            before.map(known -> MapCodec.encode(ClusterMapDiff.between(known, map)))
                     .ifPresentOrElse(
                             difference -> transport.publish(Topics.MAPS, difference),
                             () -> transport.publish(Topics.MAPS, MapCodec.encode(map)));
@@ -197,9 +196,9 @@ final class ClusterMapManager {
     // ---------------------------------------------------------------- orders
 
     /** Never fails: what became of it is in the answer. */
-    Future<Ordered> execute(Order order) {
+    Future<Ordered> execute(AdminCommand order) {
         Optional<ClusterMap> known = maps.newest();
-        if (order instanceof Order.Recover recover
+        if (order instanceof AdminCommand.Recover recover
                 && known.filter(this::lacksVoterQuorum).isPresent()) {
             return recover(recover, known.get());
         }
@@ -207,7 +206,7 @@ final class ClusterMapManager {
             return Future.succeededFuture(
                     AdminCommandHandler.notAccepted("This controller does not keep the map at the moment."));
         }
-        if (order instanceof Order.Rebalance) {
+        if (order instanceof AdminCommand.Rebalance) {
             upkeep.markDownWorkersLost();
         }
         return execute(register.orElseThrow(), new CommandAttempt(order), upkeep::clusterHealth);
@@ -215,19 +214,19 @@ final class ClusterMapManager {
 
     /** Whether its electors are too few to change it. */
     private boolean lacksVoterQuorum(ClusterMap map) {
-        return !Quorum.of(map.electors()).won(upkeep.clusterHealth(map).up());
+        return !Quorum.of(map.mapVoters()).isReachedBy(upkeep.clusterHealth(map).up());
     }
 
     /** No quorum of the electors is left: those that survive are asked by the config that they are to get. */
-    private Future<Ordered> recover(Order.Recover order, ClusterMap known) {
-        Situation situation = upkeep.clusterHealth(known);
+    private Future<Ordered> recover(AdminCommand.Recover order, ClusterMap known) {
+        ClusterHealth situation = upkeep.clusterHealth(known);
         CommandAttempt dryRun = new CommandAttempt(order);
         ClusterMap proposal = dryRun.applyTo(known, situation).orElse(known);
         if (dryRun.isRefused()) {
             return Future.succeededFuture(dryRun.result(known));
         }
         List<Peer> starting = discovery.workersInMapExcept(
-                situation.up().union(known.removed()).union(order.lost()), known);
+                situation.up().union(known.removedWorkers()).union(order.lost()), known);
         if (!starting.isEmpty()) {
             announceLostWorkers(starting, order, known);
             return Future.succeededFuture(
@@ -242,7 +241,7 @@ final class ClusterMapManager {
         }
         LOG.warn("recovers the map by order: {} of its electors are given up", order.lost());
         register.ifPresent(current -> current.resign("the electors are recovered by order"));
-        ReplicatedClusterMap attempt = lead(proposal.electors(), Optional.of(proposal));
+        ReplicatedClusterMap attempt = lead(proposal.mapVoters(), Optional.of(proposal));
         // By the same situation, or other electors might come out of it than those who are asked.
         return attempt.elected()
                 .compose(led -> execute(attempt, new CommandAttempt(order), map -> situation))
@@ -253,7 +252,7 @@ final class ClusterMapManager {
      * Before they serve they wait for the word of others, which those that are lost will never give. Who is named is
      * known to be down, or the order would have been refused.
      */
-    private void announceLostWorkers(List<Peer> starting, Order.Recover order, ClusterMap known) {
+    private void announceLostWorkers(List<Peer> starting, AdminCommand.Recover order, ClusterMap known) {
         List<UUID> lost = order.lost().stream()
                 .mapToObj(worker -> known.worker(worker).orElseThrow().identity())
                 .toList();
@@ -271,7 +270,7 @@ final class ClusterMapManager {
     }
 
     private Future<Ordered> execute(
-            ReplicatedClusterMap mapRegister, CommandAttempt order, Function<ClusterMap, Situation> situation) {
+            ReplicatedClusterMap mapRegister, CommandAttempt order, Function<ClusterMap, ClusterHealth> situation) {
         return change(mapRegister, known -> newest(known).flatMap(map -> order.applyTo(map, situation.apply(map))))
                 .map(chosen -> chosen.map(order::result)
                         .orElseGet(() -> AdminCommandHandler.notAccepted("There is no map of the cluster yet.")))
@@ -280,19 +279,20 @@ final class ClusterMapManager {
 
     /** One order on its way into the map: it is judged by the map that it will change, and remembers the verdict. */
     static final class CommandAttempt {
-        private final Order order;
-        private Optional<OrderRefused> refusal = Optional.empty();
+        private final AdminCommand order;
+        private Optional<AdminCommand.RefusedException> refusal = Optional.empty();
 
-        CommandAttempt(Order order) {
+        CommandAttempt(AdminCommand order) {
             this.order = order;
         }
 
         /** The map with it; nothing when it has no effect or was refused. */
-        Optional<ClusterMap> applyTo(ClusterMap map, Situation situation) {
+        Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth situation) {
             try {
                 refusal = Optional.empty();
-                return Optional.of(Orders.carryOut(order, map, situation)).filter(next -> next != map);
-            } catch (OrderRefused refused) {
+                return Optional.of(AdminCommandPlanner.apply(order, map, situation))
+                        .filter(next -> next != map);
+            } catch (AdminCommand.RefusedException refused) {
                 refusal = Optional.of(refused);
                 return Optional.empty();
             }

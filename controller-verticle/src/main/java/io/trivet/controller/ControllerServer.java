@@ -5,11 +5,11 @@ import io.trivet.bus.Heartbeat.Duties;
 import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.bus.Response.Ordered;
 import io.trivet.bus.Standing;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.plan.Order;
 import io.trivet.console.Console;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.server.GatewayServer;
@@ -77,7 +77,7 @@ final class ControllerServer implements LineageSource {
         return leave().eventually(server::close).eventually(membership::leave);
     }
 
-    private Future<Ordered> execute(Order order) {
+    private Future<Ordered> execute(AdminCommand order) {
         return keeper.execute(order);
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.controller;
 
-import io.trivet.cluster.plan.PlanSettings;
 import io.trivet.console.ConsoleSettings;
+import io.trivet.core.planning.Planner;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** What a controller has to know besides what every process has. Most of it counts only when a cluster is founded. */
 record ControllerSettings(
-        ServerSettings server, ClusterBootstrap.Settings bootstrap, PlanSettings plan, ConsoleSettings console) {
+        ServerSettings server, ClusterBootstrap.Settings bootstrap, Planner.Settings plan, ConsoleSettings console) {
     private static final Setting<List<String>> MAP_VOTERS = Setting.required(
             "MAP_VOTERS",
             SettingType.listOf(SettingType.NAME),
@@ -95,7 +95,7 @@ record ControllerSettings(
                         configuration.get(MAP_VOTERS),
                         configuration.get(BOOTSTRAP_WORKERS),
                         configuration.get(BOOTSTRAP_TIMEOUT).toMillis()),
-                new PlanSettings(configuration.get(REPLICAS), configuration.get(MAX_PARTITION_MOVES)),
+                new Planner.Settings(configuration.get(REPLICAS), configuration.get(MAX_PARTITION_MOVES)),
                 ConsoleSettings.read(configuration));
     }
 }

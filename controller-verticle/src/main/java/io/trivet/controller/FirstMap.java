@@ -1,13 +1,11 @@
 package io.trivet.controller;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.Candidate;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Placement;
-import io.trivet.cluster.Replicas;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.planning.Placement;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.PartitionPlacement;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -28,35 +26,36 @@ final class FirstMap {
             List<WorkerDiscovery.DiscoveredWorker> others) {
         List<WorkerDiscovery.DiscoveredWorker> all = new ArrayList<>(electors);
         all.addAll(others);
-        List<Worker> workers = IntStream.range(0, all.size())
+        List<WorkerInfo> workers = IntStream.range(0, all.size())
                 .mapToObj(number -> worker(number, all.get(number)))
                 .toList();
-        List<Candidate> candidates = workers.stream()
-                .map(worker -> new Candidate(worker.number(), worker.zone()))
+        List<Placement.Candidate> candidates = workers.stream()
+                .map(worker -> new Placement.Candidate(worker.number(), worker.zone()))
                 .toList();
-        List<Assignment> partitions = Placement.first(founding.partitions(), candidates, founding.replicas()).stream()
-                .map(FirstMap::assignment)
-                .toList();
-        return ClusterMap.first(cluster, founding.replicas(), workers, partitions, electors(electors.size()));
+        List<ClusterMap.Assignment> partitions =
+                Placement.initial(founding.partitions(), candidates, founding.replicas()).stream()
+                        .map(FirstMap::assignment)
+                        .toList();
+        return ClusterMap.initial(cluster, founding.replicas(), workers, partitions, electors(electors.size()));
     }
 
     static PartitionConfig electors(int count) {
         return PartitionConfig.of(0, WorkerSet.of(IntStream.range(0, count).toArray()));
     }
 
-    static Worker worker(int number, WorkerDiscovery.DiscoveredWorker newcomer) {
-        return new Worker(
+    static WorkerInfo worker(int number, WorkerDiscovery.DiscoveredWorker newcomer) {
+        return new WorkerInfo(
                 number,
                 newcomer.identity(),
                 newcomer.name(),
                 newcomer.incarnation(),
                 newcomer.beat(),
-                Worker.State.ACTIVE,
+                WorkerInfo.State.ACTIVE,
                 newcomer.address(),
                 newcomer.zone());
     }
 
-    private static Assignment assignment(Replicas replicas) {
-        return new Assignment(PartitionConfig.of(0, replicas.workers()), replicas.primary());
+    private static ClusterMap.Assignment assignment(PartitionPlacement replicas) {
+        return new ClusterMap.Assignment(PartitionConfig.of(0, replicas.workers()), replicas.preferredLeader());
     }
 }

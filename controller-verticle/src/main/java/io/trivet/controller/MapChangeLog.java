@@ -1,8 +1,8 @@
 package io.trivet.controller;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +15,11 @@ final class MapChangeLog {
 
     private MapChangeLog(ClusterMap before, ClusterMap after) {
         after.workers().forEach(worker -> compareWorker(before.worker(worker.number()), worker));
-        if (before.replicas() != after.replicas()) {
-            changes.add("each partition is to be on " + after.replicas() + " workers");
+        if (before.replicationFactor() != after.replicationFactor()) {
+            changes.add("each partition is to be on " + after.replicationFactor() + " workers");
         }
-        if (!before.electors().equals(after.electors())) {
-            changes.add("the map's own electors are " + after.electors());
+        if (!before.mapVoters().equals(after.mapVoters())) {
+            changes.add("the map's own electors are " + after.mapVoters());
         }
         comparePartitions(before, after);
     }
@@ -29,7 +29,7 @@ final class MapChangeLog {
         return changes.isEmpty() ? "nothing that shows" : String.join(", ", changes);
     }
 
-    private void compareWorker(Optional<Worker> before, Worker after) {
+    private void compareWorker(Optional<WorkerInfo> before, WorkerInfo after) {
         if (before.isEmpty()) {
             changes.add(after.name() + " is worker " + after.number());
         } else if (before.get().state() != after.state()) {
@@ -48,10 +48,10 @@ final class MapChangeLog {
         TreeMap<String, Integer> counts = new TreeMap<>();
         for (int partition = 0; partition < after.partitions().size(); partition++) {
             boolean sameConfig = before.config(partition).equals(after.config(partition));
-            int former = before.assignment(partition).primary();
+            int former = before.assignment(partition).preferredLeader();
             if (!sameConfig) {
                 counts.merge(describeMove(before.config(partition), after.config(partition)), 1, Integer::sum);
-            } else if (former != after.assignment(partition).primary()) {
+            } else if (former != after.assignment(partition).preferredLeader()) {
                 counts.merge("get another primary", 1, Integer::sum);
             }
         }
@@ -66,12 +66,12 @@ final class MapChangeLog {
         if (after.isJoint()) {
             return before.isJoint() ? "go elsewhere instead" : "begin to move";
         }
-        if (after.voters().equals(before.next())) {
+        if (after.voters().equals(before.nextVoters())) {
             return "have moved";
         }
         if (after.voters().equals(before.voters())) {
             return "stay where they were";
         }
-        return before.members().intersects(after.voters()) ? "go on with their survivors" : "begin anew, empty";
+        return before.replicas().intersects(after.voters()) ? "go on with their survivors" : "begin anew, empty";
     }
 }

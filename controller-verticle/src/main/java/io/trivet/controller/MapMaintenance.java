@@ -1,14 +1,13 @@
 package io.trivet.controller;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.MapChange;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.Orders;
-import io.trivet.cluster.plan.PlanSettings;
-import io.trivet.cluster.plan.Planner;
-import io.trivet.cluster.plan.Situation;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.planning.AdminCommandPlanner;
+import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.planning.Planner;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapBuilder;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.WorkerAvailability;
 import io.trivet.node.cluster.Peer;
 import java.util.HashSet;
@@ -38,14 +37,14 @@ final class MapMaintenance {
     private int votersSyncedEpoch = -1;
     private Optional<Idle> idle = Optional.empty();
 
-    MapMaintenance(WorkerDiscovery discovery, WorkerAvailability attendance, PlanSettings settings) {
+    MapMaintenance(WorkerDiscovery discovery, WorkerAvailability attendance, Planner.Settings settings) {
         this.discovery = discovery;
         this.attendance = attendance;
         this.planner = new Planner(settings);
     }
 
     /** Where there was nothing to do there is nothing, until the map or the situation is another. */
-    private record Idle(long version, Situation clusterHealth) {}
+    private record Idle(long version, ClusterHealth clusterHealth) {}
 
     /** Every elector to come has the map, in this epoch. */
     void mapVotersSynced(int epoch) {
@@ -57,35 +56,35 @@ final class MapMaintenance {
         attendance.markDownWorkersLost();
     }
 
-    Situation clusterHealth(ClusterMap map) {
-        Situation reported = attendance.clusterHealth(map);
-        Map<Integer, Integer> synced = new TreeMap<>(reported.synced());
+    ClusterHealth clusterHealth(ClusterMap map) {
+        ClusterHealth reported = attendance.clusterHealth(map);
+        Map<Integer, Integer> synced = new TreeMap<>(reported.syncedEpochs());
         synced.put(ClusterMap.MAP_PARTITION, votersSyncedEpoch);
-        return new Situation(reported.up(), reported.down(), reported.lost(), synced);
+        return new ClusterHealth(reported.up(), reported.down(), reported.lost(), synced);
     }
 
     /** The next map, if anything is to be changed now. */
     Optional<ClusterMap> next(ClusterMap map) {
-        Situation situation = clusterHealth(map);
+        ClusterHealth situation = clusterHealth(map);
         return addNewWorkers(map)
                 .or(() -> updateRestartedWorkers(map))
                 .or(() -> removeReplacedWorkers(map, situation))
                 .or(() -> plan(map, situation));
     }
 
-    private Optional<ClusterMap> plan(ClusterMap map, Situation situation) {
+    private Optional<ClusterMap> plan(ClusterMap map, ClusterHealth situation) {
         Idle now = new Idle(map.version(), situation);
         if (idle.equals(Optional.of(now))) {
             return Optional.empty();
         }
-        Optional<ClusterMap> next = continueRecovery(map, situation).or(() -> planner.next(map, situation));
+        Optional<ClusterMap> next = continueRecovery(map, situation).or(() -> planner.nextMap(map, situation));
         idle = next.isPresent() ? Optional.empty() : Optional.of(now);
         return next;
     }
 
     /** An order to recover waits for survivors that are silent, and is carried out for them when they are heard. */
-    private static Optional<ClusterMap> continueRecovery(ClusterMap map, Situation situation) {
-        ClusterMap next = Orders.carryOut(new Order.Recover(WorkerSet.empty()), map, situation);
+    private static Optional<ClusterMap> continueRecovery(ClusterMap map, ClusterHealth situation) {
+        ClusterMap next = AdminCommandPlanner.apply(new AdminCommand.Recover(WorkerSet.empty()), map, situation);
         return next == map ? Optional.empty() : Optional.of(next);
     }
 
@@ -100,8 +99,8 @@ final class MapMaintenance {
                         .isEmpty())
                 .map(WorkerDiscovery::describe)
                 .toList();
-        MapChange change = map.next();
-        int number = map.nextNumber();
+        ClusterMapBuilder change = map.nextVersion();
+        int number = map.nextWorkerNumber();
         Set<UUID> known = new HashSet<>();
         map.workers().forEach(worker -> known.add(worker.identity()));
         Set<String> names = namesInUse(map);
@@ -119,25 +118,25 @@ final class MapMaintenance {
                 }
             }
         }
-        return number > map.nextNumber() ? Optional.of(change.build()) : Optional.empty();
+        return number > map.nextWorkerNumber() ? Optional.of(change.build()) : Optional.empty();
     }
 
     /** Who has the name of one that is gone takes its place; of one that is there he would drive it out. */
     private Set<String> namesInUse(ClusterMap map) {
-        return discovery.workersInMapExcept(map.removed(), map).stream()
+        return discovery.workersInMapExcept(map.removedWorkers(), map).stream()
                 .map(Peer::name)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** A worker that was started anew, perhaps elsewhere. Of a beat alone no map is made: it changes all the time. */
     private Optional<ClusterMap> updateRestartedWorkers(ClusterMap map) {
-        MapChange change = map.next();
+        ClusterMapBuilder change = map.nextVersion();
         boolean changed = false;
         for (WorkerDiscovery.DiscoveredWorker reported : discovery.servingWorkers()) {
-            Optional<Worker> known = map.worker(reported.identity()).filter(worker -> differs(worker, reported));
+            Optional<WorkerInfo> known = map.worker(reported.identity()).filter(worker -> differs(worker, reported));
             if (known.isPresent()) {
-                Worker seen = known.get().seen(reported.incarnation(), reported.beat());
-                change.worker(new Worker(
+                WorkerInfo seen = known.get().withLineage(reported.incarnation(), reported.beat());
+                change.worker(new WorkerInfo(
                         seen.number(),
                         seen.identity(),
                         reported.name(),
@@ -152,7 +151,7 @@ final class MapMaintenance {
         return changed ? Optional.of(change.build()) : Optional.empty();
     }
 
-    private static boolean differs(Worker known, WorkerDiscovery.DiscoveredWorker reported) {
+    private static boolean differs(WorkerInfo known, WorkerDiscovery.DiscoveredWorker reported) {
         return reported.incarnation() > known.incarnation()
                 || reported.incarnation() == known.incarnation()
                         && !(reported.name().equals(known.name())
@@ -161,21 +160,21 @@ final class MapMaintenance {
     }
 
     /** Whose disk was lost has come back as another worker of its name: what remains of the former is a number. */
-    private Optional<ClusterMap> removeReplacedWorkers(ClusterMap map, Situation situation) {
-        List<Worker> replaced = map.workers().stream()
-                .filter(worker -> worker.state() != Worker.State.REMOVED
+    private Optional<ClusterMap> removeReplacedWorkers(ClusterMap map, ClusterHealth situation) {
+        List<WorkerInfo> replaced = map.workers().stream()
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED
                         && situation.lost().contains(worker.number()))
                 .filter(worker -> isReplaced(worker, map) && map.holdsNothing(worker.number()))
                 .toList();
         if (replaced.isEmpty()) {
             return Optional.empty();
         }
-        MapChange change = map.next();
-        replaced.forEach(worker -> change.worker(worker.withState(Worker.State.REMOVED)));
+        ClusterMapBuilder change = map.nextVersion();
+        replaced.forEach(worker -> change.worker(worker.withState(WorkerInfo.State.REMOVED)));
         return Optional.of(change.build());
     }
 
-    private static boolean isReplaced(Worker worker, ClusterMap map) {
+    private static boolean isReplaced(WorkerInfo worker, ClusterMap map) {
         return map.workers().stream()
                 .anyMatch(other ->
                         other.number() > worker.number() && other.name().equals(worker.name()));

@@ -3,11 +3,11 @@ package io.trivet.controller;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
 import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ClusterMapTracker;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class MapVoterClient implements ReplicaClient {
         return maps.newest()
                 .or(() -> proposed)
                 .flatMap(map -> map.worker(worker))
-                .map(Worker::identity)
+                .map(WorkerInfo::identity)
                 .flatMap(discovery::worker)
                 .filter(peer -> maps.newest().isEmpty()
                         || peer.heartbeat().node().number().isPresent())

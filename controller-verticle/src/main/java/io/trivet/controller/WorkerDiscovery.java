@@ -2,10 +2,10 @@ package io.trivet.controller;
 
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Topics;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.BootstrapCheck;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ActiveController;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;

@@ -2,8 +2,8 @@ package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
@@ -31,8 +31,8 @@ final class ClusterStateJsonTest {
         }
 
         @Override
-        public Progress progress() {
-            return Progress.DONE;
+        public RebalanceProgress progress() {
+            return RebalanceProgress.DONE;
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
@@ -40,7 +40,7 @@ final class EventLogTest {
         nodes.put(name, new NodeStatus(new Node(name, number, "", "", ""), Role.WORKER, health, silence, vitals));
     }
 
-    private void look(Progress progress, int... leaders) {
+    private void look(RebalanceProgress progress, int... leaders) {
         now += 250;
         chronicle.update(new ClusterSnapshot(
                 now,
@@ -55,7 +55,7 @@ final class EventLogTest {
     }
 
     private void look(int... leaders) {
-        look(Progress.DONE, leaders);
+        look(RebalanceProgress.DONE, leaders);
     }
 
     private List<String> told() {
@@ -92,7 +92,7 @@ final class EventLogTest {
     void saysHowFarItIsWhenNobodyTakesOver() {
         look(1, 1, 2, 2);
         worker(2, NodeHealth.DOWN, 9_000, Stats.OK);
-        look(new Progress(0, 0, 0, 1), 1, 1, 1, 0);
+        look(new RebalanceProgress(0, 0, 0, 1), 1, 1, 1, 0);
         assertEquals("w2 stopped answering; 1 of its 2 partitions have been taken over so far.", told().get(2));
     }
 
@@ -157,8 +157,8 @@ final class EventLogTest {
     @Test
     void tellsOfCopiesThatAreMadeAnew() {
         look(1, 1, 2, 2);
-        look(new Progress(0, 2, 2, 0), 1, 1, 2, 2);
-        look(new Progress(1, 0, 1, 0), 1, 1, 2, 2);
+        look(new RebalanceProgress(0, 2, 2, 0), 1, 1, 2, 2);
+        look(new RebalanceProgress(1, 0, 1, 0), 1, 1, 2, 2);
         look(1, 1, 2, 2);
         assertEquals(
                 List.of(

@@ -2,7 +2,7 @@ package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.MembershipSamples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ final class ProbeClientsTest {
     void hasOneKeyOfEachWorkerThatShouldLead() {
         ClusterMap map = MembershipSamples.map(128);
         List<Integer> primaries = OwnKeys.of("c1", "w1", map).stream()
-                .map(key -> map.assignment(OwnKeys.partition(key, map)).primary())
+                .map(key -> map.assignment(OwnKeys.partition(key, map)).preferredLeader())
                 .sorted()
                 .toList();
         assertEquals(List.of(0, 1, 2), primaries);

@@ -3,8 +3,8 @@ package io.trivet.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.MembershipSamples;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class ClusterBootstrapTest {
     }
 
     private static List<String> names(Optional<ClusterMap> map) {
-        return map.orElseThrow().workers().stream().map(Worker::name).toList();
+        return map.orElseThrow().workers().stream().map(WorkerInfo::name).toList();
     }
 
     private void waits(ClusterBootstrap founder, String sentence) {

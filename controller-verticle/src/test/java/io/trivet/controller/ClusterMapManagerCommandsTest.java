@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.Response.Ordered;
 import io.trivet.bus.Response.Ordered.Fate;
-import io.trivet.cluster.Worker.State;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
 import io.trivet.controller.ControllerFixture.TestController;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.WorkerInfo.State;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.MembershipSamples;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -27,7 +27,7 @@ final class ClusterMapManagerCommandsTest {
         town.advance(3_000);
     }
 
-    private Ordered give(TestController to, Order order) {
+    private Ordered give(TestController to, AdminCommand order) {
         Promise<Ordered> ordered = Promise.promise();
         to.at.scheduler().deliver(() -> to.keeper.execute(order).onComplete(ordered));
         town.advance(15_000);
@@ -46,26 +46,26 @@ final class ClusterMapManagerCommandsTest {
     @Test
     void whatIsOrderedIsInTheMapThatIsNamed() {
         long before = only.map().version();
-        Ordered ordered = give(only, new Order.Drain(3));
+        Ordered ordered = give(only, new AdminCommand.Drain(3));
         assertEquals(Fate.DONE, ordered.fate());
         assertTrue(ordered.version() > before);
         assertEquals(State.DRAINING, state(3));
-        assertEquals(Fate.DONE, give(only, new Order.Undrain(3)).fate());
+        assertEquals(Fate.DONE, give(only, new AdminCommand.Undrain(3)).fate());
         assertEquals(State.ACTIVE, state(3));
     }
 
     @Test
     void givenTwiceItDoesNothingMore() {
-        Ordered once = give(only, new Order.Drain(3));
+        Ordered once = give(only, new AdminCommand.Drain(3));
         long version = only.map().version();
-        assertEquals(once.fate(), give(only, new Order.Drain(3)).fate());
+        assertEquals(once.fate(), give(only, new AdminCommand.Drain(3)).fate());
         assertEquals(version, only.map().version());
     }
 
     @Test
     void whatMustNotBeDoneIsRefusedWithASentence() {
-        assertEquals(Fate.DONE, give(only, new Order.Drain(3)).fate());
-        Ordered ordered = give(only, new Order.Drain(2));
+        assertEquals(Fate.DONE, give(only, new AdminCommand.Drain(3)).fate());
+        Ordered ordered = give(only, new AdminCommand.Drain(2));
         assertEquals(Fate.REFUSED, ordered.fate());
         assertTrue(ordered.why().contains("w3"), ordered.why());
         assertEquals(State.ACTIVE, state(2));
@@ -75,7 +75,7 @@ final class ClusterMapManagerCommandsTest {
     void aControllerThatDoesNotKeepTheMapTakesNothing() {
         TestController other = town.addController("c2");
         town.advance(2_000);
-        assertEquals(Fate.NOT_TAKEN, give(other, new Order.Drain(3)).fate());
+        assertEquals(Fate.NOT_TAKEN, give(other, new AdminCommand.Drain(3)).fate());
         assertEquals(State.ACTIVE, state(3));
     }
 
@@ -83,29 +83,29 @@ final class ClusterMapManagerCommandsTest {
     void anElectorThatIsLostIsReplaced() {
         freeze(1);
         town.advance(ControllerFixture.REPLACE_AFTER);
-        assertEquals(WorkerSet.of(0, 1, 2), only.map().electors().voters());
+        assertEquals(WorkerSet.of(0, 1, 2), only.map().mapVoters().voters());
         town.advance(20_000);
-        assertEquals(WorkerSet.of(0, 2, 3), only.map().electors().voters());
-        assertFalse(only.map().electors().isJoint());
+        assertEquals(WorkerSet.of(0, 2, 3), only.map().mapVoters().voters());
+        assertFalse(only.map().mapVoters().isJoint());
     }
 
     @Test
     void anOperatorNeedNotWaitForThat() {
         freeze(1);
         town.advance(7_000);
-        assertEquals(Fate.DONE, give(only, new Order.Rebalance()).fate());
-        assertEquals(WorkerSet.of(0, 2, 3), only.map().electors().voters());
+        assertEquals(Fate.DONE, give(only, new AdminCommand.Rebalance()).fate());
+        assertEquals(WorkerSet.of(0, 2, 3), only.map().mapVoters().voters());
     }
 
     @Test
     void anElectorThatIsDrainedIsReplacedAndAnotherControllerGoesOnFromThere() {
-        assertEquals(Fate.DONE, give(only, new Order.Drain(0)).fate());
-        assertEquals(WorkerSet.of(1, 2, 3), only.map().electors().voters());
+        assertEquals(Fate.DONE, give(only, new AdminCommand.Drain(0)).fate());
+        assertEquals(WorkerSet.of(1, 2, 3), only.map().mapVoters().voters());
         TestController other = town.addController("c2");
         town.advance(2_000);
         only.at.freeze(FOR_GOOD);
         town.advance(5_000);
-        assertEquals(Fate.DONE, give(other, new Order.Undrain(0)).fate());
+        assertEquals(Fate.DONE, give(other, new AdminCommand.Undrain(0)).fate());
         assertEquals(State.ACTIVE, other.map().worker(0).orElseThrow().state());
     }
 
@@ -117,11 +117,12 @@ final class ClusterMapManagerCommandsTest {
         town.advance(30_000);
         assertEquals(before, only.map().version(), "nobody can change it");
         assertEquals(
-                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
-        assertFalse(only.map().electors().members().intersects(WorkerSet.of(0, 1)));
+                Fate.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+        assertFalse(only.map().mapVoters().replicas().intersects(WorkerSet.of(0, 1)));
         assertEquals(State.REMOVED, state(0));
-        assertTrue(only.map().recoveredIn() > before, "and the map says so");
-        assertEquals(Fate.DONE, give(only, new Order.Rebalance()).fate());
+        assertTrue(only.map().recoveredInVersion() > before, "and the map says so");
+        assertEquals(Fate.DONE, give(only, new AdminCommand.Rebalance()).fate());
     }
 
     @Test
@@ -133,9 +134,10 @@ final class ClusterMapManagerCommandsTest {
         freeze(2);
         town.advance(10_000);
         assertEquals(
-                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1, 2))).fate());
-        assertEquals(WorkerSet.of(3, 4, 5), only.map().electors().voters());
-        assertEquals(Fate.DONE, give(only, new Order.Drain(3)).fate());
+                Fate.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 2))).fate());
+        assertEquals(WorkerSet.of(3, 4, 5), only.map().mapVoters().voters());
+        assertEquals(Fate.DONE, give(only, new AdminCommand.Drain(3)).fate());
         assertEquals(State.DRAINING, state(3));
     }
 
@@ -146,14 +148,15 @@ final class ClusterMapManagerCommandsTest {
         freeze(1);
         town.workers.get(2).at.freeze(40_000);
         town.advance(10_000);
-        Ordered ordered = give(only, new Order.Recover(WorkerSet.of(0, 1)));
+        Ordered ordered = give(only, new AdminCommand.Recover(WorkerSet.of(0, 1)));
         assertEquals(Fate.NOT_TAKEN, ordered.fate());
         assertTrue(ordered.why().contains("start the others"), ordered.why());
         assertEquals(before, only.map().version());
         town.advance(20_000);
         assertEquals(
-                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
-        assertTrue(only.map().electors().isMember(2));
+                Fate.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+        assertTrue(only.map().mapVoters().isReplica(2));
     }
 
     @Test
@@ -164,11 +167,12 @@ final class ClusterMapManagerCommandsTest {
         town.advance(10_000);
         assertEquals(
                 Fate.NOT_TAKEN,
-                give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
         assertEquals(List.of(MembershipSamples.identity(1), MembershipSamples.identity(2)), restarted.excused);
         assertEquals(
-                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
-        assertTrue(only.map().electors().isMember(2));
+                Fate.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+        assertTrue(only.map().mapVoters().isReplica(2));
     }
 
     @Test
@@ -177,7 +181,8 @@ final class ClusterMapManagerCommandsTest {
         town.workers.get(1).losesItsDatabase();
         town.advance(10_000);
         assertEquals(
-                Fate.DONE, give(only, new Order.Recover(WorkerSet.of(0, 1))).fate());
+                Fate.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
     }
 
     @Test
@@ -188,7 +193,7 @@ final class ClusterMapManagerCommandsTest {
         town.advance(10_000);
         assertEquals(
                 Fate.REFUSED,
-                give(only, new Order.Recover(WorkerSet.of(0, 1, 3))).fate());
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 3))).fate());
         assertEquals(List.of(), restarted.excused);
     }
 
@@ -197,9 +202,9 @@ final class ClusterMapManagerCommandsTest {
         freeze(0);
         freeze(1);
         town.advance(10_000);
-        Ordered ordered = give(only, new Order.Recover(WorkerSet.of(0, 1, 2)));
+        Ordered ordered = give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 2)));
         assertEquals(Fate.REFUSED, ordered.fate());
         assertTrue(ordered.why().contains("w3"), ordered.why());
-        assertEquals(0, only.map().recoveredIn());
+        assertEquals(0, only.map().recoveredInVersion());
     }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
 import io.trivet.controller.ControllerFixture.TestController;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ final class ClusterMapManagerTest {
     }
 
     private static List<String> names(ClusterMap map) {
-        return map.workers().stream().map(Worker::name).toList();
+        return map.workers().stream().map(WorkerInfo::name).toList();
     }
 
     @Test

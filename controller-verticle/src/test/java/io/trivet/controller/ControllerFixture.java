@@ -1,8 +1,8 @@
 package io.trivet.controller;
 
 import io.trivet.bus.Topics;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.plan.PlanSettings;
+import io.trivet.core.planning.Planner;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
@@ -43,7 +43,7 @@ final class ControllerFixture {
             WorkerAvailability attendance = new WorkerAvailability(
                     at.nodeList(), at.scheduler(), new FailureDetectionSettings(2_000, 6_000, REPLACE_AFTER));
             attendance.start(maps);
-            MapMaintenance upkeep = new MapMaintenance(heard, attendance, new PlanSettings(3, 4));
+            MapMaintenance upkeep = new MapMaintenance(heard, attendance, new Planner.Settings(3, 4));
             keeper = new ClusterMapManager(maps, at, at::sessionIfAny, at.scheduler(), heard, founder, upkeep, seat);
             at.startHeartbeats(() -> MembershipSamples.controller(at, name, seat.seniorityMillis()));
             keeper.start();

@@ -3,10 +3,10 @@ package io.trivet.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.MembershipSamples;
 import java.util.HashSet;
 import java.util.List;
@@ -34,19 +34,20 @@ final class FirstMapTest {
     @Test
     void electorsComeFirstAndKeepTheMap() {
         ClusterMap map = map(16, 3, 3, 2);
-        assertEquals(PartitionConfig.of(0, WorkerSet.of(0, 1, 2)), map.electors());
+        assertEquals(PartitionConfig.of(0, WorkerSet.of(0, 1, 2)), map.mapVoters());
         assertEquals(
                 List.of("w1", "w2", "w3", "w4", "w5"),
-                map.workers().stream().map(Worker::name).toList());
+                map.workers().stream().map(WorkerInfo::name).toList());
         assertEquals(1, map.version());
         assertEquals(MembershipSamples.CLUSTER, map.clusterId());
     }
 
     @Test
     void whatWasHeardOfAWorkerIsWrittenDown() {
-        Worker second = map(16, 3, 3, 0).workers().get(1);
+        WorkerInfo second = map(16, 3, 3, 0).workers().get(1);
         assertEquals(
-                new Worker(1, MembershipSamples.identity(2), "w2", 2, 20, Worker.State.ACTIVE, "http://w2", "z2"),
+                new WorkerInfo(
+                        1, MembershipSamples.identity(2), "w2", 2, 20, WorkerInfo.State.ACTIVE, "http://w2", "z2"),
                 second);
     }
 
@@ -56,8 +57,8 @@ final class FirstMapTest {
         Set<Integer> primaries = new HashSet<>();
         map.partitions().forEach(assignment -> {
             assertEquals(3, assignment.config().voters().size());
-            assertTrue(assignment.config().isMember(assignment.primary()));
-            primaries.add(assignment.primary());
+            assertTrue(assignment.config().isReplica(assignment.preferredLeader()));
+            primaries.add(assignment.preferredLeader());
         });
         assertEquals(128, map.partitions().size());
         assertEquals(Set.of(0, 1, 2, 3, 4), primaries);
@@ -66,7 +67,7 @@ final class FirstMapTest {
     @Test
     void withFewerWorkersThanReplicasEachHasEverything() {
         ClusterMap map = map(8, 3, 1, 1);
-        assertEquals(3, map.replicas());
+        assertEquals(3, map.replicationFactor());
         map.partitions()
                 .forEach(assignment ->
                         assertEquals(WorkerSet.of(0, 1), assignment.config().voters()));

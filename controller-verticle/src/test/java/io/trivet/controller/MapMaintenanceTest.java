@@ -8,11 +8,11 @@ import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Heartbeat.Duties;
 import io.trivet.bus.Heartbeat.Role;
 import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.PlanSettings;
+import io.trivet.core.planning.Planner;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
@@ -31,7 +31,7 @@ final class MapMaintenanceTest {
     private final WorkerAvailability attendance = new WorkerAvailability(
             here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 600_000));
     private final MapMaintenance upkeep =
-            new MapMaintenance(new WorkerDiscovery(here.nodeList()), attendance, new PlanSettings(3, 100));
+            new MapMaintenance(new WorkerDiscovery(here.nodeList()), attendance, new Planner.Settings(3, 100));
 
     MapMaintenanceTest() {
         maps.offer(MembershipSamples.map(3));
@@ -64,7 +64,7 @@ final class MapMaintenanceTest {
         }
     }
 
-    private Worker worker(int number) {
+    private WorkerInfo worker(int number) {
         return map().worker(number).orElseThrow();
     }
 
@@ -82,18 +82,18 @@ final class MapMaintenanceTest {
     @Test
     void whoCameInAnothersPlaceIsTakenInAndTheOtherIsRetiredWhenItHoldsNothing() {
         pass(7_000);
-        assertEquals(Worker.State.ACTIVE, worker(2).state());
+        assertEquals(WorkerInfo.State.ACTIVE, worker(2).state());
         pulse(9, 3, "w2", 1);
         pass(3_000);
         assertEquals(MembershipSamples.identity(9), worker(3).identity());
-        assertEquals(Worker.State.ACTIVE, worker(2).state(), "its partitions have not moved yet");
+        assertEquals(WorkerInfo.State.ACTIVE, worker(2).state(), "its partitions have not moved yet");
         ClusterMap moved = map();
         for (int partition = 0; partition < 3; partition++) {
             moved = done(moved, partition);
         }
-        maps.offer(moved.withElectors(moved.electors().complete()));
+        maps.offer(moved.withMapVoters(moved.mapVoters().completeChange()));
         pass(1_000);
-        assertEquals(Worker.State.REMOVED, worker(2).state());
+        assertEquals(WorkerInfo.State.REMOVED, worker(2).state());
     }
 
     /** By mistake, as when a file of settings was copied. */
@@ -103,14 +103,14 @@ final class MapMaintenanceTest {
         pulse(9, 3, "w2", 1);
         pass(10_000);
         assertTrue(map().worker(3).isEmpty());
-        assertEquals(Worker.State.ACTIVE, worker(2).state());
+        assertEquals(WorkerInfo.State.ACTIVE, worker(2).state());
     }
 
     /** Who is removed never comes back, so there is nothing else to wait for. */
     @Test
     void whatWasToBeRecoveredWithASilentSurvivorIsWhenItIsHeard() {
-        ClusterMap torn = map().withWorker(MembershipSamples.worker(3).withState(Worker.State.REMOVED))
-                .withWorker(MembershipSamples.worker(4).withState(Worker.State.REMOVED))
+        ClusterMap torn = map().withWorker(MembershipSamples.worker(3).withState(WorkerInfo.State.REMOVED))
+                .withWorker(MembershipSamples.worker(4).withState(WorkerInfo.State.REMOVED))
                 .withPartition(0, PartitionConfig.of(1, WorkerSet.of(2, 3, 4)), 2);
         maps.offer(torn);
         pass(10_000);
@@ -123,7 +123,7 @@ final class MapMaintenanceTest {
     }
 
     private static ClusterMap done(ClusterMap map, int partition) {
-        int primary = map.config(partition).next().get(0);
-        return map.withPartition(partition, map.config(partition).complete(), primary);
+        int primary = map.config(partition).nextVoters().get(0);
+        return map.withPartition(partition, map.config(partition).completeChange(), primary);
     }
 }

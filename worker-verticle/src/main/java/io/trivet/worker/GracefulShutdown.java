@@ -1,9 +1,9 @@
 package io.trivet.worker;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.OrderRefused;
 import io.trivet.core.Scheduler;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -65,6 +65,6 @@ final class GracefulShutdown {
     }
 
     private static Future<Void> reject(String why) {
-        return Future.failedFuture(new OrderRefused(why));
+        return Future.failedFuture(new AdminCommand.RefusedException(why));
     }
 }

@@ -2,13 +2,13 @@ package io.trivet.worker;
 
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.wire.RowCodec;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.MonitoredStorage;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.StoreException.Kind;

@@ -1,11 +1,11 @@
 package io.trivet.worker;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.watch.leader.Lookout;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.watch.ChangeFeed;
 import io.trivet.worker.store.StoreException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,18 +20,18 @@ final class LaneEvents implements ConsensusListener {
 
     private final Consumer<StoreException> fatalErrorHandler;
     private final Counters counters;
-    private final Lookout changeFeed;
+    private final ChangeFeed changeFeed;
     private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
     private String lastProblem = "";
 
-    LaneEvents(Counters counters, Lookout changeFeed, Consumer<StoreException> fatalErrorHandler) {
+    LaneEvents(Counters counters, ChangeFeed changeFeed, Consumer<StoreException> fatalErrorHandler) {
         this.counters = counters;
         this.changeFeed = changeFeed;
         this.fatalErrorHandler = fatalErrorHandler;
     }
 
     /** Those who watch are told by it. */
-    Lookout changeFeed() {
+    ChangeFeed changeFeed() {
         return changeFeed;
     }
 
@@ -82,7 +82,7 @@ final class LaneEvents implements ConsensusListener {
     public void onLeadershipEnded(int partition, Ballot ballot, String why) {
         counters.leadershipsEnded().increment();
         syncedEpochs.remove(partition);
-        changeFeed.leadsNoMore(partition);
+        changeFeed.onLeadershipEnded(partition);
         LOG.debug("leads partition {} no more: {}", partition, why);
     }
 
@@ -94,17 +94,17 @@ final class LaneEvents implements ConsensusListener {
     @Override
     public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
         counters.rowsCommitted().increment();
-        changeFeed.chosen(partition, key, row);
+        changeFeed.onChosen(partition, key, row);
     }
 
     @Override
     public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
-        changeFeed.succeeds(partition, to, kept);
+        changeFeed.onBallotRenewed(partition, to, kept);
     }
 
     @Override
     public void onVerified(int partition, Ballot ballot) {
-        changeFeed.verified(partition);
+        changeFeed.onVerified(partition);
     }
 
     @Override

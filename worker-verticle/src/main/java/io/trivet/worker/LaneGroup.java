@@ -2,10 +2,10 @@ package io.trivet.worker;
 
 import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
+import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchRules;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.GatewayServer;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.leader.Lookout;
 import io.trivet.worker.store.StoreContext;
 import io.trivet.worker.store.StoreException;
 import io.vertx.core.DeploymentOptions;
@@ -68,7 +68,7 @@ final class LaneGroup {
                         settings.tuning(),
                         new LaneEvents(
                                 counters,
-                                new Lookout(laneScheduler, settings.watchLimits(), new WatchRules()),
+                                new ChangeFeed(laneScheduler, settings.watchLimits(), new WatchRules()),
                                 why -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(why)))),
                 status -> gateway.runOnMainLoop(() -> state.updateLane(index, status)),
                 beforeStop);

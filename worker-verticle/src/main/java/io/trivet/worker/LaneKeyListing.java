@@ -4,12 +4,12 @@ import io.trivet.bus.Question;
 import io.trivet.bus.Response;
 import io.trivet.bus.Response.Item;
 import io.trivet.bus.Response.Listed;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -169,7 +169,7 @@ final class LaneKeyListing {
         return lane.map().stream()
                 .flatMap(map -> IntStream.range(0, map.partitions().size())
                         .filter(lane::owns)
-                        .filter(partition -> map.config(partition).isMember(lane.workerNumber()))
+                        .filter(partition -> map.config(partition).isReplica(lane.workerNumber()))
                         .boxed())
                 .toList();
     }

@@ -16,7 +16,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
-import io.trivet.watch.leader.Lookout;
+import io.trivet.core.watch.ChangeFeed;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,11 +26,11 @@ import java.util.UUID;
 final class LaneRpcHandler implements Answering {
     private final Lane lane;
     private final LaneKeyListing keyListing;
-    private final Lookout changeFeed;
+    private final ChangeFeed changeFeed;
     private final LargeValueSizes valueSizes = new LargeValueSizes();
     private final Map<UUID, DatabaseLineage> seenLineages = new HashMap<>();
 
-    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, Lookout changeFeed) {
+    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, ChangeFeed changeFeed) {
         this.lane = lane;
         this.keyListing = keyListing;
         this.changeFeed = changeFeed;
@@ -53,7 +53,7 @@ final class LaneRpcHandler implements Answering {
         } else if (request instanceof Question.Yield yielding) {
             return transferLeadership(yielding.partition(), yielding.to());
         } else if (request instanceof Question.Watch watch) {
-            return changeFeed.watch(from.address(), watch.poll()).map(Response.Watched::new);
+            return changeFeed.poll(from.address(), watch.poll()).map(Response.Watched::new);
         } else if (request instanceof Question.Ping) {
             return Future.succeededFuture(new Response.Ok());
         }

@@ -62,7 +62,7 @@ final class LaneVerticle extends VerticleBase {
                 lane,
                 new LaneKeyListing(lane, new LaneReads(scheduler)),
                 environment.events().changeFeed());
-        environment.events().changeFeed().over(lane::replicas);
+        environment.events().changeFeed().attach(lane::replicas);
         Desk endpoint = membership.openEndpoint(Topics.lane(index), context, scheduler, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);
         ServerMetrics.registerEndpoint(metrics, endpoint.name(), endpoint.counters());

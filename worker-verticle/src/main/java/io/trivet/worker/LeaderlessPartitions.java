@@ -1,10 +1,9 @@
 package io.trivet.worker;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.node.cluster.Roster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +45,7 @@ final class LeaderlessPartitions {
         for (int partition = 0; partition < map.partitions().size() && due.size() < MAX_PER_ROUND; partition++) {
             PartitionConfig config = map.config(partition);
             boolean leaderless =
-                    !withLeader.contains(partition) && config.isMember(self) && isQuorumReachable(config, self);
+                    !withLeader.contains(partition) && config.isReplica(self) && isQuorumReachable(config, self);
             if (!leaderless) {
                 leaderlessSince.remove(partition);
             } else if (leaderlessMillis(partition, now)
@@ -62,15 +61,15 @@ final class LeaderlessPartitions {
     }
 
     private boolean isQuorumReachable(PartitionConfig config, int self) {
-        int[] reachable = config.members().stream()
+        int[] reachable = config.replicas().stream()
                 .filter(worker -> worker == self || nodes.reachable(worker).isPresent())
                 .toArray();
-        return Quorum.of(config).won(WorkerSet.of(reachable));
+        return Quorum.of(config).isReachedBy(WorkerSet.of(reachable));
     }
 
     /** How many can lead it and come before this worker: the primary is first, then the voters in their order. */
-    private long candidatesBefore(Assignment assignment, int self) {
-        return IntStream.concat(IntStream.of(assignment.primary()), assignment.config().voters().stream())
+    private long candidatesBefore(ClusterMap.Assignment assignment, int self) {
+        return IntStream.concat(IntStream.of(assignment.preferredLeader()), assignment.config().voters().stream())
                 .distinct()
                 .takeWhile(worker -> worker != self)
                 .filter(nodes::canLead)

@@ -2,8 +2,8 @@ package io.trivet.worker;
 
 import io.trivet.bus.Desk;
 import io.trivet.bus.Heartbeat.Status;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.Scheduler;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
 import io.vertx.core.Future;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.trivet.worker;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Topics;
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.WorkerDirectory;
 import io.trivet.node.cluster.Roster;
 import io.vertx.core.Future;
@@ -55,7 +55,8 @@ final class LeadershipTransfer {
 
     private Optional<Integer> successor(int self, ClusterMap map, int partition) {
         return IntStream.concat(
-                        IntStream.of(map.assignment(partition).primary()), map.config(partition).voters().stream())
+                        IntStream.of(map.assignment(partition).preferredLeader()),
+                        map.config(partition).voters().stream())
                 .filter(worker -> worker != self && nodes.canLead(worker))
                 .boxed()
                 .findFirst();

@@ -3,11 +3,11 @@ package io.trivet.worker;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.WorkerDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -74,10 +74,10 @@ final class LineageCheck {
         return check.result.future();
     }
 
-    private List<Worker> workersToAsk() {
-        WorkerSet holders = newestMap.get().holders();
+    private List<WorkerInfo> workersToAsk() {
+        WorkerSet holders = newestMap.get().workersWithReplicas();
         return newestMap.get().workers().stream()
-                .filter(worker -> worker.state() != Worker.State.REMOVED && holders.contains(worker.number()))
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && holders.contains(worker.number()))
                 .filter(worker -> !worker.identity().equals(ownLineage.get().identity()))
                 .filter(worker -> !isGone(worker.identity()))
                 .toList();
@@ -93,7 +93,7 @@ final class LineageCheck {
         if (result.future().isComplete()) {
             return;
         }
-        for (Worker other : workersToAsk()) {
+        for (WorkerInfo other : workersToAsk()) {
             int number = other.number();
             if (!responses.containsKey(number)) {
                 directory.mainAddress(other.identity()).ifPresent(address -> ask(number, address));
@@ -111,7 +111,7 @@ final class LineageCheck {
     }
 
     private void decide() {
-        List<Worker> others = workersToAsk();
+        List<WorkerInfo> others = workersToAsk();
         if (others.isEmpty() && scheduler.nowMillis() - startedAt < MAP_WAIT_MILLIS) {
             return;
         }

@@ -2,8 +2,7 @@ package io.trivet.worker;
 
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Heartbeat.Status;
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.node.cluster.Peer;
 import io.trivet.node.cluster.Roster;
 import java.util.ArrayList;
@@ -53,12 +52,12 @@ final class PreferredLeaderRestorer {
         List<Transfer> due = new ArrayList<>();
         for (int partition : new TreeSet<>(led)) {
             if (partition >= 0 && partition < map.partitions().size() && due.size() < MAX_TRANSFERS_PER_ROUND) {
-                Assignment assignment = map.assignment(partition);
-                if (assignment.primary() != self
+                ClusterMap.Assignment assignment = map.assignment(partition);
+                if (assignment.preferredLeader() != self
                         && isStable(ledSince.get(partition), now)
-                        && isStablyHealthy(assignment.primary(), now)
-                        && !isBackingOff(assignment.primary(), partition, now)) {
-                    due.add(new Transfer(partition, assignment.primary()));
+                        && isStablyHealthy(assignment.preferredLeader(), now)
+                        && !isBackingOff(assignment.preferredLeader(), partition, now)) {
+                    due.add(new Transfer(partition, assignment.preferredLeader()));
                 }
             }
         }

@@ -1,10 +1,10 @@
 package io.trivet.worker;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.Worker.State;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerInfo.State;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.node.cluster.Roster;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -43,7 +43,7 @@ final class QuorumGuard {
         long partitions = map.partitions().stream()
                 .filter(assignment -> isNeeded(self, assignment.config(), others))
                 .count();
-        boolean neededForMap = isNeeded(self, map.electors(), others);
+        boolean neededForMap = isNeeded(self, map.mapVoters(), others);
         return partitions == 0 && !neededForMap ? Optional.empty() : Optional.of(describe(partitions, neededForMap));
     }
 
@@ -55,7 +55,7 @@ final class QuorumGuard {
     }
 
     private static boolean isNeeded(int self, PartitionConfig config, WorkerSet others) {
-        return config.isMember(self) && !Quorum.of(config).won(others);
+        return config.isReplica(self) && !Quorum.of(config).isReachedBy(others);
     }
 
     private static String describe(long partitions, boolean neededForMap) {

@@ -1,6 +1,6 @@
 package io.trivet.worker;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.telemetry.Metrics;
 import io.trivet.worker.store.PostgresStore;
@@ -37,7 +37,7 @@ final class WorkerMetrics {
                 .filter(partition -> map.config(partition).voters().stream()
                                 .filter(worker -> !membership.nodeList().silent(worker))
                                 .count()
-                        < map.replicas())
+                        < map.replicationFactor())
                 .count();
     }
 

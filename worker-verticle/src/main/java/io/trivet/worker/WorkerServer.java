@@ -2,12 +2,12 @@ package io.trivet.worker;
 
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Standing;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.Worker.State;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerInfo.State;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.server.AdminCommandHandler;
@@ -182,7 +182,7 @@ final class WorkerServer implements LineageSource {
         }
         lanes.runOnAll(lane -> lane.updateMap(map));
         saveLastSeen(state);
-        Optional<Worker> self = map.worker(state.identity());
+        Optional<WorkerInfo> self = map.worker(state.identity());
         if (self.filter(known -> known.state() == State.REMOVED).isPresent()) {
             exit.removedFromCluster(state.identity());
             return;

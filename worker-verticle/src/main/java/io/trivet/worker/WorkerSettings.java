@@ -1,12 +1,12 @@
 package io.trivet.worker;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.watch.ChangeFeed;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
-import io.trivet.watch.leader.WatchBounds;
 import io.trivet.worker.store.StoreSettings;
 import io.vertx.pgclient.PgConnectOptions;
 import java.time.Duration;
@@ -27,7 +27,7 @@ record WorkerSettings(
         StoreSettings store,
         int lanes,
         LaneEnvironment.Tuning tuning,
-        WatchBounds watchLimits,
+        ChangeFeed.Limits watchLimits,
         Optional<UUID> identityToReset) {
     private static final SettingType<UUID> IDENTITY = new SettingType<>("a UUID", UUID::fromString);
     private static final long RECONNECT_MILLIS = 250;
@@ -148,7 +148,7 @@ record WorkerSettings(
                         RECONNECT_MILLIS,
                         RESPONSE_TIMEOUT_MILLIS,
                         consensus(configuration)),
-                new WatchBounds(
+                new ChangeFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.bus.Heartbeat;
 import io.trivet.bus.Heartbeat.Status;
 import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.plan.OrderRefused;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
@@ -80,7 +80,7 @@ final class GracefulShutdownTest {
     }
 
     private static void assertRejected(Future<Void> request) {
-        assertInstanceOf(OrderRefused.class, request.cause());
+        assertInstanceOf(AdminCommand.RefusedException.class, request.cause());
     }
 
     @Test

@@ -6,8 +6,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -16,9 +14,10 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.leader.Lookout;
-import io.trivet.watch.leader.WatchBounds;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchRules;
 import io.trivet.worker.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,8 @@ final class LaneEventsTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
-    private final Lookout changeFeed = new Lookout(new ForbiddenScheduler(), WatchBounds.DEFAULTS, new WatchRules());
+    private final ChangeFeed changeFeed =
+            new ChangeFeed(new ForbiddenScheduler(), ChangeFeed.Limits.DEFAULTS, new WatchRules());
     private final LaneEvents events = new LaneEvents(counters, changeFeed, stopped::add);
 
     @BeforeEach

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchRules;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.VertxScheduler;
 import io.trivet.settings.Configuration;
 import io.trivet.telemetry.Metrics;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.leader.Lookout;
 import io.trivet.worker.store.StoreContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -57,7 +57,7 @@ class LaneVerticleTest {
                             settings.tuning(),
                             new LaneEvents(
                                     new LaneEvents.Counters(),
-                                    new Lookout(scheduler, settings.watchLimits(), new WatchRules()),
+                                    new ChangeFeed(scheduler, settings.watchLimits(), new WatchRules()),
                                     why -> {})),
                     report -> {},
                     () -> {

@@ -2,8 +2,8 @@ package io.trivet.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;

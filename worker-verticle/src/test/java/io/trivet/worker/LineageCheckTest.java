@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.bus.Desk;
 import io.trivet.bus.Question;
 import io.trivet.bus.Response;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
@@ -49,7 +49,7 @@ final class LineageCheckTest {
 
     private void remove(int... workers) {
         for (int worker : workers) {
-            newest = newest.withWorker(newest.worker(worker).orElseThrow().withState(Worker.State.REMOVED));
+            newest = newest.withWorker(newest.worker(worker).orElseThrow().withState(WorkerInfo.State.REMOVED));
         }
     }
 
@@ -166,7 +166,7 @@ final class LineageCheckTest {
 
     @Test
     void whoWasReplacedMeanwhileVouchesForNobody() {
-        newest = newest.next()
+        newest = newest.nextVersion()
                 .worker(MembershipSamples.worker(3))
                 .worker(MembershipSamples.worker(4))
                 .partition(0, PartitionConfig.of(1, WorkerSet.of(0, 3, 4)), 0)
@@ -185,7 +185,7 @@ final class LineageCheckTest {
     /** All that it held is elsewhere; it may be dead for long, and nobody need say so. */
     @Test
     void whoHoldsNothingIsNotWaitedFor() {
-        newest = newest.next()
+        newest = newest.nextVersion()
                 .worker(MembershipSamples.worker(3))
                 .worker(MembershipSamples.worker(4))
                 .build();

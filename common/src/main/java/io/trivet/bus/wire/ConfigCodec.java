@@ -1,7 +1,7 @@
 package io.trivet.bus.wire;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 
 /** Partition configs. */
 final class ConfigCodec {
@@ -10,7 +10,7 @@ final class ConfigCodec {
     static void write(WireWriter out, PartitionConfig config) {
         out.number(config.epoch());
         write(out, config.voters());
-        write(out, config.next());
+        write(out, config.nextVoters());
     }
 
     static PartitionConfig read(WireReader in) {

@@ -1,7 +1,7 @@
 package io.trivet.bus.wire;
 
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.WorkerSet;
 
 /** An operator's orders. */
 public final class OrderCodec {
@@ -13,31 +13,31 @@ public final class OrderCodec {
 
     private OrderCodec() {}
 
-    public static void write(WireWriter out, Order order) {
-        if (order instanceof Order.Drain drain) {
+    public static void write(WireWriter out, AdminCommand order) {
+        if (order instanceof AdminCommand.Drain drain) {
             out.octet(DRAIN);
             out.number(drain.worker());
-        } else if (order instanceof Order.Undrain undrain) {
+        } else if (order instanceof AdminCommand.Undrain undrain) {
             out.octet(UNDRAIN);
             out.number(undrain.worker());
-        } else if (order instanceof Order.Remove remove) {
+        } else if (order instanceof AdminCommand.Remove remove) {
             out.octet(REMOVE);
             out.number(remove.worker());
-        } else if (order instanceof Order.Rebalance) {
+        } else if (order instanceof AdminCommand.Rebalance) {
             out.octet(REBALANCE);
-        } else if (order instanceof Order.Recover recover) {
+        } else if (order instanceof AdminCommand.Recover recover) {
             out.octet(RECOVER);
             ConfigCodec.write(out, recover.lost());
         }
     }
 
-    public static Order read(WireReader in) {
+    public static AdminCommand read(WireReader in) {
         return switch (in.octet()) {
-            case DRAIN -> new Order.Drain(worker(in));
-            case UNDRAIN -> new Order.Undrain(worker(in));
-            case REMOVE -> new Order.Remove(worker(in));
-            case REBALANCE -> new Order.Rebalance();
-            case RECOVER -> new Order.Recover(ConfigCodec.workers(in));
+            case DRAIN -> new AdminCommand.Drain(worker(in));
+            case UNDRAIN -> new AdminCommand.Undrain(worker(in));
+            case REMOVE -> new AdminCommand.Remove(worker(in));
+            case REBALANCE -> new AdminCommand.Rebalance();
+            case RECOVER -> new AdminCommand.Recover(ConfigCodec.workers(in));
             default -> throw new IllegalArgumentException("malformed: an unknown order");
         };
     }

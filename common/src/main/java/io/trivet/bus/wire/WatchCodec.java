@@ -1,13 +1,13 @@
 package io.trivet.bus.wire;
 
-import io.trivet.watch.Change;
-import io.trivet.watch.Change.Facts;
-import io.trivet.watch.Change.Kind;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Changes.Part;
-import io.trivet.watch.Poll;
-import io.trivet.watch.Poll.Place;
-import io.trivet.watch.Position;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.Change.Kind;
+import io.trivet.core.watch.Change.Metadata;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangeBatch.PartitionChanges;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.ChangePoll.PartitionPosition;
+import io.trivet.core.watch.WatchPosition;
 import java.util.List;
 
 /** What gateways ask about changes, and what lanes tell them. */
@@ -19,58 +19,58 @@ public final class WatchCodec {
 
     private WatchCodec() {}
 
-    public static void write(WireWriter out, Poll poll) {
-        out.list(poll.places(), WatchCodec::write);
-        out.flag(poll.values());
+    public static void write(WireWriter out, ChangePoll poll) {
+        out.list(poll.positions(), WatchCodec::write);
+        out.flag(poll.includeValues());
         out.number(poll.waitMillis());
     }
 
-    public static Poll poll(WireReader in) {
-        return new Poll(in.list(LEAST_PLACE_BYTES, WatchCodec::place), in.flag(), in.number(Integer.MAX_VALUE));
+    public static ChangePoll poll(WireReader in) {
+        return new ChangePoll(in.list(LEAST_PLACE_BYTES, WatchCodec::place), in.flag(), in.number(Integer.MAX_VALUE));
     }
 
-    private static void write(WireWriter out, Place place) {
+    private static void write(WireWriter out, PartitionPosition place) {
         out.partition(place.partition());
         write(out, place.position());
     }
 
-    private static Place place(WireReader in) {
-        return new Place(in.partition(), position(in));
+    private static PartitionPosition place(WireReader in) {
+        return new PartitionPosition(in.partition(), position(in));
     }
 
-    private static void write(WireWriter out, Position position) {
+    private static void write(WireWriter out, WatchPosition position) {
         out.ballot(position.ballot());
-        out.number(position.number());
+        out.number(position.sequence());
     }
 
-    private static Position position(WireReader in) {
-        return new Position(in.ballot(), in.number());
+    private static WatchPosition position(WireReader in) {
+        return new WatchPosition(in.ballot(), in.number());
     }
 
-    public static void write(WireWriter out, Changes changes) {
-        out.list(changes.parts(), WatchCodec::write);
-        out.list(changes.notHere(), WireWriter::partition);
+    public static void write(WireWriter out, ChangeBatch changes) {
+        out.list(changes.partitions(), WatchCodec::write);
+        out.list(changes.notLeading(), WireWriter::partition);
     }
 
-    public static Changes changes(WireReader in) {
-        return new Changes(in.list(LEAST_PART_BYTES, WatchCodec::part), in.list(1, WireReader::partition));
+    public static ChangeBatch changes(WireReader in) {
+        return new ChangeBatch(in.list(LEAST_PART_BYTES, WatchCodec::part), in.list(1, WireReader::partition));
     }
 
-    private static void write(WireWriter out, Part part) {
+    private static void write(WireWriter out, PartitionChanges part) {
         out.partition(part.partition());
         write(out, part.from());
         write(out, part.to());
-        out.flag(part.missing());
+        out.flag(part.hasGap());
         out.list(part.changes(), WatchCodec::write);
     }
 
-    private static Part part(WireReader in) {
-        return new Part(
+    private static PartitionChanges part(WireReader in) {
+        return new PartitionChanges(
                 in.partition(), position(in), position(in), in.flag(), in.list(LEAST_CHANGE_BYTES, WatchCodec::change));
     }
 
     private static void write(WireWriter out, Change change) {
-        Facts facts = change.facts();
+        Metadata facts = change.metadata();
         out.bytes(change.key());
         out.stamp(change.stamp());
         out.octet(KINDS.indexOf(change.kind()));
@@ -78,7 +78,7 @@ public final class WatchCodec {
         out.number(facts.version());
         out.time(facts.expiresAt());
         out.number(facts.writtenAt());
-        out.text(facts.type());
+        out.text(facts.contentType());
         out.number(facts.size());
         out.optional(change.value(), WireWriter::bytes);
     }
@@ -88,7 +88,7 @@ public final class WatchCodec {
                 in.bytes(),
                 in.stamp(),
                 KINDS.get(in.octet(KINDS.size() - 1)),
-                new Facts(in.stamp(), in.number(), in.time(), in.number(), in.text(), in.number(Integer.MAX_VALUE)),
+                new Metadata(in.stamp(), in.number(), in.time(), in.number(), in.text(), in.number(Integer.MAX_VALUE)),
                 in.optional(WireReader::bytes));
     }
 }

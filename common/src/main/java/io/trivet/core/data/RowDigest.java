@@ -1,6 +1,5 @@
 package io.trivet.core.data;
 
-import io.trivet.cluster.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

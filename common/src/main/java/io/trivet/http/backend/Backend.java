@@ -1,7 +1,7 @@
 package io.trivet.http.backend;
 
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
 import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
@@ -30,6 +30,6 @@ public record Backend(
         /**
          * Completes by the submission's deadline. Fails only where nothing was begun, with what to tell the client.
          */
-        Future<Result> submit(Submission submission);
+        Future<OperationResult> submit(ClientOperation submission);
     }
 }

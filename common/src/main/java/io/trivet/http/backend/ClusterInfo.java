@@ -1,7 +1,7 @@
 package io.trivet.http.backend;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,7 +17,7 @@ public interface ClusterInfo {
     List<NodeStatus> nodes();
 
     /** How far the cluster is from what is planned for it. */
-    Progress progress();
+    RebalanceProgress progress();
 
     /** The controller whose turn it is to keep the map, by name; nothing while none is heard. */
     Optional<String> activeController();

@@ -1,8 +1,8 @@
 package io.trivet.http.backend;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 
 /** Who has a write already. */

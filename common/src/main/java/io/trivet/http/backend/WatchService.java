@@ -1,9 +1,9 @@
 package io.trivet.http.backend;
 
-import io.trivet.watch.hub.Listener;
-import io.trivet.watch.hub.Positions;
-import io.trivet.watch.hub.Subscription;
-import io.trivet.watch.hub.Wanted;
+import io.trivet.core.watch.WatchCursor;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchListener;
 import java.util.Optional;
 
 /**
@@ -16,6 +16,6 @@ public record WatchService(Watchers watchers, int backlogBytes) {
     @FunctionalInterface
     public interface Watchers {
         /** Nothing when there are too many, or this node has seen no map. Nothing is told before this returns. */
-        Optional<Subscription> watch(Wanted filter, Optional<Positions> since, Listener listener);
+        Optional<WatchHub.Subscription> watch(WatchFilter filter, Optional<WatchCursor> since, WatchListener listener);
     }
 }

@@ -1,7 +1,6 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.plan.Order;
-import io.trivet.cluster.plan.OrderRefused;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.ApiRequest;
@@ -27,7 +26,7 @@ public final class AdminEndpoints {
         this.usualTimeout = usualTimeout;
     }
 
-    Future<ApiResponse> give(Order order, ApiRequest call) {
+    Future<ApiResponse> give(AdminCommand order, ApiRequest call) {
         long timeout = Durations.timeoutMillis(call.query(), usualTimeout);
         return commands.execute(order, timeout).map(this::accepted).recover(AdminEndpoints::refused);
     }
@@ -39,7 +38,7 @@ public final class AdminEndpoints {
     }
 
     static Future<ApiResponse> refused(Throwable failure) {
-        if (failure instanceof OrderRefused why) {
+        if (failure instanceof AdminCommand.RefusedException why) {
             return refuse(ProblemType.ORDER_REFUSED, why.getMessage());
         }
         if (failure instanceof UnavailableException why) {

@@ -1,6 +1,6 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -35,7 +35,7 @@ public final class ClusterEndpoints implements View {
         JsonObject answer = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("map_version", map.version())
-                .put("replicas", map.replicas())
+                .put("replicas", map.replicationFactor())
                 .put("partitions", partitions)
                 .put("partitions_led", led)
                 .put("partitions_moving", ClusterSummary.moving(map))
@@ -44,8 +44,8 @@ public final class ClusterEndpoints implements View {
                 .put("answered_by", cluster.self().node().name())
                 .put("nodes", nodes);
         cluster.activeController().ifPresent(keeper -> answer.put("kept_by", keeper));
-        if (map.recoveredIn() > 0) {
-            answer.put("recovered_in_map", map.recoveredIn());
+        if (map.recoveredInVersion() > 0) {
+            answer.put("recovered_in_map", map.recoveredInVersion());
         }
         Outage.sentence(PartitionHealth.of(cluster, map), names)
                 .ifPresent(why -> answer.put("unavailable_because", why));

@@ -1,8 +1,7 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
@@ -53,15 +52,15 @@ final class ClusterSummary {
     /** How many partitions a worker is a member of. */
     static long replicas(ClusterMap map, int worker) {
         return map.partitions().stream()
-                .filter(assignment -> assignment.config().isMember(worker))
+                .filter(assignment -> assignment.config().isReplica(worker))
                 .count();
     }
 
     /** The partitions that a worker is a member of. */
     static List<Integer> partitions(ClusterMap map, int worker) {
-        List<Assignment> all = map.partitions();
+        List<ClusterMap.Assignment> all = map.partitions();
         return IntStream.range(0, all.size())
-                .filter(partition -> all.get(partition).config().isMember(worker))
+                .filter(partition -> all.get(partition).config().isReplica(worker))
                 .boxed()
                 .toList();
     }
@@ -91,10 +90,10 @@ final class ClusterSummary {
                 .put("leads", vitals.leaderCount())
                 .put("verified", vitals.verifiedCount())
                 .put("behind", vitals.keysToRepair());
-        Optional<Worker> mapped = cluster.map().flatMap(map -> map.worker(number));
+        Optional<WorkerInfo> mapped = cluster.map().flatMap(map -> map.worker(number));
         mapped.ifPresent(worker -> json.put("plan", worker.state().name().toLowerCase(Locale.ROOT)));
         cluster.map()
                 .ifPresent(map -> json.put("replicas", replicas(map, number))
-                        .put("map_voter", map.electors().isMember(number)));
+                        .put("map_voter", map.mapVoters().isReplica(number)));
     }
 }

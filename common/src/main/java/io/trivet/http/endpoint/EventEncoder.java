@@ -1,12 +1,12 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.KeyState;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.Change.Kind;
+import io.trivet.core.watch.Change.Metadata;
+import io.trivet.core.watch.WatchEvent;
 import io.trivet.http.service.Etags;
 import io.trivet.http.service.ValueJson;
-import io.trivet.watch.Change;
-import io.trivet.watch.Change.Facts;
-import io.trivet.watch.Change.Kind;
-import io.trivet.watch.hub.Told;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -20,10 +20,10 @@ final class EventEncoder {
     private static final Buffer STOPPING = end("stopping", "This node stops. Connect to another with the last id.");
     private static final Buffer KEEP_ALIVE = Buffer.buffer(": alive\n\n");
 
-    private Told last = new Told.Alive();
+    private WatchEvent last = new WatchEvent.KeepAlive();
     private Buffer lastText = KEEP_ALIVE;
 
-    Buffer encode(Told told) {
+    Buffer encode(WatchEvent told) {
         if (told != last) {
             last = told;
             lastText = text(told);
@@ -31,20 +31,20 @@ final class EventEncoder {
         return lastText;
     }
 
-    private static Buffer text(Told told) {
-        if (told instanceof Told.Changed changed) {
+    private static Buffer text(WatchEvent told) {
+        if (told instanceof WatchEvent.Changed changed) {
             StringBuilder text = new StringBuilder();
             changed.changes().forEach(change -> append(text, name(change.kind()), json(change)));
             return Buffer.buffer(text.toString());
-        } else if (told instanceof Told.Ready ready) {
+        } else if (told instanceof WatchEvent.Ready ready) {
             return event(ready.id(), "ready", new JsonObject().put("resumed", ready.resumed()));
-        } else if (told instanceof Told.Reset reset) {
+        } else if (told instanceof WatchEvent.Reset reset) {
             String detail = "Changes are missing here: list the keys anew.";
             return event(reset.id(), "reset", new JsonObject().put("why", detail));
-        } else if (told instanceof Told.Mark mark) {
+        } else if (told instanceof WatchEvent.Checkpoint mark) {
             return Buffer.buffer("id: " + mark.id() + "\n\n");
         }
-        return told instanceof Told.End ? STOPPING : KEEP_ALIVE;
+        return told instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
     }
 
     private static Buffer end(String reason, String detail) {
@@ -71,13 +71,13 @@ final class EventEncoder {
     }
 
     private static JsonObject json(Change change) {
-        Facts facts = change.facts();
+        Metadata facts = change.metadata();
         JsonObject json = new JsonObject().put("key", change.key().text());
         if (change.kind() == Kind.PUT) {
             json.put("version", facts.version())
                     .put("etag", Etags.format(facts.etag()))
                     .put("size", facts.size())
-                    .put("type", facts.type());
+                    .put("type", facts.contentType());
         }
         json.put("modified_at", instant(facts.writtenAt()));
         if (facts.expiresAt() != KeyState.NEVER) {

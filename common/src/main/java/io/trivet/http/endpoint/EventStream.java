@@ -1,9 +1,9 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchListener;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.watch.hub.Listener;
-import io.trivet.watch.hub.Subscription;
-import io.trivet.watch.hub.Told;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * One client's stream of events. Events that the client has not read wait in a backlog. If the backlog grows too large,
  * the stream ends with an event that says so.
  */
-final class EventStream implements ApiResponse.StreamedBody, Listener {
+final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     /** Each connection gets its own copy of what is written, so it gets only this much at a time. */
     private static final int PIECE_BYTES = 16 << 10;
 
@@ -26,7 +26,7 @@ final class EventStream implements ApiResponse.StreamedBody, Listener {
     private final LinkedList<Buffer> backlog = new LinkedList<>();
 
     private Optional<HttpServerResponse> response = Optional.empty();
-    private Optional<Subscription> subscription = Optional.empty();
+    private Optional<WatchHub.Subscription> subscription = Optional.empty();
     private Optional<Buffer> unsent = Optional.empty();
     private Runnable abort = () -> {};
     private long backlogBytes;
@@ -39,7 +39,7 @@ final class EventStream implements ApiResponse.StreamedBody, Listener {
         this.maxBacklog = maxBacklog;
     }
 
-    void subscribed(Subscription active) {
+    void subscribed(WatchHub.Subscription active) {
         subscription = Optional.of(active);
     }
 
@@ -67,13 +67,13 @@ final class EventStream implements ApiResponse.StreamedBody, Listener {
     }
 
     @Override
-    public void told(Told told) {
+    public void onEvent(WatchEvent told) {
         Buffer text = encoder.encode(told);
         boolean fits = group.makeRoomFor(text);
         if (response.isEmpty() || ending) {
             return;
         }
-        if (told instanceof Told.End) {
+        if (told instanceof WatchEvent.End) {
             end(text);
         } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
             // An event that is partly written is finished, so that the client can read the reason.
@@ -91,7 +91,7 @@ final class EventStream implements ApiResponse.StreamedBody, Listener {
     }
 
     @Override
-    public boolean hasRoom() {
+    public boolean isWritable() {
         return response.isPresent() && !ending && !isBlocked() && backlogBytes <= maxBacklog / 4;
     }
 
@@ -172,7 +172,7 @@ final class EventStream implements ApiResponse.StreamedBody, Listener {
     }
 
     private void unsubscribe() {
-        subscription.ifPresent(Subscription::end);
+        subscription.ifPresent(WatchHub.Subscription::cancel);
         subscription = Optional.empty();
     }
 }

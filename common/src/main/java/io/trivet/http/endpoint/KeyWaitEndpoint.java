@@ -1,6 +1,9 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -10,9 +13,6 @@ import io.trivet.http.server.Route;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.Durations;
 import io.trivet.http.service.RequestFields;
-import io.trivet.watch.hub.Subscription;
-import io.trivet.watch.hub.Told;
-import io.trivet.watch.hub.Wanted;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -62,14 +62,14 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
                 timedOut -> reads.read(() -> timedOut.getAsBoolean() ? LongPoll.notReadInTime() : read.serve(call)),
                 key,
                 absenceIsChange);
-        Subscription subscription = watching.watchers()
-                .watch(new Wanted(key, false), Optional.empty(), poll::onEvent)
+        WatchHub.Subscription subscription = watching.watchers()
+                .watch(new WatchFilter(key, false), Optional.empty(), poll::onEvent)
                 .orElseThrow(WatchEndpoint::cannotWatch);
-        Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.end());
+        Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.cancel());
         call.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
         poll.readKey();
         // What changed between that look and the first that is told.
-        subscription.covers(key).onSuccess(covered -> poll.readKey());
+        subscription.whenCovered(key).onSuccess(covered -> poll.readKey());
         return response;
     }
 
@@ -116,12 +116,14 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
             });
         }
 
-        void onEvent(Told told) {
-            boolean otherKey = told instanceof Told.Changed changed
+        void onEvent(WatchEvent told) {
+            boolean otherKey = told instanceof WatchEvent.Changed changed
                     && changed.changes().stream()
                             .noneMatch(change -> change.key().equals(key));
-            boolean noChange = told instanceof Told.Mark || told instanceof Told.Alive || told instanceof Told.Ready;
-            if (told instanceof Told.End) {
+            boolean noChange = told instanceof WatchEvent.Checkpoint
+                    || told instanceof WatchEvent.KeepAlive
+                    || told instanceof WatchEvent.Ready;
+            if (told instanceof WatchEvent.End) {
                 timeOut();
             } else if (!otherKey && !noChange) {
                 readKey();

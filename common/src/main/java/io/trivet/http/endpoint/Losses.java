@@ -1,8 +1,8 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.service.ClusterLookup;
 import java.util.List;
 
@@ -20,14 +20,15 @@ record Losses(WorkerSet lost, int partitions, long torn, long gone, boolean map)
                 .map(assignment -> assignment.config().voters())
                 .toList();
         // Those that were removed before never come back either, though some may not have been replaced yet.
-        WorkerSet all = lost.union(map.removed());
+        WorkerSet all = lost.union(map.removedWorkers());
         long gone = voters.stream().filter(all::containsAll).count();
         long torn = voters.stream().filter(each -> isTorn(each, all)).count() - gone;
-        return new Losses(lost, voters.size(), torn, gone, isTorn(map.electors().voters(), all));
+        return new Losses(
+                lost, voters.size(), torn, gone, isTorn(map.mapVoters().voters(), all));
     }
 
     private static boolean isTorn(WorkerSet voters, WorkerSet lost) {
-        return !new Quorum.Majority(voters).won(voters.minus(lost));
+        return !new Quorum.Majority(voters).isReachedBy(voters.minus(lost));
     }
 
     String sentence(ClusterLookup names) {

@@ -1,9 +1,8 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -29,12 +28,12 @@ public final class MappingView implements View {
         Bytes key = RequestFields.keyFromQuery(call.query());
         ClusterMap map = views.map();
         int partition = map.partitionOf(key.array());
-        Assignment assignment = map.assignment(partition);
-        WorkerSet members = assignment.config().members();
+        ClusterMap.Assignment assignment = map.assignment(partition);
+        WorkerSet members = assignment.config().replicas();
         JsonObject answer = new JsonObject()
                 .put("key", key.text())
                 .put("partition", partition)
-                .put("primary", names.nameOf(assignment.primary()));
+                .put("primary", names.nameOf(assignment.preferredLeader()));
         cluster.leader(partition).ifPresent(leader -> answer.put("leader", names.nameOf(leader)));
         return View.json(
                 answer.put("replicas", new JsonArray(names.nameOf(members))).put("addresses", addresses(members)));

@@ -1,7 +1,7 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.service.ClusterLookup;
 import java.util.List;
 import java.util.Optional;

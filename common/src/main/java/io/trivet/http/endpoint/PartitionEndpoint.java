@@ -1,8 +1,7 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -67,15 +66,15 @@ public final class PartitionEndpoint implements View {
                         ProblemType.MALFORMED_PARAMETER, "'state' is moving, under_replicated or unavailable."));
     }
 
-    private JsonObject partition(int partition, Assignment assignment) {
+    private JsonObject partition(int partition, ClusterMap.Assignment assignment) {
         PartitionConfig config = assignment.config();
         JsonObject json = new JsonObject()
                 .put("partition", partition)
                 .put("epoch", config.epoch())
                 .put("voters", new JsonArray(names.nameOf(config.voters())))
-                .put("primary", names.nameOf(assignment.primary()));
+                .put("primary", names.nameOf(assignment.preferredLeader()));
         cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader)));
-        return config.isJoint() ? json.put("next_voters", new JsonArray(names.nameOf(config.next()))) : json;
+        return config.isJoint() ? json.put("next_voters", new JsonArray(names.nameOf(config.nextVoters()))) : json;
     }
 
     private static int number(String text) {

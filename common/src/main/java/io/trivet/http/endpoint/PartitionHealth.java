@@ -1,9 +1,9 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
@@ -47,8 +47,8 @@ record PartitionHealth(ClusterMap map, WorkerSet live) {
         PartitionConfig config = map.config(partition);
         return switch (state) {
             case MOVING -> config.isJoint();
-            case UNDER_REPLICATED -> config.voters().minus(missing(partition)).size() < map.replicas();
-            case UNAVAILABLE -> !Quorum.of(config).won(live);
+            case UNDER_REPLICATED -> config.voters().minus(missing(partition)).size() < map.replicationFactor();
+            case UNAVAILABLE -> !Quorum.of(config).isReachedBy(live);
         };
     }
 
@@ -61,6 +61,6 @@ record PartitionHealth(ClusterMap map, WorkerSet live) {
 
     /** Members that are not there. */
     WorkerSet missing(int partition) {
-        return map.config(partition).members().minus(live);
+        return map.config(partition).replicas().minus(live);
     }
 }

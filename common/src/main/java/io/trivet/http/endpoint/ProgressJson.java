@@ -1,6 +1,6 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.plan.Progress;
+import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.http.backend.ClusterInfo;
 import io.vertx.core.json.JsonObject;
 
@@ -17,14 +17,14 @@ public final class ProgressJson {
     }
 
     public JsonObject now() {
-        Progress progress = cluster.progress();
+        RebalanceProgress progress = cluster.progress();
         JsonObject json = new JsonObject()
                 .put("moving", progress.moving())
                 .put("waiting", progress.waiting())
                 .put("under_replicated", progress.underReplicated())
                 .put("unavailable", progress.unavailable())
                 .put("done_per_second", Math.round(pace.donePerSecond() * DIGITS) / DIGITS);
-        pace.secondsLeft(progress.left()).ifPresent(seconds -> json.put("seconds_left", seconds));
+        pace.secondsLeft(progress.remaining()).ifPresent(seconds -> json.put("seconds_left", seconds));
         return json;
     }
 }

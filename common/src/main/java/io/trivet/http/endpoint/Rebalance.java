@@ -1,6 +1,6 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.plan.Order;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Route;
@@ -16,6 +16,6 @@ public final class Rebalance implements Route.Endpoint {
 
     @Override
     public Future<ApiResponse> serve(ApiRequest call) {
-        return giving.give(new Order.Rebalance(), call);
+        return giving.give(new AdminCommand.Rebalance(), call);
     }
 }

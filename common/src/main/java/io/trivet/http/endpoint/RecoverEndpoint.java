@@ -1,8 +1,8 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
-import io.trivet.cluster.plan.Order;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
@@ -40,7 +40,7 @@ public final class RecoverEndpoint implements Route.Endpoint {
         if (!content.confirm().filter(id::equalsIgnoreCase).isPresent()) {
             throw unconfirmed(Losses.of(map, lost).sentence(names), id);
         }
-        return giving.give(new Order.Recover(lost), call);
+        return giving.give(new AdminCommand.Recover(lost), call);
     }
 
     /** Whose disk was lost may have come back with an empty one under the same name: that one is not meant. */
@@ -48,7 +48,7 @@ public final class RecoverEndpoint implements Route.Endpoint {
         int[] silent = cluster.nodes().stream()
                 .filter(node -> node.node().name().equals(name) && node.health() != NodeStatus.NodeHealth.UP)
                 .flatMapToInt(node -> node.node().number().stream())
-                .filter(number -> !map.removed().contains(number))
+                .filter(number -> !map.removedWorkers().contains(number))
                 .sorted()
                 .toArray();
         if (silent.length > 1) {

@@ -2,6 +2,9 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.WatchCursor;
+import io.trivet.core.watch.WatchCursorCodec;
+import io.trivet.core.watch.WatchFilter;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.ApiRequest;
@@ -11,9 +14,6 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ListParameters;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.watch.hub.Ids;
-import io.trivet.watch.hub.Positions;
-import io.trivet.watch.hub.Wanted;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -34,7 +34,7 @@ public final class WatchEndpoint implements Route.Endpoint {
 
     @Override
     public Future<ApiResponse> serve(ApiRequest call) {
-        Wanted filter = new Wanted(
+        WatchFilter filter = new WatchFilter(
                 Bytes.utf8(call.query().get("prefix").orElse("")),
                 call.query().get("values").map(ListParameters::parseValuesFlag).orElse(false));
         EventStream stream = new EventStream(encoder, streams, watching.backlogBytes());
@@ -43,12 +43,12 @@ public final class WatchEndpoint implements Route.Endpoint {
         return Future.succeededFuture(ApiResponse.stream("text/event-stream", stream));
     }
 
-    private Optional<Positions> since(ApiRequest call) {
+    private Optional<WatchCursor> since(ApiRequest call) {
         int partitions = cluster.map().map(map -> map.partitions().size()).orElse(0);
         return call.header(LAST_EVENT_ID)
                 .or(() -> call.query().get("since"))
                 .filter(id -> !id.isEmpty())
-                .map(id -> Ids.positions(id, partitions).orElseThrow(WatchEndpoint::invalidEventId));
+                .map(id -> WatchCursorCodec.decode(id, partitions).orElseThrow(WatchEndpoint::invalidEventId));
     }
 
     private static ProblemException invalidEventId() {

@@ -1,6 +1,6 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.plan.Order;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -15,9 +15,9 @@ public final class WorkerOrder implements Route.Endpoint {
     private final AdminEndpoints giving;
     private final ClusterInfo cluster;
     private final ClusterLookup names;
-    private final IntFunction<Order> order;
+    private final IntFunction<AdminCommand> order;
 
-    public WorkerOrder(AdminEndpoints giving, ClusterInfo cluster, IntFunction<Order> order) {
+    public WorkerOrder(AdminEndpoints giving, ClusterInfo cluster, IntFunction<AdminCommand> order) {
         this.giving = giving;
         this.cluster = cluster;
         this.names = new ClusterLookup(cluster);

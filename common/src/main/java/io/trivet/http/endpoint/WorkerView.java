@@ -1,6 +1,6 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;

@@ -1,8 +1,8 @@
 package io.trivet.http.service;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.Percent;
 import io.trivet.http.server.ProblemException;
@@ -33,7 +33,7 @@ public final class ClusterLookup {
     public String nameOf(int number) {
         return cluster.map()
                 .flatMap(map -> map.worker(number))
-                .map(Worker::name)
+                .map(WorkerInfo::name)
                 .orElseGet(() -> Integer.toString(number));
     }
 
@@ -54,8 +54,8 @@ public final class ClusterLookup {
         return number(text).orElseThrow(() -> noSuchWorker(text));
     }
 
-    private OptionalInt find(Predicate<Worker> wanted) {
-        List<Worker> workers = cluster.map().map(ClusterMap::workers).orElse(List.of());
-        return workers.stream().filter(wanted).mapToInt(Worker::number).max();
+    private OptionalInt find(Predicate<WorkerInfo> wanted) {
+        List<WorkerInfo> workers = cluster.map().map(ClusterMap::workers).orElse(List.of());
+        return workers.stream().filter(wanted).mapToInt(WorkerInfo::number).max();
     }
 }

@@ -4,7 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.KeyListing;
@@ -75,7 +75,7 @@ public final class KeyValueService {
 
     /** Fails with a refusal unless the write was made. */
     public Future<WriteReceipt> write(Bytes key, Operation.Action action, WriteOptions options) {
-        Submission operation = new Submission(
+        ClientOperation operation = new ClientOperation(
                 key,
                 action,
                 options.condition(),

@@ -1,6 +1,6 @@
 package io.trivet.http.service;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;

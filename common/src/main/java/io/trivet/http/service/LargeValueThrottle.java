@@ -5,8 +5,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.WorkerStorageClient;
@@ -65,11 +65,11 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
     }
 
     @Override
-    public Future<Result> submit(Submission operation) {
+    public Future<OperationResult> submit(ClientOperation operation) {
         if (operation.isRead()) {
             long deadline = timing.nowMillis() + operation.timeoutMillis();
             return ports.operations()
-                    .submit(operation.doing(GET_SMALL))
+                    .submit(operation.withAction(GET_SMALL))
                     .compose(result -> rereadIfLarge(operation, result, deadline));
         }
         int bytes = operation.action().largeBytes();
@@ -78,21 +78,21 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
                 : writes.run(
                         bytes,
                         operation.timeoutMillis(),
-                        millisLeft -> ports.operations().submit(operation.within(millisLeft)));
+                        millisLeft -> ports.operations().submit(operation.withTimeoutMillis(millisLeft)));
     }
 
     /** Allows for some growth of the value. Otherwise a reader might never catch up with a writer that appends. */
-    private Future<Result> rereadIfLarge(Submission read, Result result, long deadline) {
-        if (!(result instanceof Result.TooLarge large)) {
+    private Future<OperationResult> rereadIfLarge(ClientOperation read, OperationResult result, long deadline) {
+        if (!(result instanceof OperationResult.TooLarge large)) {
             return Future.succeededFuture(result);
         }
 
-        Submission again = read.doing(new Operation.Action.Get(large.size() + large.size() / 4));
+        ClientOperation again = read.withAction(new Operation.Action.Get(large.size() + large.size() / 4));
         return fetch(
                         reads,
                         large.size(),
                         deadline - timing.nowMillis(),
-                        millisLeft -> ports.operations().submit(again.within(millisLeft)))
+                        millisLeft -> ports.operations().submit(again.withTimeoutMillis(millisLeft)))
                 .compose(next -> rereadIfLarge(read, next, deadline));
     }
 

@@ -2,9 +2,9 @@ package io.trivet.http.service;
 
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Result.DidNotHappen;
-import io.trivet.gateway.Result.Happened;
+import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.OperationResult.NotApplied;
+import io.trivet.core.routing.OperationResult.Served;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.http.HttpHeaders;
@@ -27,14 +27,14 @@ public final class OutcomeMapper {
     }
 
     /** A write that was made; otherwise throws why it was not. */
-    public WriteReceipt requireWritten(Result result, boolean clientChoseId) {
-        if (result instanceof Result.Done done) {
+    public WriteReceipt requireWritten(OperationResult result, boolean clientChoseId) {
+        if (result instanceof OperationResult.Done done) {
             if (done.reply().isDecline()) {
                 throw withOrigin(declined(done.reply()), done);
             }
             return new WriteReceipt(done.id(), done.worker(), names.nameOf(done.worker()), done.reply());
         }
-        if (result instanceof DidNotHappen why) {
+        if (result instanceof NotApplied why) {
             LOG.atDebug().addKeyValue(OPERATION, why.id()).log("a write was not done: {}", why.reason());
             throw withId(notDone(why.reason(), clientChoseId), why.id());
         }
@@ -43,15 +43,15 @@ public final class OutcomeMapper {
     }
 
     /** A read that was answered; otherwise throws why it was not. */
-    public Result.Found requireFound(Result result) {
-        if (result instanceof Result.Found found) {
+    public OperationResult.Found requireFound(OperationResult result) {
+        if (result instanceof OperationResult.Found found) {
             return found;
         }
-        boolean overloaded = result instanceof DidNotHappen why && why.reason() == Result.Reason.OVERLOADED;
+        boolean overloaded = result instanceof NotApplied why && why.reason() == OperationResult.Reason.OVERLOADED;
         throw withId(overloaded ? overloaded() : readTimedOut(), result.id());
     }
 
-    private ProblemException withOrigin(ProblemException refusal, Happened happened) {
+    private ProblemException withOrigin(ProblemException refusal, Served happened) {
         return withId(refusal, happened.id()).withHeader(ApiHeaders.REPLICA, names.nameOf(happened.worker()));
     }
 
@@ -101,7 +101,7 @@ public final class OutcomeMapper {
                 .withHeader(ApiHeaders.VERSION, Long.toString(reply.version()));
     }
 
-    private static ProblemException notDone(Result.Reason reason, boolean clientChoseId) {
+    private static ProblemException notDone(OperationResult.Reason reason, boolean clientChoseId) {
         return switch (reason) {
             case OVERLOADED -> overloaded();
             case DEADLINE ->

@@ -5,8 +5,8 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ProblemException;
@@ -58,9 +58,10 @@ final class Reading {
     }
 
     private Future<StoredValue> leader(Bytes key, Terms terms) {
-        Submission submission = Submission.of(key, new Operation.Action.Get()).within(terms.timeoutMillis());
+        ClientOperation submission =
+                ClientOperation.of(key, new Operation.Action.Get()).withTimeoutMillis(terms.timeoutMillis());
         return operations.submit(submission).map(result -> {
-            Result.Found found = outcomes.requireFound(result);
+            OperationResult.Found found = outcomes.requireFound(result);
             return seen(found.row(), names.nameOf(found.worker()), terms.consistency(), Optional.of(found.id()));
         });
     }

@@ -1,9 +1,9 @@
 package io.trivet.http.service;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.Backend;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class ReplicaAcknowledgement {
 
     public WorkerSet replicas(Bytes key) {
         Optional<ClusterMap> map = ports.cluster().map();
-        return map.map(known -> known.config(known.partitionOf(key.array())).members())
+        return map.map(known -> known.config(known.partitionOf(key.array())).replicas())
                 .orElseGet(WorkerSet::empty);
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.http.service;
 
-import io.trivet.cluster.KeyHash;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;

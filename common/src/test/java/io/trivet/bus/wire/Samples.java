@@ -1,7 +1,5 @@
 package io.trivet.bus.wire;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
@@ -15,6 +13,8 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.watch.WatchEvent;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.watch.hub.Told;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerResponse;
 import java.lang.reflect.Method;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class EventStreamTest {
-    private static final Told LONG = new Told.Mark("x".repeat(100_000));
+    private static final WatchEvent LONG = new WatchEvent.Checkpoint("x".repeat(100_000));
 
     private final ManualScheduler timing = new ManualScheduler();
     private final MemoryBudget memory = new MemoryBudget(4 << 20);
@@ -33,7 +33,7 @@ class EventStreamTest {
 
         Client(int backlog) {
             stream = new EventStream(texts, streams, backlog);
-            assertFalse(stream.hasRoom(), "it has not begun");
+            assertFalse(stream.isWritable(), "it has not begun");
             reading.complete();
             ClassLoader loader = HttpServerResponse.class.getClassLoader();
             stream.start(
@@ -58,18 +58,18 @@ class EventStreamTest {
     @Test
     void hasRoomOnlyWhileTheClientReads() {
         Client client = new Client(10).stopReading();
-        assertTrue(client.stream.hasRoom());
-        client.stream.told(new Told.Alive());
-        assertFalse(client.stream.hasRoom());
+        assertTrue(client.stream.isWritable());
+        client.stream.onEvent(new WatchEvent.KeepAlive());
+        assertFalse(client.stream.isWritable());
         client.reading.complete();
-        assertTrue(client.stream.hasRoom());
+        assertTrue(client.stream.isWritable());
     }
 
     @Test
     void sendsATextThatIsLongerThanTheBacklog() {
         Client client = new Client(10).stopReading();
-        client.stream.told(LONG);
-        client.stream.told(new Told.Alive());
+        client.stream.onEvent(LONG);
+        client.stream.onEvent(new WatchEvent.KeepAlive());
         client.reading.complete();
         assertEquals("retry: 1000\n\n" + texts.encode(LONG) + ": alive\n\n", client.received.toString());
     }
@@ -77,8 +77,8 @@ class EventStreamTest {
     @Test
     void finishesTheCurrentEventBeforeItEndsASlowStream() {
         Client client = new Client(10).stopReading();
-        client.stream.told(LONG);
-        client.stream.told(LONG);
+        client.stream.onEvent(LONG);
+        client.stream.onEvent(LONG);
         client.reading.complete();
         assertEquals("retry: 1000\n\n" + texts.encode(LONG) + EventEncoder.TOO_SLOW, client.received.toString());
         assertTrue(client.ended);
@@ -90,9 +90,9 @@ class EventStreamTest {
         Client slow = new Client(1 << 30).stopReading();
         Client fast = new Client(1 << 30);
         for (int i = 0; i < 20; i++) {
-            Told told = new Told.Mark("x".repeat(100_000));
-            fast.stream.told(told);
-            slow.stream.told(told);
+            WatchEvent told = new WatchEvent.Checkpoint("x".repeat(100_000));
+            fast.stream.onEvent(told);
+            slow.stream.onEvent(told);
         }
         assertTrue(slow.aborted);
         assertEquals(13 + 20 * texts.encode(LONG).length(), fast.received.length());
@@ -103,9 +103,9 @@ class EventStreamTest {
     void manyStreamsShareOneTextAndGetSeveralEventsInOneWrite() {
         List<Client> clients =
                 IntStream.range(0, 100).mapToObj(i -> new Client(1 << 20)).toList();
-        Told told = new Told.Mark("x".repeat(5_000));
+        WatchEvent told = new WatchEvent.Checkpoint("x".repeat(5_000));
         for (int i = 0; i < 3; i++) {
-            clients.forEach(client -> client.stream.told(told));
+            clients.forEach(client -> client.stream.onEvent(told));
         }
         assertTrue(memory.used() < 20_000, "bytes: " + memory.used());
         timing.advance(1_000);

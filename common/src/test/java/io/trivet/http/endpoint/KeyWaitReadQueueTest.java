@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.WatchEvent;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.watch.hub.Told;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -91,7 +91,7 @@ class KeyWaitReadQueueTest {
             KeyWaitEndpoint.LongPoll wait = new KeyWaitEndpoint.LongPoll(
                     vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
             Future<ApiResponse> answer = wait.respondWithin(60_000);
-            wait.onEvent(new Told.Missing());
+            wait.onEvent(new WatchEvent.Gap());
             return answer;
         });
         assertEquals(200, response.status());

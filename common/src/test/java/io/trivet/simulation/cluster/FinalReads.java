@@ -3,8 +3,8 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.simulation.history.CallResult;
 import java.util.Optional;
 
@@ -28,8 +28,8 @@ final class FinalReads {
 
     private void read(SimGateway gateway, Bytes key) {
         int number = cluster.beginOperation(key, new Operation.Action.Get(), Precondition.NONE);
-        gateway.submit(Submission.of(key, new Operation.Action.Get())).onSuccess(result -> {
-            if (result instanceof Result.Found found) {
+        gateway.submit(ClientOperation.of(key, new Operation.Action.Get())).onSuccess(result -> {
+            if (result instanceof OperationResult.Found found) {
                 remaining--;
                 cluster.finishOperation(number, CallResult.found(found.row()));
             } else {
@@ -50,7 +50,7 @@ final class FinalReads {
                         + cluster.workers().stream().map(SimWorker::describe).toList()
                         + cluster.workers().stream()
                                 .flatMap(node -> node.process().flatMap(SimWorkerProcess::map).stream())
-                                .map(map -> map.version() + " " + map.electors() + map.partitions())
+                                .map(map -> map.version() + " " + map.mapVoters() + map.partitions())
                                 .toList());
     }
 }

@@ -1,16 +1,15 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.Verdict;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +98,7 @@ public final class Invariants {
      */
     private void onRowStored(int worker, int partition, Row.Entry entry) {
         PartitionConfig last = configsByWorker.getOrDefault(partition, Map.of()).get(worker);
-        if (last != null && !last.isMember(worker)) {
+        if (last != null && !last.isReplica(worker)) {
             report("invariant 8: worker " + worker + ", no member by " + last + ", stored " + entry + " of p"
                     + partition);
         }
@@ -116,7 +115,7 @@ public final class Invariants {
         sent.stored = sent.stored.with(worker);
         PartitionConfig config = configs.getOrDefault(partition, new TreeMap<>())
                 .get(row.stamp().ballot().epoch());
-        if (!sent.chosen && config != null && Quorum.of(config).won(sent.stored)) {
+        if (!sent.chosen && config != null && Quorum.of(config).isReachedBy(sent.stored)) {
             sent.chosen = true;
             recordChosen(register, row);
         }
@@ -133,7 +132,7 @@ public final class Invariants {
                 .subMap(epoch, true, promised.epoch(), true)
                 .values()
                 .stream()
-                .anyMatch(config -> Quorum.of(config).won(sent.stored));
+                .anyMatch(config -> Quorum.of(config).isReachedBy(sent.stored));
     }
 
     private void recordChosen(Register register, Row row) {
@@ -207,11 +206,11 @@ public final class Invariants {
         }
         WorkerSet open = WorkerSet.empty();
         Map<Integer, Ballot> promised = promises.getOrDefault(partition, Map.of());
-        for (int worker : before.getValue().members().toArray()) {
+        for (int worker : before.getValue().replicas().toArray()) {
             boolean sealed = promised.getOrDefault(worker, Ballot.NONE).epoch() > before.getKey();
             open = sealed ? open : open.with(worker);
         }
-        if (Quorum.of(before.getValue()).verdict(open, WorkerSet.empty()) == Verdict.WON) {
+        if (Quorum.of(before.getValue()).verdict(open, WorkerSet.empty()) == Quorum.Verdict.WON) {
             report("invariant 4: " + ballot + " leads p" + partition + " by " + config + ", while " + open
                     + " can still choose by " + before.getValue());
         }

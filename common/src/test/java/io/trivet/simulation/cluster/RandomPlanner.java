@@ -1,10 +1,10 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.MapChange;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapBuilder;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.cluster.SimControllerProcess.LastHeartbeat;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +30,13 @@ final class RandomPlanner {
         syncedEpochs.merge(partition, epoch, Math::max);
     }
 
-    static Worker worker(SimWorker node) {
-        return new Worker(node.number(), node.identity(), "w" + node.number(), 0, 0, Worker.State.ACTIVE, "", "");
+    static WorkerInfo worker(SimWorker node) {
+        return new WorkerInfo(
+                node.number(), node.identity(), "w" + node.number(), 0, 0, WorkerInfo.State.ACTIVE, "", "");
     }
 
     Optional<ClusterMap> plan(ClusterMap map) {
-        MapChange change = map.next();
+        ClusterMapBuilder change = map.nextVersion();
         boolean changed = addNewWorkers(map, change);
         for (int p = ClusterMap.MAP_PARTITION; p < map.partitions().size(); p++) {
             Optional<PartitionConfig> next = nextConfig(map, p, map.config(p));
@@ -48,20 +49,20 @@ final class RandomPlanner {
         return changed ? Optional.of(change.build()) : Optional.empty();
     }
 
-    private void apply(MapChange change, int partition, PartitionConfig config) {
+    private void apply(ClusterMapBuilder change, int partition, PartitionConfig config) {
         if (partition == ClusterMap.MAP_PARTITION) {
-            change.electors(config);
+            change.mapVoters(config);
         } else {
             change.partition(
                     partition,
                     config,
-                    config.members().get(random.below(config.members().size())));
+                    config.replicas().get(random.below(config.replicas().size())));
         }
     }
 
-    private boolean addNewWorkers(ClusterMap map, MapChange change) {
+    private boolean addNewWorkers(ClusterMap map, ClusterMapBuilder change) {
         boolean changed = false;
-        int next = map.nextNumber();
+        int next = map.nextWorkerNumber();
         for (SimWorker node : cluster.workers()) {
             if (node.number() == next && process.heard().containsKey(node.identity())) {
                 change.worker(worker(node));
@@ -82,28 +83,28 @@ final class RandomPlanner {
             return Optional.empty();
         }
         nextChange = now + random.below(2 * mean);
-        return target(map, config).map(config::begin);
+        return target(map, config).map(config::beginChange);
     }
 
     private Optional<PartitionConfig> finish(ClusterMap map, int partition, PartitionConfig config) {
         if (syncedEpochs.getOrDefault(partition, -1) == config.epoch()) {
-            return Optional.of(config.complete());
+            return Optional.of(config.completeChange());
         }
         if (cluster.isHealed() && waitsForRetiredWorker(config)) {
-            return Optional.of(config.abort());
+            return Optional.of(config.abortChange());
         }
         if (random.oneIn(cluster.isHealed() ? 60 : 14)) {
             return random.oneIn(2)
-                    ? Optional.of(config.abort())
+                    ? Optional.of(config.abortChange())
                     : target(map, PartitionConfig.of(config.epoch(), config.voters()))
-                            .map(config::redirect);
+                            .map(config::redirectChange);
         }
         return Optional.empty();
     }
 
     /** It waits for one that is gone for good, and no copies are looked after meanwhile. The real planner sees it. */
     private boolean waitsForRetiredWorker(PartitionConfig config) {
-        return config.joiners().stream()
+        return config.joiningReplicas().stream()
                 .anyMatch(joiner -> cluster.worker(joiner).isRetired());
     }
 
@@ -114,9 +115,9 @@ final class RandomPlanner {
         WorkerSet target = config.voters();
         int changes = random.oneIn(4) ? 2 : 1;
         for (int i = 0; i < changes; i++) {
-            WorkerSet taken = target.union(config.members());
+            WorkerSet taken = target.union(config.replicas());
             int[] others = map.workers().stream()
-                    .mapToInt(Worker::number)
+                    .mapToInt(WorkerInfo::number)
                     .filter(number ->
                             !taken.contains(number) && !cluster.worker(number).isRetired())
                     .toArray();

@@ -1,9 +1,9 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class ReplicaConvergence {
                     .flatMap(node -> replica(node, current).stream())
                     .noneMatch(replica -> replica.leaderBallots().containsKey(current));
             if (leaderless) {
-                replica(cluster.worker(map.assignment(partition).primary()), partition)
+                replica(cluster.worker(map.assignment(partition).preferredLeader()), partition)
                         .ifPresent(replica -> replica.tryToLead(current));
             }
         }
@@ -91,7 +91,7 @@ final class ReplicaConvergence {
     /** The other half of invariant 8: who has seen that it is no member has dropped what it stored. */
     private Optional<SimWorker> findRemovedReplicaWithRows(ClusterMap map, int partition) {
         return cluster.workers().stream()
-                .filter(node -> !map.config(partition).isMember(node.number()))
+                .filter(node -> !map.config(partition).isReplica(node.number()))
                 .filter(node -> hasSeen(node, map, partition))
                 .filter(node -> !rows(node.number(), partition).isEmpty())
                 .findFirst();

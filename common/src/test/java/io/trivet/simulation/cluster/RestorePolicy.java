@@ -1,8 +1,8 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.world.SimNodeRow;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +30,7 @@ final class RestorePolicy {
 
     private static boolean isMember(ClusterMap map, SimWorker node) {
         return IntStream.range(ClusterMap.MAP_PARTITION, map.partitions().size())
-                .anyMatch(partition -> map.config(partition).isMember(node.number()));
+                .anyMatch(partition -> map.config(partition).isReplica(node.number()));
     }
 
     /** So many have heard of later beats, and remember, that one of them is among those that will be asked. */
@@ -38,7 +38,7 @@ final class RestorePolicy {
         if (backup.map.isEmpty()) {
             return false;
         }
-        WorkerSet others = backup.map.get().holders().without(worker.number());
+        WorkerSet others = backup.map.get().workersWithReplicas().without(worker.number());
         long informed = others.stream()
                 .filter(other -> hasSeenLaterCommit(cluster.worker(other), worker.identity(), backup.commits))
                 .count();

@@ -6,18 +6,18 @@ import io.trivet.bus.wire.PerformCodec;
 import io.trivet.bus.wire.RequestCodec;
 import io.trivet.bus.wire.WatchCodec;
 import io.trivet.bus.wire.WireWriter;
-import io.trivet.cluster.KeyHash;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.RowDigest;
-import io.trivet.gateway.Result;
+import io.trivet.core.routing.OperationResult;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.VirtualTime;
-import io.trivet.watch.Change;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Poll;
 import java.util.function.Consumer;
 
 /**
@@ -78,23 +78,23 @@ final class RunDigest {
         });
     }
 
-    void addClientResult(int operation, Result result) {
+    void addClientResult(int operation, OperationResult result) {
         add(Event.CLIENT_RESULT, operation, 0, out -> {
             out.id(result.id());
-            out.flag(result instanceof Result.Done);
-            out.flag(result instanceof Result.Found);
-            out.flag(result instanceof Result.Unknown);
-            if (result instanceof Result.DidNotHappen failed) {
+            out.flag(result instanceof OperationResult.Done);
+            out.flag(result instanceof OperationResult.Found);
+            out.flag(result instanceof OperationResult.Unknown);
+            if (result instanceof OperationResult.NotApplied failed) {
                 out.octet(failed.reason().ordinal());
             }
         });
     }
 
-    void addWatchRequest(int from, int to, Poll request) {
+    void addWatchRequest(int from, int to, ChangePoll request) {
         add(Event.WATCH_REQUEST, from, to, out -> WatchCodec.write(out, request));
     }
 
-    void addWatchResponse(int from, int to, Changes response) {
+    void addWatchResponse(int from, int to, ChangeBatch response) {
         add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.write(out, response));
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.gateway.GatewaySettings;
+import io.trivet.core.routing.GatewaySettings;
 
 /**
  * What kind of bad day a run has. Drawn from its seed, so that each seed aims at something: rare flaws hide from runs

@@ -1,6 +1,5 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.Rules;
@@ -10,6 +9,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.mutant.Mutant;

@@ -1,6 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.simulation.world.SimScheduler;
 import io.trivet.simulation.world.SimWallClock;
 import java.util.Optional;

@@ -1,10 +1,5 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.leader.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -13,6 +8,10 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.core.topology.BootstrapCheck.DiscoveredWorker;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.world.SimScheduler;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -60,7 +59,7 @@ final class SimControllerProcess {
     void onMap(ClusterMap newer) {
         if (map.map(ClusterMap::version).orElse(0L) < newer.version()) {
             map = Optional.of(newer);
-            replicatedMap.ifPresent(present -> present.reconfigure(newer.electors()));
+            replicatedMap.ifPresent(present -> present.reconfigure(newer.mapVoters()));
         }
         publishedAt = time.nowMillis();
     }
@@ -84,7 +83,7 @@ final class SimControllerProcess {
 
     private void tryToBecomeActive() {
         if (map.isPresent()) {
-            prepare(map.get().electors(), Optional.empty());
+            prepare(map.get().mapVoters(), Optional.empty());
             return;
         }
         List<String> mapVoters =
@@ -106,22 +105,22 @@ final class SimControllerProcess {
     }
 
     private ClusterMap initialMap(PartitionConfig mapVoters) {
-        List<Worker> workers = new ArrayList<>();
+        List<WorkerInfo> workers = new ArrayList<>();
         while (cluster.isInitial(workers.size())) {
             SimWorker next = cluster.workers().get(workers.size());
-            if (!mapVoters.isMember(next.number()) && !heartbeats.containsKey(next.identity())) {
+            if (!mapVoters.isReplica(next.number()) && !heartbeats.containsKey(next.identity())) {
                 break;
             }
             workers.add(RandomPlanner.worker(next));
         }
-        List<Assignment> partitions = new ArrayList<>();
+        List<ClusterMap.Assignment> partitions = new ArrayList<>();
         for (int p = 0; p < cluster.profile().shape().partitions(); p++) {
             PartitionConfig config = PartitionConfig.of(0, mapVoters.voters());
-            partitions.add(new Assignment(
+            partitions.add(new ClusterMap.Assignment(
                     config, config.voters().get(p % config.voters().size())));
         }
         UUID id = new UUID(cluster.random().nextLong(), cluster.random().nextLong());
-        return ClusterMap.first(id, mapVoters.voters().size(), workers, partitions, mapVoters);
+        return ClusterMap.initial(id, mapVoters.voters().size(), workers, partitions, mapVoters);
     }
 
     private void prepare(PartitionConfig mapVoters, Optional<ClusterMap> first) {

@@ -1,13 +1,13 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
-import io.trivet.gateway.Gateway;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
-import io.trivet.gateway.Workers;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.WorkerClient;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.simulation.world.SimScheduler;
 import io.trivet.simulation.world.SimWallClock;
 import io.vertx.core.Future;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A gateway's machine, with the real gateway on it. */
-final class SimGateway implements Workers {
+final class SimGateway implements WorkerClient {
     private final SimCluster cluster;
     private final int address;
     private final SimWallClock clock;
@@ -41,7 +41,7 @@ final class SimGateway implements Workers {
                 time,
                 cluster.random()::nextLong,
                 this);
-        map.ifPresent(gateway::see);
+        map.ifPresent(gateway::updateMap);
         hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, watchWorkload, this));
     }
 
@@ -51,15 +51,15 @@ final class SimGateway implements Workers {
         start();
     }
 
-    Future<Result> submit(Submission submission) {
-        Promise<Result> result = Promise.promise();
+    Future<OperationResult> submit(ClientOperation submission) {
+        Promise<OperationResult> result = Promise.promise();
         Gateway current = gateway;
         time.deliver(() -> current.submit(submission).onComplete(result));
         return result.future();
     }
 
     @Override
-    public Future<OperationResponse> perform(int worker, OperationRequest request) {
+    public Future<OperationResponse> send(int worker, OperationRequest request) {
         Promise<OperationResponse> promise = Promise.promise();
         SimScheduler sender = time;
         long remainingMillis = request.deadlineMillis() - time.nowMillis();
@@ -93,7 +93,7 @@ final class SimGateway implements Workers {
     }
 
     @Override
-    public Future<ClusterMap> newestMap() {
+    public Future<ClusterMap> fetchNewestMap() {
         Promise<ClusterMap> promise = Promise.promise();
         SimScheduler caller = time;
         SimWorker worker = cluster.random().pick(cluster.workers());
@@ -106,14 +106,14 @@ final class SimGateway implements Workers {
         time.deliver(() -> {
             if (map.map(ClusterMap::version).orElse(0L) < newest.version()) {
                 map = Optional.of(newest);
-                gateway.see(newest);
+                gateway.updateMap(newest);
             }
         });
     }
 
     void onHeartbeat(int worker, Map<Integer, Ballot> leads, Optional<ClusterMap> newest) {
         newest.ifPresent(this::onMap);
-        time.deliver(() -> gateway.heard(worker, leads));
+        time.deliver(() -> gateway.onHeartbeat(worker, leads));
         time.deliver(() -> hub.ifPresent(current -> current.heard(leads)));
     }
 

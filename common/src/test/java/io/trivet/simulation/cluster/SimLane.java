@@ -2,7 +2,6 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.bus.Topics;
 import io.trivet.bus.wire.RowCodec;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -14,10 +13,11 @@ import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.MonitoredStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.SimStore;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Poll;
-import io.trivet.watch.leader.Lookout;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class SimLane implements MonitoredStorage.Listener {
     private final SimCluster cluster;
     private final SimWorkerProcess process;
     private final int index;
-    private final Optional<Lookout> changeFeed;
+    private final Optional<ChangeFeed> changeFeed;
     private SimStore store;
     private Optional<LaneReplicas> replicas = Optional.empty();
     private boolean stalled;
@@ -43,7 +43,7 @@ final class SimLane implements MonitoredStorage.Listener {
         this.process = process;
         this.index = index;
         this.changeFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newChangeFeed(process.time()));
-        this.changeFeed.ifPresent(watched -> watched.over(() -> replicas));
+        this.changeFeed.ifPresent(watched -> watched.attach(() -> replicas));
         this.store = newStore();
     }
 
@@ -134,8 +134,8 @@ final class SimLane implements MonitoredStorage.Listener {
                 .orElseGet(() -> Future.succeededFuture(new OperationResponse(Rejected.because(Reason.NOT_LEADER), 0)));
     }
 
-    Future<Changes> watch(String asker, Poll poll) {
-        return changeFeed.orElseThrow().watch(asker, poll);
+    Future<ChangeBatch> watch(String asker, ChangePoll poll) {
+        return changeFeed.orElseThrow().poll(asker, poll);
     }
 
     void applyMap() {

@@ -5,14 +5,14 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.gateway.Result;
-import io.trivet.gateway.Submission;
-import io.trivet.watch.Change;
-import io.trivet.watch.hub.Ids;
-import io.trivet.watch.hub.Positions;
-import io.trivet.watch.hub.Subscription;
-import io.trivet.watch.hub.Told;
-import io.trivet.watch.hub.Wanted;
+import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.WatchCursor;
+import io.trivet.core.watch.WatchCursorCodec;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class SimWatchClient {
     private Optional<String> resumeId = Optional.empty();
     private Optional<String> lastEventId = Optional.empty();
     private Optional<Listing> listing = Optional.empty();
-    private Optional<Subscription> subscription = Optional.empty();
+    private Optional<WatchHub.Subscription> subscription = Optional.empty();
     private Optional<SimWatchHub> hub = Optional.empty();
     private int connection;
     private int gateway;
@@ -65,7 +65,7 @@ final class SimWatchClient {
                 || subscription.isEmpty()
                 || hub.filter(present -> present == node().hub()).isEmpty();
         if (lost || random.oneIn(cluster.isHealed() ? 40 : 6)) {
-            subscription.ifPresent(Subscription::end);
+            subscription.ifPresent(WatchHub.Subscription::cancel);
             gateway = random.below(cluster.gateways().size());
             connect();
         }
@@ -75,7 +75,7 @@ final class SimWatchClient {
     private void triggerElections() {
         if (cluster.isHealed()) {
             for (int key = 0; key < cluster.profile().shape().keys(); key++) {
-                cluster.pickGateway(random).submit(Submission.of(cluster.key(key), new Operation.Action.Get()));
+                cluster.pickGateway(random).submit(ClientOperation.of(cluster.key(key), new Operation.Action.Get()));
             }
         }
     }
@@ -88,11 +88,11 @@ final class SimWatchClient {
         int thisConnection = ++connection;
         lastStamps.clear();
         hub = Optional.of(node().hub());
-        Optional<Positions> since = resumeId.map(this::parseCursor);
+        Optional<WatchCursor> since = resumeId.map(this::parseCursor);
         cluster.trace()
                 .add(() -> this + " watches at " + node()
-                        + (since.isPresent() ? " " + since.get().each() : ""));
-        subscription = node().hub().hub().watch(new Wanted(Bytes.EMPTY, random.oneIn(2)), since, event -> {
+                        + (since.isPresent() ? " " + since.get().positions() : ""));
+        subscription = node().hub().hub().watch(new WatchFilter(Bytes.EMPTY, random.oneIn(2)), since, event -> {
             if (thisConnection == connection) {
                 onEvent(event);
             }
@@ -105,27 +105,28 @@ final class SimWatchClient {
 
     // ---------------------------------------------------------------- what it is told
 
-    private void onEvent(Told event) {
+    private void onEvent(WatchEvent event) {
         cluster.counters().watchEvents++;
-        if (event instanceof Told.Changed changed) {
+        if (event instanceof WatchEvent.Changed changed) {
             changed.changes().forEach(this::onChange);
-        } else if (event instanceof Told.Ready ready) {
+        } else if (event instanceof WatchEvent.Ready ready) {
             cluster.counters().resumed += ready.resumed() ? 1 : 0;
             onCursor(ready.id(), !ready.resumed());
-        } else if (event instanceof Told.Reset reset) {
+        } else if (event instanceof WatchEvent.Reset reset) {
             cluster.counters().resets++;
             onCursor(reset.id(), true);
-        } else if (event instanceof Told.Mark mark) {
+        } else if (event instanceof WatchEvent.Checkpoint mark) {
             onCursor(mark.id(), false);
         }
     }
 
-    private Positions parseCursor(String text) {
-        return Ids.positions(text, cluster.profile().shape().partitions()).orElseThrow();
+    private WatchCursor parseCursor(String text) {
+        return WatchCursorCodec.decode(text, cluster.profile().shape().partitions())
+                .orElseThrow();
     }
 
     private void onCursor(String newId, boolean mustList) {
-        cluster.trace().add(() -> this + " is told " + parseCursor(newId).each() + (mustList ? ", lists" : ""));
+        cluster.trace().add(() -> this + " is told " + parseCursor(newId).positions() + (mustList ? ", lists" : ""));
         cluster.digest().addWatchCursor(number, newId, mustList);
         if (mustList) {
             list();
@@ -150,7 +151,7 @@ final class SimWatchClient {
         }
         lastStamps.put(change.key(), change.stamp());
         Optional<Stamp> state =
-                change.kind() == Change.Kind.PUT ? Optional.of(change.facts().etag()) : Optional.empty();
+                change.kind() == Change.Kind.PUT ? Optional.of(change.metadata().etag()) : Optional.empty();
         listing.ifPresentOrElse(present -> present.since.put(change.key(), state), () -> apply(change.key(), state));
     }
 
@@ -174,8 +175,8 @@ final class SimWatchClient {
         }
         SimGateway through = cluster.pickGateway(random);
         boolean[] answered = {false};
-        through.submit(Submission.of(key, new Operation.Action.Get())).onSuccess(result -> {
-            if (!answered[0] && result instanceof Result.Found found) {
+        through.submit(ClientOperation.of(key, new Operation.Action.Get())).onSuccess(result -> {
+            if (!answered[0] && result instanceof OperationResult.Found found) {
                 answered[0] = true;
                 onRead(started, key, found.row());
             }

@@ -1,13 +1,13 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.bus.Topics;
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.ChangeSource;
+import io.trivet.core.watch.WatchHub;
 import io.trivet.simulation.world.SimScheduler;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Poll;
-import io.trivet.watch.hub.Hub;
-import io.trivet.watch.hub.Leaders;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The real hub of one run of a gateway's process, and its way to the workers. */
-final class SimWatchHub implements Leaders {
-    private static final Hub.Bounds LIMITS = new Hub.Bounds(1_000, 10_000);
+final class SimWatchHub implements ChangeSource {
+    private static final WatchHub.Settings LIMITS = new WatchHub.Settings(1_000, 10_000);
     private static final long LEADER_EXPIRY_MILLIS = 1_000;
 
     private final SimCluster cluster;
     private final SimGateway gateway;
     private final SimScheduler time;
-    private final Hub hub;
+    private final WatchHub hub;
     private final String pollerId;
     private final Map<Integer, KnownLeader> leaders = new TreeMap<>();
 
@@ -36,10 +36,10 @@ final class SimWatchHub implements Leaders {
         this.gateway = gateway;
         this.time = gateway.time();
         this.pollerId = gateway + "." + time.nowMillis();
-        this.hub = new Hub(this, time, watchWorkload.rules(), LIMITS);
+        this.hub = new WatchHub(this, time, watchWorkload.rules(), LIMITS);
     }
 
-    Hub hub() {
+    WatchHub hub() {
         return hub;
     }
 
@@ -62,18 +62,18 @@ final class SimWatchHub implements Leaders {
     }
 
     @Override
-    public Optional<String> address(int partition) {
+    public Optional<String> leaderAddress(int partition) {
         Ballot highest = leader(partition);
         int worker = highest.equals(Ballot.NONE)
-                ? map().orElseThrow().assignment(partition).primary()
+                ? map().orElseThrow().assignment(partition).preferredLeader()
                 : highest.worker();
         int lane = Topics.laneOf(partition, cluster.profile().shape().lanes());
         return Optional.of(worker + "." + lane);
     }
 
     @Override
-    public Future<Changes> ask(String address, Poll poll, long limitMillis) {
-        Promise<Changes> answer = Promise.promise();
+    public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
+        Promise<ChangeBatch> answer = Promise.promise();
         int worker = Integer.parseInt(address.substring(0, address.indexOf('.')));
         int lane = Integer.parseInt(address.substring(address.indexOf('.') + 1));
         int self = gateway.address();
@@ -94,7 +94,7 @@ final class SimWatchHub implements Leaders {
         return answer.future();
     }
 
-    private void heard(String address, Changes changes, Promise<Changes> answer) {
+    private void heard(String address, ChangeBatch changes, Promise<ChangeBatch> answer) {
         cluster.trace().add(() -> gateway + " hears of changes from w" + address + ": " + changes);
         answer.tryComplete(changes);
     }

@@ -1,17 +1,17 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.bus.Topics;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.SimScheduler;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Poll;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ final class SimWorkerProcess {
         if (serving || !time.isAlive()) {
             return;
         }
-        WorkerSet asked = map.orElseThrow().holders().without(node.number());
+        WorkerSet asked = map.orElseThrow().workersWithReplicas().without(node.number());
         int others = asked.size();
         cluster.workers().stream()
                 .filter(other -> asked.contains(other.number()))
@@ -136,10 +136,10 @@ final class SimWorkerProcess {
                 : Promise.<OperationResponse>promise().future();
     }
 
-    Future<Changes> watch(int lane, String asker, Poll poll) {
+    Future<ChangeBatch> watch(int lane, String asker, ChangePoll poll) {
         return serving
                 ? lanes.get(lane).watch(asker, poll)
-                : Promise.<Changes>promise().future();
+                : Promise.<ChangeBatch>promise().future();
     }
 
     /** Only once it has read what it remembers: before that it would say that it has seen nothing. */

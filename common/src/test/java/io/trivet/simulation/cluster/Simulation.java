@@ -1,10 +1,10 @@
 package io.trivet.simulation.cluster;
 
+import io.trivet.core.watch.WatchRules;
 import io.trivet.simulation.history.CheckerLimits;
 import io.trivet.simulation.history.HistoryViolation;
 import io.trivet.simulation.history.Linearizability;
 import io.trivet.simulation.mutant.Mutant;
-import io.trivet.watch.WatchRules;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

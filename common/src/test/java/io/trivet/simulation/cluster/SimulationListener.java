@@ -1,12 +1,12 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
 /** Hears what one node's replicas and leaders do: for the invariants, the counters, the trace and the controllers. */

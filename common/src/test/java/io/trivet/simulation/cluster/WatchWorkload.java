@@ -1,9 +1,8 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.Scheduler;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.leader.Lookout;
-import io.trivet.watch.leader.WatchBounds;
+import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,21 +13,21 @@ final class WatchWorkload {
 
     private final WatchRules rules;
     private final SeededRandom random;
-    private final WatchBounds bounds;
+    private final ChangeFeed.Limits bounds;
     private final List<SimWatchClient> clients = new ArrayList<>();
 
     WatchWorkload(WatchRules rules, SeededRandom random) {
         this.rules = rules;
         this.random = random;
-        this.bounds = new WatchBounds(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
+        this.bounds = new ChangeFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
     }
 
     WatchRules rules() {
         return rules;
     }
 
-    Lookout newChangeFeed(Scheduler scheduler) {
-        return new Lookout(scheduler, bounds, rules);
+    ChangeFeed newChangeFeed(Scheduler scheduler) {
+        return new ChangeFeed(scheduler, bounds, rules);
     }
 
     void start(SimCluster cluster) {

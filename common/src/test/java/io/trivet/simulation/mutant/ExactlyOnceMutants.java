@@ -4,7 +4,7 @@ import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.WriteReply;
-import io.trivet.gateway.GatewayRules;
+import io.trivet.core.routing.GatewayRules;
 import java.util.List;
 
 /** Mistakes that break exactly-once, versions or ETags: of folds, of rows made anew, of gateways. */

@@ -1,7 +1,7 @@
 package io.trivet.simulation.mutant;
 
 import io.trivet.core.consensus.protocol.Rules;
-import io.trivet.gateway.GatewayRules;
+import io.trivet.core.routing.GatewayRules;
 import io.trivet.simulation.world.SimStoreOptions;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

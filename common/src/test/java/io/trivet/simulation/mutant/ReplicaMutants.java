@@ -1,14 +1,14 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.scenario.Scenario;
 import io.trivet.simulation.world.SimStoreOptions;
 import io.vertx.core.Future;
@@ -24,7 +24,7 @@ final class ReplicaMutants {
                 promiseAnsweredEarly(),
                 acceptsLowerBallot(),
                 forgetsPromise().directed(Scenario::forgottenPromise),
-                quorum("plain quorum in a change", config -> new Quorum.Majority(config.members()))
+                quorum("plain quorum in a change", config -> new Quorum.Majority(config.replicas()))
                         .directed(Scenario::majorityOfTheUnion),
                 quorum("quorum of the old voters only", config -> new Quorum.Majority(config.voters())),
                 quorum("quorum of the new voters only", ReplicaMutants::next),
@@ -74,7 +74,7 @@ final class ReplicaMutants {
     }
 
     private static Quorum next(PartitionConfig config) {
-        WorkerSet voters = config.isJoint() ? config.next() : config.voters();
+        WorkerSet voters = config.isJoint() ? config.nextVoters() : config.voters();
         return new Quorum.Majority(voters);
     }
 

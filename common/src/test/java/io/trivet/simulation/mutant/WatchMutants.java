@@ -2,7 +2,7 @@ package io.trivet.simulation.mutant;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Stamp;
-import io.trivet.watch.WatchRules;
+import io.trivet.core.watch.WatchRules;
 import java.util.List;
 
 /** Watching with one rule broken at a time. */

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.mutant.Mutant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -89,7 +89,7 @@ class AntiEntropyScenarioTest {
         }
         assertTrue(probed.contains(C));
 
-        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, D);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, D);
         cluster.run(300);
         assertTrue(filled.contains(D));
     }

@@ -8,9 +8,9 @@ import static io.trivet.simulation.scenario.ScriptedCluster.E;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.mutant.Mutant;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -31,7 +31,7 @@ class QuorumLossScenarioTest {
         cluster.worker(A).put("k", "old");
         cluster.run(100);
         cluster.drop(ScriptedCluster.isolate(A).or(ScriptedCluster.isolate(B)));
-        cluster.change(cluster.config().recover(WorkerSet.of(C)), C, C, D, E);
+        cluster.change(cluster.config().recoverFrom(WorkerSet.of(C)), C, C, D, E);
         cluster.lead(C);
     }
 
@@ -40,11 +40,11 @@ class QuorumLossScenarioTest {
         loseAandB();
         assertEquals(Optional.of("old"), read(C, "k"));
         Future<OperationResponse> written = cluster.worker(C).put("k", "new");
-        cluster.change(cluster.config().begin(WorkerSet.of(C, D, E)), C, C, D, E);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(C, D, E)), C, C, D, E);
         cluster.run(2_000);
         assertTrue(ScriptedWorker.isDone(written));
         assertTrue(cluster.worker(C).hasSynced());
-        cluster.change(cluster.config().complete(), D, C, D, E);
+        cluster.change(cluster.config().completeChange(), D, C, D, E);
         cluster.drop(ScriptedCluster.isolate(A).or(ScriptedCluster.isolate(B)).or(ScriptedCluster.isolate(C)));
         cluster.lead(D);
         assertEquals(Optional.of("new"), read(D, "k"));

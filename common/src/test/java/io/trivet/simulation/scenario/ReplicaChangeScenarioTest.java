@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.mutant.Mutant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,7 +39,7 @@ class ReplicaChangeScenarioTest {
             }
             return ScriptedCluster.isolate(A).test(message);
         });
-        cluster.change(cluster.config().begin(WorkerSet.of(B, C, D)), B, B, C, D);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(B, C, D)), B, B, C, D);
     }
 
     @Test

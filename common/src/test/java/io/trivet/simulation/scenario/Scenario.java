@@ -6,13 +6,13 @@ import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
 import static io.trivet.simulation.scenario.ScriptedCluster.E;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.mutant.Mutant;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class Scenario {
         cluster.drop(message -> false);
         cluster.hold(message -> message.isResponse(ReplicaResponse.Promised.class));
         Future<OperationResponse> read = cluster.worker(A).get("k");
-        cluster.change(cluster.config().renew(), A, A);
+        cluster.change(cluster.config().withNextEpoch(), A, A);
         return checkStaleRead(written, read, "old");
     }
 
@@ -85,14 +85,14 @@ public final class Scenario {
         cluster.worker(A).put(1, "other", "v");
         cluster.run(50);
         cluster.hold(message -> message.from() == D && message.isResponse(ReplicaResponse.Accepted.class));
-        cluster.changeBoth(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
+        cluster.changeBoth(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
         cluster.release();
         cluster.drop(
                 message -> message.from() == C && message.to() != A && message.isRequest(ReplicaRequest.Accept.class));
         cluster.lead(C);
         cluster.worker(C).put("second", "new");
         cluster.run(10);
-        cluster.change(cluster.config().renew(), A, A);
+        cluster.change(cluster.config().withNextEpoch(), A, A);
         cluster.run(1_000);
         return cluster.violation();
     }
@@ -129,7 +129,7 @@ public final class Scenario {
         cluster.plantStaleRow(D, "k", "ghost");
         cluster.lead(A);
         cluster.drop(message -> message.to() == D && message.isRequest(ReplicaRequest.Prepare.class));
-        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
         cluster.worker(A).put("other", "1");
         cluster.run(10);
         cluster.drop(message -> false);
@@ -145,7 +145,7 @@ public final class Scenario {
         cluster.plantStaleRow(D, "k", "ghost");
         cluster.lead(A);
         cluster.drop(message -> message.to() == D && message.isRequest(ReplicaRequest.Digest.class));
-        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
         return completeChangeAndRead(cluster, 2_000);
     }
 
@@ -155,7 +155,7 @@ public final class Scenario {
         cluster.plantStaleRow(D, "k", "ghost");
         cluster.lead(A);
         cluster.drop(ScriptedCluster.isolate(D));
-        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, C);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C);
         return completeChangeAndRead(cluster, 2_000);
     }
 
@@ -168,7 +168,7 @@ public final class Scenario {
             return Optional.empty();
         }
         cluster.drop(ScriptedCluster.isolate(A));
-        cluster.change(cluster.config().complete(), B, B, C, D);
+        cluster.change(cluster.config().completeChange(), B, B, C, D);
         cluster.lead(B);
         Future<OperationResponse> read = cluster.worker(B).get("k");
         cluster.run(300);
@@ -187,7 +187,7 @@ public final class Scenario {
         Future<OperationResponse> written = cluster.worker(B).put("k", "new");
         cluster.run(50);
         cluster.drop(message -> isOld(message.from()) || isOld(message.to()));
-        PartitionConfig change = cluster.config().begin(WorkerSet.of(A, D, E));
+        PartitionConfig change = cluster.config().beginChange(WorkerSet.of(A, D, E));
         cluster.change(change, A, A, D, E);
         cluster.lead(A);
         Future<OperationResponse> read = cluster.worker(A).get("k");
@@ -205,10 +205,10 @@ public final class Scenario {
         cluster.worker(B).put("k", "old");
         cluster.run(50);
         cluster.drop(ScriptedCluster.isolate(B));
-        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, C, D);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, C, D);
         cluster.lead(A);
         cluster.run(500);
-        cluster.change(cluster.config().complete(), A, A, C, D);
+        cluster.change(cluster.config().completeChange(), A, A, C, D);
         cluster.worker(A).put("k", "new");
         cluster.run(50);
         cluster.drop(message -> isNew(message.from()) || isNew(message.to()));

@@ -1,10 +1,5 @@
 package io.trivet.simulation.scenario;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -16,6 +11,10 @@ import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.cluster.Invariants;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.world.VirtualTime;
@@ -72,11 +71,11 @@ final class ScriptedCluster {
         this.mutant = mutant;
         this.maintenance = maintenance;
         PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(A, B, C));
-        List<Worker> workers = IntStream.range(0, 5)
-                .mapToObj(i -> new Worker(i, new UUID(1, i), "w" + i, 0, 0, Worker.State.ACTIVE, "", ""))
+        List<WorkerInfo> workers = IntStream.range(0, 5)
+                .mapToObj(i -> new WorkerInfo(i, new UUID(1, i), "w" + i, 0, 0, WorkerInfo.State.ACTIVE, "", ""))
                 .toList();
-        Assignment first = new Assignment(config, A);
-        this.map = ClusterMap.first(new UUID(0, 1), 3, workers, List.of(first, first), config);
+        ClusterMap.Assignment first = new ClusterMap.Assignment(config, A);
+        this.map = ClusterMap.initial(new UUID(0, 1), 3, workers, List.of(first, first), config);
         for (int number = 0; number < 5; number++) {
             scriptedWorkers.add(new ScriptedWorker(this, number));
         }

@@ -1,8 +1,6 @@
 package io.trivet.simulation.scenario;
 
 import io.trivet.bus.wire.RowCodec;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -19,6 +17,8 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
 import io.trivet.simulation.world.SimScheduler;
 import io.trivet.simulation.world.SimStoreOptions;
 import io.trivet.simulation.world.SimWallClock;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.mutant.Mutant;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class SlowTransferScenarioTest {
         }
         cluster.run(300);
         cluster.hold(SlowTransferScenarioTest::isPage);
-        cluster.change(cluster.config().begin(WorkerSet.of(A, B, D)), A, A, B, C, D);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
         cluster.worker(A).put("k3", "newer");
         cluster.run(50);
 

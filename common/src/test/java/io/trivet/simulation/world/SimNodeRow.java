@@ -1,7 +1,7 @@
 package io.trivet.simulation.world;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
@@ -112,7 +112,7 @@ final class AcceptorStateTable {
             durable.config().ifPresent(config -> {
                 epochs[at] = config.epoch();
                 voters[at] = arrayLiteral(config.voters());
-                next[at] = arrayLiteral(config.next());
+                next[at] = arrayLiteral(config.nextVoters());
             });
         }
 
@@ -137,7 +137,7 @@ final class AcceptorStateTable {
 
         private static WorkerSet workers(Row found, int at) {
             Integer[] numbers = found.getArrayOfIntegers(at);
-            return WorkerSet.ofAll(Arrays.asList(numbers));
+            return WorkerSet.copyOf(Arrays.asList(numbers));
         }
 
         /** As PostgreSQL writes an array: there are no arrays of arrays of different lengths. */

@@ -1,8 +1,8 @@
 package io.trivet.worker.store;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.ClusterMapCodec;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.security.SecureRandom;

@@ -1,11 +1,11 @@
 package io.trivet.worker.store;
 
-import io.trivet.cluster.ClusterMap;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

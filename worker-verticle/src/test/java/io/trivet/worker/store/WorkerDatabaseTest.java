@@ -8,13 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.worker.store.StoreException.Kind;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
 import io.vertx.core.Future;
@@ -156,15 +155,15 @@ class WorkerDatabaseTest {
 
     private static ClusterMap map(long version) {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1));
-        Worker worker = new Worker(1, OTHER, "w1", 3, 100, Worker.State.ACTIVE, "http://here", "zone");
+        WorkerInfo worker = new WorkerInfo(1, OTHER, "w1", 3, 100, WorkerInfo.State.ACTIVE, "http://here", "zone");
         return new ClusterMap(
                 new UUID(1, 1),
                 version,
                 1,
                 2,
-                ClusterMap.NEVER,
+                ClusterMap.NEVER_RECOVERED,
                 List.of(worker),
-                List.of(new Assignment(config, 1)),
+                List.of(new ClusterMap.Assignment(config, 1)),
                 config);
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
 /** The highest ballot of one partition that this node has seen anywhere, and the next one that it may take itself. */

@@ -1,9 +1,9 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class BallotRenewal {
         }
         boolean own = !leader.env().hasAcceptor()
                 || uninterrupted.contains(leader.env().self());
-        boolean wiped = proposer.config().joins(leader.env().self())
+        boolean wiped = proposer.config().isJoining(leader.env().self())
                 && proposer.config().epoch() > former.epoch();
         Rules rules = leader.env().rules();
         boolean kept =

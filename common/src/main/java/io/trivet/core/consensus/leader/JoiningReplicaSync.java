@@ -1,8 +1,5 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -12,6 +9,9 @@ import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class JoiningReplicaSync {
 
     /** Every joiner has promised in this epoch, and thereby started from nothing. */
     private Future<Void> prepareJoiningReplicas(Proposer proposer) {
-        WorkerSet missing = proposer.config().joiners().minus(proposer.promised());
+        WorkerSet missing = proposer.config().joiningReplicas().minus(proposer.promised());
         if (missing.isEmpty() || !leader.env().rules().needsJoiners()) {
             return Future.succeededFuture();
         }
@@ -166,20 +166,20 @@ final class JoiningReplicaSync {
      */
     private Future<Void> replicate(Proposer proposer, List<Row.Entry> entries, WorkerSet storing) {
         PartitionConfig config = proposer.config();
-        WorkerSet missing = config.joiners().minus(storing);
+        WorkerSet missing = config.joiningReplicas().minus(storing);
         boolean missingAreEnough = !missing.isEmpty() && isEnough(config, storing.union(missing));
         entries.forEach(entry -> leader.sentKeys().add(entry.key()));
         ReplicaRequest accept = new ReplicaRequest.Accept(proposer.partition(), proposer.ballot(), entries);
         Map<Integer, List<Boolean>> responses = new TreeMap<>();
         return RetryingRequest.sendBulk(
                         proposer,
-                        missingAreEnough ? missing : config.next(),
-                        config.next(),
+                        missingAreEnough ? missing : config.nextVoters(),
+                        config.nextVoters(),
                         accept,
                         leader.settings().times().quorumTimeoutMillis(),
                         (worker, response) -> {
                             responses.put(worker, ((ReplicaResponse.Accepted) response).stored());
-                            return isEnough(config, storing.union(WorkerSet.ofAll(responses.keySet())));
+                            return isEnough(config, storing.union(WorkerSet.copyOf(responses.keySet())));
                         })
                 .compose(enough -> FutureSequence.forEach(
                         responses.entrySet(),
@@ -188,8 +188,8 @@ final class JoiningReplicaSync {
 
     private boolean isEnough(PartitionConfig config, WorkerSet storing) {
         Rules rules = leader.env().rules();
-        boolean joiners = storing.containsAll(config.joiners()) || !rules.needsJoiners();
-        return joiners && new Quorum.Majority(config.next()).won(storing);
+        boolean joiners = storing.containsAll(config.joiningReplicas()) || !rules.needsJoiners();
+        return joiners && new Quorum.Majority(config.nextVoters()).isReachedBy(storing);
     }
 
     /** A member that holds something newer has passed a row over: such a key is looked at in its turn. */

@@ -1,10 +1,10 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class KeyLearner {
                             addResponse(
                                     worker,
                                     ((ReplicaResponse.Rows) response).rows().get(0));
-                            return missingBytes > 0 || local || proposer.isQuorum(WorkerSet.ofAll(responses.keySet()));
+                            return missingBytes > 0 || local || proposer.isQuorum(WorkerSet.copyOf(responses.keySet()));
                         })
                 .onFailure(cause -> leader.resign("a key could not be learned in time"))
                 .compose(enough -> {

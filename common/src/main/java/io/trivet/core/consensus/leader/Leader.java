@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -11,6 +10,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

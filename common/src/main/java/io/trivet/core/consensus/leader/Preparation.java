@@ -1,9 +1,9 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +29,7 @@ final class Preparation {
                 ? RetryingRequest.send(
                         proposer, WorkerSet.of(env.self()), proposer.prepareRequest(), limit, this::promised)
                 : Future.succeededFuture();
-        return own.compose(first -> proposer.isQuorum(WorkerSet.ofAll(previous.keySet()))
+        return own.compose(first -> proposer.isQuorum(WorkerSet.copyOf(previous.keySet()))
                         ? Future.succeededFuture()
                         : RetryingRequest.send(
                                 proposer, others(env), proposer.prepareRequest(), limit, this::promisedByQuorum))
@@ -46,6 +46,6 @@ final class Preparation {
     }
 
     private boolean promisedByQuorum(int worker, ReplicaResponse response) {
-        return promised(worker, response) && proposer.isQuorum(WorkerSet.ofAll(previous.keySet()));
+        return promised(worker, response) && proposer.isQuorum(WorkerSet.copyOf(previous.keySet()));
     }
 }

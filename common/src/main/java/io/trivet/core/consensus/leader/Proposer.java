@@ -1,14 +1,14 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,7 +41,7 @@ final class Proposer {
      * member must not be asked, for by a prepare it would join in again.
      */
     Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-        if (ended || !config.isMember(worker) && env.rules().asksMembersOnly()) {
+        if (ended || !config.isReplica(worker) && env.rules().asksMembersOnly()) {
             return Future.failedFuture(REFUSED);
         }
         return env.client().send(worker, request).compose(response -> onResponse(worker, request, response));
@@ -133,7 +133,7 @@ final class Proposer {
 
     /** Whether a quorum has promised the ballot. */
     boolean isElected() {
-        return quorum.won(promised);
+        return quorum.isReachedBy(promised);
     }
 
     WorkerSet promised() {
@@ -141,11 +141,11 @@ final class Proposer {
     }
 
     WorkerSet replicas() {
-        return config.members();
+        return config.replicas();
     }
 
     boolean isQuorum(WorkerSet workers) {
-        return quorum.won(workers);
+        return quorum.isReachedBy(workers);
     }
 
     int partition() {

@@ -1,14 +1,14 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.ClusterMapCodec;
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.codec.RowPacking;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowDigest;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +58,11 @@ final class StoreVerification {
     }
 
     private WorkerSet otherJoiningReplicas() {
-        return proposer.config().joiners().without(leader.env().self());
+        return proposer.config().joiningReplicas().without(leader.env().self());
     }
 
     private WorkerSet comparedReplicas() {
-        WorkerSet answered = WorkerSet.ofAll(digests.keySet());
+        WorkerSet answered = WorkerSet.copyOf(digests.keySet());
         WorkerSet others = answered.minus(otherJoiningReplicas());
         return proposer.isQuorum(others) ? others : answered;
     }

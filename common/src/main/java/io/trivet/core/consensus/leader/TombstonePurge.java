@@ -1,12 +1,12 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class TombstonePurge {
         return RetryingRequest.send(proposer, proposer.replicas(), read, timeoutMillis, (worker, response) -> {
                     responses.put(
                             worker, ((ReplicaResponse.Rows) response).rows().get(0));
-                    return isEnough(leader, WorkerSet.ofAll(responses.keySet()));
+                    return isEnough(leader, WorkerSet.copyOf(responses.keySet()));
                 })
                 .compose(all -> requireTombstoneEverywhere(responses, mayPush));
     }

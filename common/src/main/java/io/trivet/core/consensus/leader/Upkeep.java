@@ -1,8 +1,8 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 
 /**

@@ -1,9 +1,9 @@
 package io.trivet.core.consensus.protocol;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
 /** Is told what happens: the host's metrics and events, the simulation's invariants and trace. */

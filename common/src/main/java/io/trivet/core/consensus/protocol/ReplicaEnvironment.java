@@ -1,7 +1,7 @@
 package io.trivet.core.consensus.protocol;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
+import io.trivet.core.topology.WorkerSet;
 import java.util.function.LongSupplier;
 
 /**

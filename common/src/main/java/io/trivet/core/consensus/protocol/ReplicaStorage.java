@@ -1,10 +1,10 @@
 package io.trivet.core.consensus.protocol;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.trivet.core.consensus.protocol;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Quorum;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
@@ -9,6 +7,8 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
 import io.vertx.core.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public class Rules {
 
     /** A worker that joins starts from nothing: it wipes when its promise first enters the epoch. */
     public boolean wipesOnPrepare(PartitionConfig config, int self, Ballot promised) {
-        return config.joins(self) && promised.epoch() < config.epoch();
+        return config.isJoining(self) && promised.epoch() < config.epoch();
     }
 
     /** Only a prepare lets a joiner into its epoch, so only a prepare wipes. */

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
@@ -10,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +121,7 @@ public final class Acceptor {
      */
     private boolean mayEnterByAccept(int epoch) {
         PartitionConfig config = state.config().orElseThrow();
-        return epoch == config.epoch() && (!config.joins(self) || rules.joinsByAccept());
+        return epoch == config.epoch() && (!config.isJoining(self) || rules.joinsByAccept());
     }
 
     /**
@@ -130,7 +130,7 @@ public final class Acceptor {
      */
     private boolean wasRemoved() {
         return state.config()
-                .filter(config -> !config.isMember(self))
+                .filter(config -> !config.isReplica(self))
                 .filter(config -> state.promised().epoch() < config.epoch())
                 .isPresent();
     }
@@ -185,7 +185,7 @@ public final class Acceptor {
         if (config.epoch() <= newestEpoch()) {
             return Optional.empty();
         }
-        boolean drop = !config.isMember(self);
+        boolean drop = !config.isReplica(self);
         AcceptorState newer = new AcceptorState(state.promised(), state.session(), Optional.of(config));
         state = drop ? rules.keptAfterDrop(newer) : newer;
         // Dropping makes nothing durable: a promise that was only taken up must not be spoken for yet.

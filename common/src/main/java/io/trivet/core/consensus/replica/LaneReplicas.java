@@ -1,8 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.codec.RowPacking;
 import io.trivet.core.consensus.leader.LaneContext;
 import io.trivet.core.consensus.leader.Leader;
@@ -16,6 +13,8 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,19 +121,19 @@ public final class LaneReplicas {
         List<Future<Void>> stored = new ArrayList<>();
         for (int partition = 0; partition < newer.partitions().size(); partition++) {
             if (belongsToLane.test(partition)) {
-                Assignment assignment = newer.assignment(partition);
-                stored.add(applyMap(partition, assignment.config(), assignment.primary()));
+                ClusterMap.Assignment assignment = newer.assignment(partition);
+                stored.add(applyMap(partition, assignment.config(), assignment.preferredLeader()));
             }
         }
         if (belongsToLane.test(ClusterMap.MAP_PARTITION)) {
-            stored.add(applyMap(ClusterMap.MAP_PARTITION, newer.electors(), Rejected.NO_HINT));
+            stored.add(applyMap(ClusterMap.MAP_PARTITION, newer.mapVoters(), Rejected.NO_HINT));
         }
         Future<?> all = Future.all(stored);
         return all.mapEmpty();
     }
 
     private Future<Void> applyMap(int partition, PartitionConfig config, int preferredLeader) {
-        boolean concerned = config.isMember(env.self()) || replicas.containsKey(partition);
+        boolean concerned = config.isReplica(env.self()) || replicas.containsKey(partition);
         return concerned ? replica(partition).applyConfig(config, preferredLeader) : Future.succeededFuture();
     }
 

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.cluster.PartitionConfig;
 import io.trivet.core.consensus.leader.BallotGenerator;
 import io.trivet.core.consensus.leader.LaneContext;
 import io.trivet.core.consensus.leader.Leader;
@@ -14,6 +13,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -105,11 +105,11 @@ final class PartitionReplica {
 
     private int knownLeader() {
         Ballot highest = Ballot.max(ballots.highest(), acceptor.promise());
-        if (highest.worker() == env.self() && config().isMember(successor)) {
+        if (highest.worker() == env.self() && config().isReplica(successor)) {
             return successor;
         }
         boolean other = !highest.equals(Ballot.NONE) && highest.worker() != env.self();
-        return other && config().isMember(highest.worker()) ? highest.worker() : Rejected.NO_HINT;
+        return other && config().isReplica(highest.worker()) ? highest.worker() : Rejected.NO_HINT;
     }
 
     private boolean isPreferredInNewEpoch() {
@@ -122,7 +122,7 @@ final class PartitionReplica {
     }
 
     private boolean isMember() {
-        return acceptor.config().filter(config -> config.isMember(env.self())).isPresent();
+        return acceptor.config().filter(config -> config.isReplica(env.self())).isPresent();
     }
 
     /** The present leadership, or a new attempt at one; nothing when this worker's config is not the newest. */
@@ -173,7 +173,7 @@ final class PartitionReplica {
      */
     Future<Void> applyConfig(PartitionConfig config, int newPreferredLeader) {
         preferredLeader = newPreferredLeader;
-        boolean member = config.isMember(env.self());
+        boolean member = config.isReplica(env.self());
         if (!member && env.rules().endsBeforeDrop()) {
             leader.ifPresent(leading -> leading.resign("a member no more"));
         }

@@ -2,9 +2,9 @@ package io.trivet.core.consensus.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,7 @@ class BallotGeneratorTest {
     @Test
     void aNewEpochBeginsWithItsFirstRound() {
         BallotGenerator seen = new BallotGenerator(SELF, Ballot.of(2, 7, 5));
-        assertEquals(ballot(3, 1), seen.next(SECOND.renew()));
+        assertEquals(ballot(3, 1), seen.next(SECOND.withNextEpoch()));
     }
 
     @Test
@@ -56,6 +56,6 @@ class BallotGeneratorTest {
         BallotGenerator seen = new BallotGenerator(SELF, Ballot.of(2, Ballot.MAX_ROUND - 1, 3));
         assertEquals(ballot(2, Ballot.MAX_ROUND), seen.next(SECOND));
         assertEquals(Optional.empty(), seen.next(SECOND));
-        assertEquals(ballot(3, 1), seen.next(SECOND.renew()));
+        assertEquals(ballot(3, 1), seen.next(SECOND.withNextEpoch()));
     }
 }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.wire.RowCodec;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.ConsensusFixtures;
@@ -16,6 +14,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.TestRows;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Promise;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

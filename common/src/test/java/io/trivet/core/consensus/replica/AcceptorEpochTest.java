@@ -11,11 +11,11 @@ import static io.trivet.core.consensus.replica.AcceptorFixture.wrongEpoch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,7 @@ class AcceptorEpochTest {
 
     @Test
     void anAcceptRaisesThePromiseIntoTheNewestEpochOnly() {
-        PartitionConfig newest = VOTER.renew().renew();
+        PartitionConfig newest = VOTER.withNextEpoch().withNextEpoch();
         member.see(VOTER);
         member.accept(FIRST, entry("k", FIRST, "v"));
         member.see(newest);
@@ -76,12 +76,12 @@ class AcceptorEpochTest {
     @Test
     void aBallotOfAnOlderEpochIsServedWhileThePromiseIsInIt() {
         member.prepare(FIRST, VOTER);
-        member.see(VOTER.renew());
+        member.see(VOTER.withNextEpoch());
         assertEquals(accepted(true), member.accept(FIRST, entry("k", FIRST, "v")));
         Ballot higher = Ballot.of(1, 2, 2);
         assertEquals(accepted(true), member.accept(higher, entry("k", higher, "v")));
         assertTrue(member.acceptor().hasPromised(higher));
-        member.prepare(SECOND, VOTER.renew());
+        member.prepare(SECOND, VOTER.withNextEpoch());
         assertEquals(refused(SECOND), member.accept(higher, entry("k", higher, "v")));
     }
 
@@ -121,14 +121,14 @@ class AcceptorEpochTest {
     void aJoinerWipesAgainInTheNextEpoch() {
         member.prepare(SECOND, JOINER);
         member.accept(SECOND, entry("k", SECOND, "v"));
-        member.prepare(THIRD, JOINER.redirect(WorkerSet.of(1, 2, 5)));
+        member.prepare(THIRD, JOINER.redirectChange(WorkerSet.of(1, 2, 5)));
         assertEquals(Optional.empty(), member.stored("k"));
     }
 
     @Test
     void aVoterKeepsItsRowsInANewEpoch() {
         storeUnderTheFirst();
-        member.prepare(SECOND, VOTER.begin(WorkerSet.of(1, 2, 4)));
+        member.prepare(SECOND, VOTER.beginChange(WorkerSet.of(1, 2, 4)));
         assertTrue(member.stored("k").isPresent());
     }
 
@@ -166,9 +166,9 @@ class AcceptorEpochTest {
     @Test
     void aMemberThatSeesANewerConfigKeepsItsRowsAndItsPromise() {
         storeUnderTheFirst();
-        member.see(VOTER.renew());
+        member.see(VOTER.withNextEpoch());
         assertTrue(member.stored("k").isPresent());
-        assertEquals(new AcceptorState(FIRST, SESSION, Optional.of(VOTER.renew())), member.durable());
+        assertEquals(new AcceptorState(FIRST, SESSION, Optional.of(VOTER.withNextEpoch())), member.durable());
     }
 
     @Test

@@ -1,10 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.cluster.Assignment;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.Worker;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -18,6 +13,10 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -53,18 +52,19 @@ public final class ConsensusFixtures {
     /** So many partitions, all of them of workers 1, 2 and 3 in epoch 1; so is the map. */
     static ClusterMap map(int preferredLeader, int partitions) {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
-        List<Worker> workers =
+        List<WorkerInfo> workers =
                 IntStream.rangeClosed(1, 3).mapToObj(ConsensusFixtures::worker).toList();
-        return ClusterMap.first(
+        return ClusterMap.initial(
                 new UUID(1, 2),
                 3,
                 workers,
-                Collections.nCopies(partitions, new Assignment(config, preferredLeader)),
+                Collections.nCopies(partitions, new ClusterMap.Assignment(config, preferredLeader)),
                 config);
     }
 
-    private static Worker worker(int number) {
-        return new Worker(number, new UUID(7, number), "w" + number, 1, 0, Worker.State.ACTIVE, "host:9000", "");
+    private static WorkerInfo worker(int number) {
+        return new WorkerInfo(
+                number, new UUID(7, number), "w" + number, 1, 0, WorkerInfo.State.ACTIVE, "host:9000", "");
     }
 
     /** Of this worker, in its only session; nothing of it is random. */

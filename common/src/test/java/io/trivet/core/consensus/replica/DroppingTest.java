@@ -3,8 +3,6 @@ package io.trivet.core.consensus.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
@@ -12,6 +10,8 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class DroppingTest {
         assertInstanceOf(
                 AcceptorDecision.Commit.class, taken, "to be told when it is durable, which it never becomes here");
 
-        Write drop = acceptor.applyConfig(CHANGE.abort()).orElseThrow();
+        Write drop = acceptor.applyConfig(CHANGE.abortChange()).orElseThrow();
 
         assertEquals(NEW, drop.acceptorState().orElseThrow().promised(), "the promise is kept");
         AcceptorDecision read = acceptor.decide(new ReplicaRequest.Read(0, NEW, List.of(Bytes.utf8("k"))));

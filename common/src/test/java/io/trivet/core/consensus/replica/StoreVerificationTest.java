@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.bus.wire.RowCodec;
-import io.trivet.cluster.ClusterMap;
-import io.trivet.cluster.MapChange;
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapBuilder;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -93,17 +93,17 @@ final class StoreVerificationTest {
     void whoLedAloneAsksJoinersAtOnce() {
         lead(1);
         timing.advance(10_000);
-        change(config -> config.recover(WorkerSet.of(1)));
+        change(config -> config.recoverFrom(WorkerSet.of(1)));
         timing.advance(10_000);
         verified.clear();
-        change(config -> config.begin(WorkerSet.of(1, 2, 3)));
+        change(config -> config.beginChange(WorkerSet.of(1, 2, 3)));
         timing.advance(PARTITIONS * 100);
         assertEquals(PARTITIONS, verified.size());
     }
 
     private void change(UnaryOperator<PartitionConfig> change) {
         ClusterMap known = replicas.get(1).map().orElseThrow();
-        MapChange next = known.next();
+        ClusterMapBuilder next = known.nextVersion();
         for (int partition = 0; partition < PARTITIONS; partition++) {
             next.partition(partition, change.apply(known.config(partition)), 1);
         }

@@ -4,20 +4,19 @@ import static io.trivet.core.consensus.replica.ThreeReplicas.P;
 import static io.trivet.core.consensus.replica.ThreeReplicas.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.cluster.PartitionConfig;
-import io.trivet.cluster.WorkerSet;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.watch.Change;
-import io.trivet.watch.Changes;
-import io.trivet.watch.Poll;
-import io.trivet.watch.Position;
-import io.trivet.watch.WatchRules;
-import io.trivet.watch.leader.Lookout;
-import io.trivet.watch.leader.WatchBounds;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.WatchPosition;
+import io.trivet.core.watch.WatchRules;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,13 +25,13 @@ import org.junit.jupiter.api.Test;
 /** A partition is not noted while nobody asks for it; whoever comes back is told of what was chosen then, too. */
 class UnwatchedChangesTest {
     private final ThreeReplicas stage = new ThreeReplicas();
-    private final Lookout lookout = new Lookout(stage.scheduler, WatchBounds.DEFAULTS, new WatchRules());
+    private final ChangeFeed lookout = new ChangeFeed(stage.scheduler, ChangeFeed.Limits.DEFAULTS, new WatchRules());
     private long id;
 
     @BeforeEach
     void lead() {
         stage.open(SELF);
-        lookout.over(() -> Optional.of(stage.replica()));
+        lookout.attach(() -> Optional.of(stage.replica()));
         stage.replica().tryToLead(P);
         stage.scheduler.advance(1_000);
     }
@@ -46,12 +45,12 @@ class UnwatchedChangesTest {
                 .rows()
                 .get(0)
                 .orElseThrow();
-        lookout.chosen(P, Bytes.utf8(key), row);
+        lookout.onChosen(P, Bytes.utf8(key), row);
     }
 
-    private Changes.Part since(Position position) {
-        Poll poll = new Poll(List.of(new Poll.Place(P, position)), false, 0);
-        return lookout.watch("gateway", poll).result().parts().get(0);
+    private ChangeBatch.PartitionChanges since(WatchPosition position) {
+        ChangePoll poll = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, position)), false, 0);
+        return lookout.poll("gateway", poll).result().partitions().get(0);
     }
 
     /** A place under a ballot that is never promised would be above all that others lead under. */
@@ -59,13 +58,13 @@ class UnwatchedChangesTest {
     void nobodyBeginsWhileTheLeaderPreparesAgain() {
         stage.othersAreSilent = true;
         stage.replica().activeLeader(P).orElseThrow().reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
-        Poll first = new Poll(List.of(new Poll.Place(P, Position.NONE)), false, 0);
-        Changes told = lookout.watch("gateway", first).result();
-        assertEquals(List.of(), told.parts());
-        assertEquals(List.of(P), told.notHere());
+        ChangePoll first = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, WatchPosition.NONE)), false, 0);
+        ChangeBatch told = lookout.poll("gateway", first).result();
+        assertEquals(List.of(), told.partitions());
+        assertEquals(List.of(P), told.notLeading());
     }
 
-    private static List<String> keys(Changes.Part part) {
+    private static List<String> keys(ChangeBatch.PartitionChanges part) {
         return part.changes().stream()
                 .map(Change::key)
                 .map(key -> new String(key.array()))
@@ -74,9 +73,9 @@ class UnwatchedChangesTest {
 
     @Test
     void areToldToWhoComesBackMuchLater() {
-        Position before = since(Position.NONE).to();
+        WatchPosition before = since(WatchPosition.NONE).to();
         put("a");
-        Changes.Part told = since(before);
+        ChangeBatch.PartitionChanges told = since(before);
         assertEquals(List.of("a"), keys(told));
         stage.scheduler.advance(60_001);
         put("b");

@@ -1,0 +1,53 @@
+package io.trivet.core.routing;
+
+import java.util.Arrays;
+
+/**
+ * How long a send may stay unanswered: a few times the recent 99th percentile, within bounds. The upper one rises with
+ * the median. Where half of all answers are late, nobody is frozen but all have too much to do, and to have leaders
+ * replaced would be more of it.
+ */
+final class AttemptTimeout {
+    private static final int WINDOW = 256;
+    /** Sorting on every answer would cost more than it tells. */
+    private static final int REFRESH_EVERY = 16;
+
+    private static final int MEDIAN_FACTOR = 4;
+    /** Whatever the median is. */
+    private static final long MAX_MILLIS_UNDER_LOAD = 2_000;
+
+    private final GatewaySettings.Attempts settings;
+    private final long[] latencies = new long[WINDOW];
+    private int recorded;
+    private long millis;
+
+    AttemptTimeout(GatewaySettings.Attempts settings) {
+        this.settings = settings;
+        this.millis = settings.maxMillis();
+    }
+
+    void record(long latencyMillis) {
+        latencies[recorded % WINDOW] = latencyMillis;
+        recorded++;
+        if (recorded == 2 * WINDOW) {
+            recorded = WINDOW;
+        }
+        if (recorded % REFRESH_EVERY == 0) {
+            refresh();
+        }
+    }
+
+    long millis(boolean failover) {
+        return failover ? millis + settings.failoverExtraMillis() : millis;
+    }
+
+    private void refresh() {
+        long[] sorted = Arrays.copyOf(latencies, Math.min(recorded, WINDOW));
+        Arrays.sort(sorted);
+        long p99 = sorted[(sorted.length * 99 + 99) / 100 - 1];
+        long upperBound = Math.max(
+                settings.maxMillis(), Math.min(MAX_MILLIS_UNDER_LOAD, MEDIAN_FACTOR * sorted[sorted.length / 2]));
+        long wanted = Math.min(p99, upperBound) * settings.factor();
+        millis = Math.max(settings.minMillis(), Math.min(upperBound, wanted));
+    }
+}

@@ -1,0 +1,62 @@
+package io.trivet.core.routing;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import java.util.Optional;
+
+/**
+ * What a client wants done.
+ *
+ * @param fingerprint a hash of the request, to tell a retry from another request under the same id
+ * @param timeoutMillis how long the client waits, or {@link #DEFAULT_TIMEOUT}
+ * @param id the client's own, which counts as a retry: the client may have used it before, here or elsewhere
+ */
+public record ClientOperation(
+        Bytes key,
+        Operation.Action action,
+        Precondition condition,
+        int fingerprint,
+        long timeoutMillis,
+        Optional<OperationId> id) {
+    public static final long DEFAULT_TIMEOUT = 0;
+
+    public ClientOperation {
+        if (timeoutMillis < 0) {
+            throw new IllegalArgumentException("a timeout below 0: " + timeoutMillis);
+        }
+    }
+
+    public static ClientOperation of(Bytes key, Operation.Action action) {
+        return new ClientOperation(key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
+    }
+
+    public ClientOperation withAction(Operation.Action other) {
+        return new ClientOperation(key, other, condition, fingerprint, timeoutMillis, id);
+    }
+
+    public ClientOperation withCondition(Precondition other) {
+        return new ClientOperation(key, action, other, fingerprint, timeoutMillis, id);
+    }
+
+    public ClientOperation withFingerprint(int other) {
+        return new ClientOperation(key, action, condition, other, timeoutMillis, id);
+    }
+
+    public ClientOperation withTimeoutMillis(long millis) {
+        return new ClientOperation(key, action, condition, fingerprint, millis, id);
+    }
+
+    public ClientOperation withId(OperationId clientId) {
+        return new ClientOperation(key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId));
+    }
+
+    long timeoutOr(long defaultTimeout) {
+        return timeoutMillis == DEFAULT_TIMEOUT ? defaultTimeout : timeoutMillis;
+    }
+
+    public boolean isRead() {
+        return action instanceof Operation.Action.Get;
+    }
+}

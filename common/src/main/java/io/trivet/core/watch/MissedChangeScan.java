@@ -1,0 +1,117 @@
+package io.trivet.core.watch;
+
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Looks through all that the leader of a verified partition stores for rows that may be news to those who know what was
+ * chosen before a ballot. What lies there only nominates a key: the row is what the leader knows of it in the key's
+ * turn, and so was chosen.
+ */
+final class MissedChangeScan {
+    private static final int PAGE_SIZE = 256;
+    /** Keys that are read at a time: each may have a large value. */
+    private static final int MAX_PARALLEL_READS = 32;
+
+    private final LaneReplicas replicas;
+    private final int partition;
+    private final Leader leader;
+    private final Ballot since;
+    private final ChangeFeed.Limits limits;
+    private final WatchRules rules;
+    private final Map<Bytes, Change> found = new TreeMap<>();
+
+    MissedChangeScan(
+            LaneReplicas replicas,
+            int partition,
+            Leader leader,
+            Ballot since,
+            ChangeFeed.Limits limits,
+            WatchRules rules) {
+        this.replicas = replicas;
+        this.partition = partition;
+        this.leader = leader;
+        this.since = since;
+        this.limits = limits;
+        this.rules = rules;
+    }
+
+    /** Nothing when there is too much, or something was purged; fails when the leadership did not last. */
+    Future<Optional<List<Change>>> run() {
+        // Noted before anything is read: what is written meanwhile would be found in neither.
+        List<Bytes> unwritten = leader.cache().dirtyKeys();
+        return readAll(unwritten)
+                .compose(done -> scanFrom(Bytes.EMPTY))
+                .compose(read -> leader.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
+                .map(watermark -> exceedsLimit()
+                                || rules.isMissing(PurgeWatermark.of(watermark).highestStamp(), since)
+                        ? Optional.empty()
+                        : Optional.of(List.copyOf(found.values())));
+    }
+
+    private Future<Void> scanFrom(Bytes after) {
+        if (exceedsLimit()) {
+            return Future.succeededFuture();
+        }
+        return replicas.handle(new ReplicaRequest.ListKeys(
+                        partition, leader.ballot(), ReplicaRequest.ListKeys.ALL_BUCKETS, after, PAGE_SIZE))
+                .compose(response -> response instanceof ReplicaResponse.KeyPage page
+                        ? readAll(page)
+                                .compose(done -> page.hasMore() ? scanFrom(lastKey(page)) : Future.succeededFuture())
+                        : Future.failedFuture("the leadership is over"));
+    }
+
+    private static Bytes lastKey(ReplicaResponse.KeyPage page) {
+        return page.keys().get(page.keys().size() - 1).key();
+    }
+
+    private Future<Void> readAll(ReplicaResponse.KeyPage page) {
+        return readAll(page.keys().stream()
+                .filter(stored -> rules.mayBeNews(stored.stamp().ballot(), since))
+                .map(RowSummary::key)
+                .toList());
+    }
+
+    private Future<Void> readAll(List<Bytes> keys) {
+        if (keys.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        int count = Math.min(MAX_PARALLEL_READS, keys.size());
+        return read(keys.subList(0, count)).compose(read -> readAll(keys.subList(count, keys.size())));
+    }
+
+    private Future<Void> read(List<Bytes> keys) {
+        List<Future<Void>> reads = new ArrayList<>();
+        for (Bytes key : keys) {
+            if (!key.equals(PurgeWatermark.KEY)) {
+                reads.add(leader.rewrite(key, row -> Optional.empty())
+                        .onSuccess(row -> row.ifPresent(present -> keepIfNew(key, present)))
+                        .mapEmpty());
+            }
+        }
+        return Future.all(reads).mapEmpty();
+    }
+
+    private void keepIfNew(Bytes key, Row row) {
+        if (rules.mayBeNews(row.stamp().ballot(), since)) {
+            found.put(key, Change.of(key, row, limits.maxValueBytes()));
+        }
+    }
+
+    private boolean exceedsLimit() {
+        return found.size() > limits.maxKeys();
+    }
+}

@@ -1,0 +1,94 @@
+package io.trivet.core.planning;
+
+import io.trivet.core.topology.PartitionPlacement;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What tests measure of a placement, and the crews they place on. */
+final class PlacementFixtures {
+
+    static final int PARTITIONS = 128;
+    static final int REPLICAS = 3;
+
+    private PlacementFixtures() {}
+
+    /** Workers 0, 1, 2, … in so many zones by turns. */
+    static List<Placement.Candidate> crew(int workers, int zones) {
+        return IntStream.range(0, workers)
+                .mapToObj(number -> candidate(number, number % zones))
+                .toList();
+    }
+
+    static Placement.Candidate candidate(int number, int zone) {
+        return new Placement.Candidate(number, "zone-" + zone);
+    }
+
+    static Map<Integer, Integer> loads(List<PartitionPlacement> placement) {
+        Map<Integer, Integer> loads = new TreeMap<>();
+        placement.forEach(each -> each.workers().stream().forEach(worker -> loads.merge(worker, 1, Integer::sum)));
+        return loads;
+    }
+
+    static int load(List<PartitionPlacement> placement, int worker) {
+        return loads(placement).getOrDefault(worker, 0);
+    }
+
+    static int fullest(List<PartitionPlacement> placement) {
+        return loads(placement).values().stream()
+                .mapToInt(Integer::intValue)
+                .max()
+                .orElse(0);
+    }
+
+    static Map<Integer, Long> primaries(List<PartitionPlacement> placement) {
+        return placement.stream()
+                .collect(Collectors.groupingBy(
+                        PartitionPlacement::preferredLeader, TreeMap::new, Collectors.counting()));
+    }
+
+    /** How many replicas have to be made anew. */
+    static int moves(List<PartitionPlacement> from, List<PartitionPlacement> to) {
+        return IntStream.range(0, from.size())
+                .map(p -> to.get(p).workers().minus(from.get(p).workers()).size())
+                .sum();
+    }
+
+    static double mean(List<PartitionPlacement> placement, int workers) {
+        return placement.size() * (double) Math.min(REPLICAS, workers) / workers;
+    }
+
+    static int mostAllowed(List<PartitionPlacement> placement, int workers) {
+        double mean = mean(placement, workers);
+        return (int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9);
+    }
+
+    static int movesAllowed(double ideal) {
+        return (int) Math.floor(Math.max(1.3 * ideal, ideal + 2) + 1e-9);
+    }
+
+    /** Partitions that have two replicas in one zone. */
+    static List<PartitionPlacement> crowded(List<PartitionPlacement> placement, Collection<Placement.Candidate> crew) {
+        Map<Integer, String> zones = zones(crew);
+        return placement.stream()
+                .filter(each ->
+                        each.workers().stream().mapToObj(zones::get).distinct().count()
+                                < each.workers().size())
+                .toList();
+    }
+
+    static Map<Integer, String> zones(Collection<Placement.Candidate> crew) {
+        Map<Integer, String> zones = new HashMap<>();
+        crew.forEach(each -> zones.put(each.number(), each.zone()));
+        return zones;
+    }
+
+    static Placement.Candidate any(Collection<Placement.Candidate> crew, Random random) {
+        return crew.stream().skip(random.nextInt(crew.size())).findFirst().orElseThrow();
+    }
+}

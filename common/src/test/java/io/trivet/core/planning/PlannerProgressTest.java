@@ -1,0 +1,67 @@
+package io.trivet.core.planning;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PlannerProgressTest {
+
+    private static final Planner.Settings SETTINGS = new Planner.Settings(3, 4);
+
+    @Test
+    void nothingIsLeftWhereEverythingIsInItsPlace() {
+        ClusterMap map = PlannerFixtures.placed(5, 1, 20, 3);
+
+        assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, PlannerFixtures.allUp(map), SETTINGS));
+    }
+
+    @Test
+    void whatMovesAndWhatWaitsIsLeft() {
+        ClusterMap map = PlannerFixtures.map(4, "0:ABC", "1:ABC>ABD", "0:ABC", "0:ABD");
+        ClusterMap draining = PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set("C"));
+        RebalanceProgress progress = RebalanceProgress.of(draining, PlannerFixtures.allUp(map), SETTINGS);
+
+        assertEquals(new RebalanceProgress(1, 1, 0, 0), progress);
+        assertEquals(2, progress.remaining());
+    }
+
+    @Test
+    void copiesOnDeadWorkersAreMissing() {
+        ClusterMap map = PlannerFixtures.map(5, "0:ABC", "0:ABC", "0:CDE", "0:ABD", "1:ABD>ABE");
+        ClusterHealth situation =
+                new ClusterHealth(PlannerFixtures.set("ADE"), PlannerFixtures.set("BC"), WorkerSet.empty(), Map.of());
+
+        assertEquals(new RebalanceProgress(1, 0, 4, 1), RebalanceProgress.of(map, situation, SETTINGS));
+    }
+
+    /** It is waited for, and meanwhile nobody is alarmed. */
+    @Test
+    void whoIsSilentSinceAMomentCounts() {
+        ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
+        ClusterHealth nobody = new ClusterHealth(WorkerSet.empty(), WorkerSet.empty(), WorkerSet.empty(), Map.of());
+
+        assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, nobody, SETTINGS));
+    }
+
+    @Test
+    void whatNobodyCanTakeDoesNotWait() {
+        ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
+
+        assertEquals(
+                new RebalanceProgress(0, 0, 1, 0), RebalanceProgress.of(map, PlannerFixtures.lost(map, "C"), SETTINGS));
+    }
+
+    /** Else a worker that cannot be emptied would look as if nothing were left to do. */
+    @Test
+    void whatADrainedWorkerHasWaitsEvenIfNobodyCanTakeIt() {
+        ClusterMap map = PlannerFixtures.with(
+                PlannerFixtures.map(4, "0:ABC", "0:BCD"), WorkerInfo.State.DRAINING, PlannerFixtures.set("D"));
+
+        assertEquals(
+                new RebalanceProgress(0, 1, 0, 0), RebalanceProgress.of(map, PlannerFixtures.lost(map, "A"), SETTINGS));
+    }
+}

@@ -1,0 +1,46 @@
+package io.trivet.core.planning;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.topology.MapDifferenceCodec;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** 1,000 workers and 16,384 partitions. Times are printed, not asserted: they are the machine's. */
+class PlannerSizeTest {
+
+    private static final int AT_ONCE = 32;
+
+    private final Planner planner = new Planner(new Planner.Settings(3, AT_ONCE));
+
+    @Test
+    void aLargeClusterIsPlannedAndToldInSmallPieces() {
+        ClusterMap map = PlannerFixtures.placed(1_000, 3, 16_384, 3);
+        ClusterHealth calm = PlannerFixtures.allUp(map);
+        ClusterHealth failure = PlannerFixtures.lost(map, "DEFGH");
+        long begun = System.nanoTime();
+        Optional<ClusterMap> nothing = planner.nextMap(map, calm);
+        long idle = System.nanoTime();
+        ClusterMap next = planner.nextMap(map, failure).orElseThrow();
+        long planned = System.nanoTime();
+        byte[] whole = ClusterMapCodec.encode(next);
+        byte[] difference = MapDifferenceCodec.encode(ClusterMapDiff.between(map, next));
+        System.out.printf(
+                "nothing to do: %d ms; five workers lost: %d ms; map: %d bytes; its difference, %d moves: %d bytes%n",
+                (idle - begun) / 1_000_000,
+                (planned - idle) / 1_000_000,
+                whole.length,
+                MapTransitionChecker.moving(next),
+                difference.length);
+
+        assertTrue(nothing.isEmpty());
+        assertEquals(AT_ONCE, MapTransitionChecker.moving(next));
+        assertTrue(whole.length < 2_000_000, "bytes: " + whole.length);
+        assertTrue(difference.length < 2_000, "bytes: " + difference.length);
+        assertEquals(next, MapDifferenceCodec.decode(difference).applyTo(map).orElseThrow());
+    }
+}

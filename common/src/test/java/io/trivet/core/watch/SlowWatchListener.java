@@ -1,0 +1,42 @@
+package io.trivet.core.watch;
+
+import io.trivet.core.data.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Somebody who watches, and has room for so many events. */
+final class SlowWatchListener implements WatchListener {
+    final List<String> told = new ArrayList<>();
+    int room = 1_000;
+    /** That it was ready with. */
+    String id = "";
+
+    @Override
+    public void onEvent(WatchEvent event) {
+        if (event instanceof WatchEvent.Changed changed) {
+            changed.changes().forEach(change -> add(text(change)));
+        } else if (event instanceof WatchEvent.Ready ready) {
+            id = ready.id();
+            add("ready " + ready.resumed());
+        } else if (event instanceof WatchEvent.Reset) {
+            add("reset");
+        } else if (event instanceof WatchEvent.Gap) {
+            add("missing");
+        }
+    }
+
+    private void add(String text) {
+        told.add(text);
+        room--;
+    }
+
+    private static String text(Change change) {
+        return change.key().text()
+                + change.value().map(Bytes::text).map(value -> "=" + value).orElse("");
+    }
+
+    @Override
+    public boolean isWritable() {
+        return room > 0;
+    }
+}

@@ -1,0 +1,77 @@
+package io.trivet.core.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.Allocation;
+import io.trivet.core.data.Ballot;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WatchCursorTest {
+    private static WatchCursor positions(int partitions) {
+        Random random = new Random(1);
+        Map<Integer, WatchPosition> each = new TreeMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            Ballot ballot = Ballot.of(random.nextInt(20), 1 + random.nextInt(20), random.nextInt(7));
+            each.put(partition, new WatchPosition(ballot, random.nextInt(1_000_000)));
+        }
+        return new WatchCursor(-77, partitions, each);
+    }
+
+    @Test
+    void anIdComesBackAsItWas() {
+        WatchCursor some = positions(128);
+        String text = WatchCursorCodec.encode(some);
+        assertEquals(Optional.of(some), WatchCursorCodec.decode(text, 128));
+        assertTrue(text.length() < 1_500, () -> text.length() + " characters");
+    }
+
+    @Test
+    void withoutAPositionOfEachPartitionThereIsNone() {
+        WatchCursor all = positions(3);
+        Map<Integer, WatchPosition> some = new TreeMap<>(all.positions());
+        some.remove(1);
+        assertEquals("", WatchCursorCodec.encode(new WatchCursor(1, 3, some)));
+    }
+
+    @Test
+    void oneThatFitsIntoNoHeaderIsNotMade() {
+        assertEquals("", WatchCursorCodec.encode(positions(8_000)));
+        assertEquals("", WatchCursorCodec.encode(positions(70_000)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "17", "AAAA", "not base64!", "eJwDAAAAAAE", "eJxjYGBgAAAABAAB"})
+    void whatNobodyMadeIsNone(String text) {
+        assertEquals(Optional.empty(), WatchCursorCodec.decode(text, 128));
+    }
+
+    @Test
+    void noDamageDoesHarm() {
+        String text = WatchCursorCodec.encode(positions(16));
+        Random random = new Random(2);
+        for (int i = 0; i < 2_000; i++) {
+            StringBuilder damaged = new StringBuilder(text);
+            damaged.setCharAt(random.nextInt(text.length()), (char) ('A' + random.nextInt(26)));
+            WatchCursorCodec.decode(damaged.substring(0, 1 + random.nextInt(text.length())), 16);
+        }
+    }
+
+    @Test
+    void aForgedIdWithManyPartitionsIsNotInflated() {
+        Map<Integer, WatchPosition> each = new TreeMap<>();
+        for (int partition = 0; partition < 65_536; partition++) {
+            each.put(partition, new WatchPosition(new Ballot(1), 1));
+        }
+        String forged = WatchCursorCodec.encode(new WatchCursor(1, each.size(), each));
+
+        Allocation.assertAtMost(32 << 10, () -> WatchCursorCodec.decode(forged, 128));
+        assertEquals(Optional.of(new WatchCursor(1, each.size(), Map.of())), WatchCursorCodec.decode(forged, 128));
+    }
+}
