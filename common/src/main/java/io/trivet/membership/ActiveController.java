@@ -1,8 +1,6 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Heartbeat.Role;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.Heartbeat.Role;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,10 +15,10 @@ public final class ActiveController {
 
     private ActiveController() {}
 
-    public static Optional<Peer> find(Roster roster) {
-        List<Peer> controllers = roster.heardLately().stream()
+    public static Optional<NodeInfo> find(NodeList roster) {
+        List<NodeInfo> controllers = roster.liveNodes().stream()
                 .filter(peer ->
-                        peer.role() == Role.CONTROLLER && peer.heartbeat().activeFor() > 0)
+                        peer.role() == Role.CONTROLLER && peer.heartbeat().eligibleForMillis() > 0)
                 .toList();
         long earliest = controllers.stream()
                 .mapToLong(ActiveController::candidateSince)
@@ -28,11 +26,11 @@ public final class ActiveController {
                 .orElse(0);
         return controllers.stream()
                 .filter(controller -> candidateSince(controller) <= earliest + TIE_MILLIS)
-                .min(Comparator.comparing(Peer::session));
+                .min(Comparator.comparing(NodeInfo::session));
     }
 
     /** By the clock here: what a heartbeat says is as old as the heartbeat. */
-    private static long candidateSince(Peer controller) {
-        return controller.heard() - controller.heartbeat().activeFor();
+    private static long candidateSince(NodeInfo controller) {
+        return controller.lastSeenMillis() - controller.heartbeat().eligibleForMillis();
     }
 }

@@ -1,9 +1,9 @@
 package io.trivet.membership;
 
-import io.trivet.bus.MapCodec;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.transport.message.MapCodec;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class ClusterMapTracker {
     /** Asks another process. */
     @FunctionalInterface
     public interface MapSource {
-        Future<Response> ask(Question question);
+        Future<RpcResponse> ask(RpcRequest question);
     }
 
     /** Is told of each newer map, and at once of the present one. */
@@ -66,7 +66,7 @@ public final class ClusterMapTracker {
         }
     }
 
-    /** What came by {@link io.trivet.bus.Topics#MAPS}. Whoever cannot use it hears of the version, and asks. */
+    /** What came by {@link io.trivet.transport.message.EventBusAddresses#MAPS}. Whoever cannot use it hears of the version, and asks. */
     public void receivePublished(Buffer body) {
         try {
             MapCodec.decode(body, newest).ifPresent(this::offer);
@@ -79,9 +79,9 @@ public final class ClusterMapTracker {
     public void fetchIfNewer(long version, MapSource source) {
         if (version > version() && !fetching) {
             fetching = true;
-            source.ask(new Question.NewestMap()).onComplete(answer -> {
+            source.ask(new RpcRequest.GetMap()).onComplete(answer -> {
                 fetching = false;
-                if (answer.succeeded() && answer.result() instanceof Response.Map response) {
+                if (answer.succeeded() && answer.result() instanceof RpcResponse.NewestMap response) {
                     response.map().ifPresent(this::offer);
                 }
             });

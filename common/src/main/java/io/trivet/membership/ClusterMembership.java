@@ -1,22 +1,18 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Answering;
-import io.trivet.bus.Desk;
-import io.trivet.bus.DeskSettings;
-import io.trivet.bus.Desks;
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.HeartbeatCodec;
-import io.trivet.bus.Relays;
-import io.trivet.bus.Standing;
-import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
-import io.trivet.node.cluster.ClusterLink;
-import io.trivet.node.cluster.ClusterSettings;
-import io.trivet.node.cluster.LinkListener;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
-import io.trivet.node.cluster.RosterListener;
 import io.trivet.server.NodeSettings;
+import io.trivet.transport.cluster.ClusterConnection;
+import io.trivet.transport.cluster.ClusterSettings;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.HeartbeatCodec;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RelayTransport;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcEndpointRegistry;
+import io.trivet.transport.rpc.RpcHandler;
+import io.trivet.transport.rpc.RpcLimits;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -39,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * This process as a member of the cluster: its link, its desks, who else is there, and the newest map. It lives on the
  * main event loop of the process; the desks, the roster's view and the newest map may be used from others.
  */
-public final class ClusterMembership implements LinkListener, RosterListener {
+public final class ClusterMembership implements ClusterConnection.Listener, NodeList.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
     private static final long SILENT_AFTER_MILLIS = 2_000;
     private static final long MAP_TIMEOUT_MILLIS = 2_000;
@@ -50,15 +46,15 @@ public final class ClusterMembership implements LinkListener, RosterListener {
     private final Scheduler scheduler;
     private final ProcessExit processExit;
     private final ClusterSettings cluster;
-    private final ClusterLink connection;
-    private final Desks endpoints;
-    private final Roster nodeList;
+    private final ClusterConnection connection;
+    private final RpcEndpointRegistry endpoints;
+    private final NodeList nodeList;
     private final NodeListRelayView relayNodes;
-    private final Relays relays;
+    private final RelayTransport relays;
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final List<BiConsumer<Peer, Heartbeat>> heartbeatListeners = new ArrayList<>();
+    private final List<BiConsumer<NodeInfo, Heartbeat>> heartbeatListeners = new ArrayList<>();
     private volatile LocalLanes own = LocalLanes.NONE;
-    private Optional<Desk> mainEndpoint = Optional.empty();
+    private Optional<RpcEndpoint> mainEndpoint = Optional.empty();
     private volatile boolean leaving;
     private boolean foreignNodeLogged;
 
@@ -69,33 +65,37 @@ public final class ClusterMembership implements LinkListener, RosterListener {
         this.scheduler = scheduler;
         this.processExit = processExit;
         this.cluster = settings.cluster();
-        this.connection = new ClusterLink(settings.name(), settings.cluster(), this);
-        this.nodeList = new Roster(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
+        this.connection = new ClusterConnection(settings.name(), settings.cluster(), this);
+        this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
         this.relayNodes = new NodeListRelayView(nodeList, this::receiveHeartbeat);
-        this.relays = new Relays(connection, relayNodes, scheduler, connection.memory());
-        this.endpoints = new Desks(relays, DeskSettings.DEFAULT, connection.memory());
+        this.relays = new RelayTransport(connection, relayNodes, scheduler, connection.memory());
+        this.endpoints = new RpcEndpointRegistry(relays, RpcLimits.DEFAULT, connection.memory());
     }
 
     // ---------------------------------------------------------------- before it joins
 
     /** Opens a desk on an event loop, reachable in every session. */
-    public Desk openEndpoint(
-            String name, Context context, Scheduler loopScheduler, Supplier<Standing> self, Answering handler) {
-        Desk opened =
+    public RpcEndpoint openEndpoint(
+            String name,
+            Context context,
+            Scheduler loopScheduler,
+            Supplier<MessageBatch.SenderState> self,
+            RpcHandler handler) {
+        RpcEndpoint opened =
                 endpoints.open(name, loopScheduler, task -> context.runOnContext(turn -> task.run()), self, handler);
         connection.listen(name, context, opened::receive);
         return opened;
     }
 
     /** Opens the main desk. */
-    public Desk openEndpoint(Supplier<Standing> self, Answering handler) {
-        Desk opened = openEndpoint(Topics.DESK, main, scheduler, self, handler);
+    public RpcEndpoint openEndpoint(Supplier<MessageBatch.SenderState> self, RpcHandler handler) {
+        RpcEndpoint opened = openEndpoint(EventBusAddresses.MAIN_ENDPOINT, main, scheduler, self, handler);
         mainEndpoint = Optional.of(opened);
         return opened;
     }
 
     /** Is told of every heartbeat of the own cluster, on the main event loop. */
-    public void onHeartbeat(BiConsumer<Peer, Heartbeat> listener) {
+    public void onHeartbeat(BiConsumer<NodeInfo, Heartbeat> listener) {
         heartbeatListeners.add(listener);
     }
 
@@ -122,10 +122,10 @@ public final class ClusterMembership implements LinkListener, RosterListener {
 
     /** Joins the cluster, and tells of this process twice a second from then on. */
     public Future<Void> join(Function<String, Heartbeat> heartbeat) {
-        connection.subscribe(Topics.HEARTBEATS, main, this::receiveHeartbeat);
-        connection.subscribe(Topics.MAPS, main, maps::receivePublished);
-        connection.listen(Topics.PULSE, main, this::receiveHeartbeat);
-        connection.listen(Topics.RELAY, main, relays::receive);
+        connection.subscribe(EventBusAddresses.HEARTBEATS, main, this::receiveHeartbeat);
+        connection.subscribe(EventBusAddresses.MAPS, main, maps::receivePublished);
+        connection.listen(EventBusAddresses.HEARTBEAT_ENDPOINT, main, this::receiveHeartbeat);
+        connection.listen(EventBusAddresses.RELAY_ENDPOINT, main, relays::receive);
         HeartbeatPublisher publisher = new HeartbeatPublisher(relays, nodeList, scheduler);
         return connection.start(vertx).onSuccess(joined -> {
             publisher.start(() -> relayNodes.remember(connection.session().map(heartbeat)));
@@ -153,16 +153,17 @@ public final class ClusterMembership implements LinkListener, RosterListener {
             logForeignNode(beat);
             return;
         }
-        nodeList.heard(beat);
-        nodeList.view().session(beat.node().session()).ifPresent(peer -> {
-            if (relays.wasRelayedLately(peer.address(Topics.RELAY))) {
-                connection.vouchFor(peer.session());
+        nodeList.onHeartbeat(beat);
+        nodeList.snapshot().bySession(beat.node().session()).ifPresent(peer -> {
+            if (relays.wasRecentlyRelayed(peer.address(EventBusAddresses.RELAY_ENDPOINT))) {
+                connection.reportAlive(peer.session());
             }
             heartbeatListeners.forEach(listener -> listener.accept(peer, beat));
             maps.fetchIfNewer(
                     beat.mapVersion(),
-                    question ->
-                            mainEndpoint.orElseThrow().ask(peer.address(Topics.DESK), question, MAP_TIMEOUT_MILLIS));
+                    question -> mainEndpoint
+                            .orElseThrow()
+                            .send(peer.address(EventBusAddresses.MAIN_ENDPOINT), question, MAP_TIMEOUT_MILLIS));
         });
     }
 
@@ -186,59 +187,59 @@ public final class ClusterMembership implements LinkListener, RosterListener {
 
     /** The ways to it are looked up now, while nobody waits for them. */
     @Override
-    public void arrived(Peer peer) {
-        connection.knock(peer.address(Topics.DESK));
-        connection.knock(peer.address(Topics.PULSE));
-        connection.knock(peer.address(Topics.RELAY));
+    public void onNodeJoined(NodeInfo peer) {
+        connection.warmUpRoute(peer.address(EventBusAddresses.MAIN_ENDPOINT));
+        connection.warmUpRoute(peer.address(EventBusAddresses.HEARTBEAT_ENDPOINT));
+        connection.warmUpRoute(peer.address(EventBusAddresses.RELAY_ENDPOINT));
         for (int lane = 0; lane < peer.heartbeat().node().lanes(); lane++) {
-            connection.knock(peer.address(Topics.lane(lane)));
+            connection.warmUpRoute(peer.address(EventBusAddresses.laneEndpoint(lane)));
         }
     }
 
     @Override
-    public void gone(Peer peer) {
-        endpoints.forget(peer.name(), peer.session());
+    public void onNodeLeft(NodeInfo peer) {
+        endpoints.forgetSession(peer.name(), peer.session());
     }
 
     @Override
-    public void joined(String session) {
-        endpoints.joined(name, session);
+    public void onSessionStarted(String session) {
+        endpoints.onSessionStarted(name, session);
         LOG.info("in the cluster, as session {}", session);
     }
 
     @Override
-    public void lost(String session) {
-        endpoints.left();
+    public void onSessionEnded(String session) {
+        endpoints.onSessionEnded();
         if (!leaving) {
             LOG.warn("session {} is over: joining the cluster again", session);
         }
     }
 
     @Override
-    public void ended(String session) {
+    public void onNodeExited(String session) {
         // A firewall can close and refuse connections just as the end of a process does.
-        main.runOnContext(turn -> nodeList.view()
-                .session(session)
-                .map(peer -> peer.address(Topics.RELAY))
+        main.runOnContext(turn -> nodeList.snapshot()
+                .bySession(session)
+                .map(peer -> peer.address(EventBusAddresses.RELAY_ENDPOINT))
                 .filter(address -> !relays.isRelayed(address))
                 .ifPresent(address -> {
-                    nodeList.ended(session);
+                    nodeList.markExited(session);
                     relays.suspect(address);
                 }));
     }
 
     @Override
-    public void hopeless(String why) {
-        processExit.exit(ClusterLink.HOPELESS, why);
+    public void onRejoinFailed(String why) {
+        processExit.exit(ClusterConnection.REJOIN_FAILED_EXIT_CODE, why);
     }
 
     // ---------------------------------------------------------------- what there is
 
-    public Relays relays() {
+    public RelayTransport relays() {
         return relays;
     }
 
-    public Roster nodeList() {
+    public NodeList nodeList() {
         return nodeList;
     }
 
@@ -250,7 +251,7 @@ public final class ClusterMembership implements LinkListener, RosterListener {
         return scheduler;
     }
 
-    public ClusterLink connection() {
+    public ClusterConnection connection() {
         return connection;
     }
 
@@ -285,12 +286,12 @@ public final class ClusterMembership implements LinkListener, RosterListener {
             this(
                     number,
                     IntStream.range(0, count)
-                            .mapToObj(lane -> Topics.here(Topics.lane(lane)))
+                            .mapToObj(lane -> EventBusAddresses.local(EventBusAddresses.laneEndpoint(lane)))
                             .toList());
         }
 
         String laneOf(int partition) {
-            return endpoints.get(Topics.laneOf(partition, endpoints.size()));
+            return endpoints.get(EventBusAddresses.laneOf(partition, endpoints.size()));
         }
     }
 }

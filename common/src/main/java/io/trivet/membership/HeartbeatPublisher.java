@@ -1,12 +1,10 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Courier;
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.HeartbeatCodec;
-import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.HeartbeatCodec;
+import io.trivet.transport.rpc.ClusterTransport;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,11 +18,11 @@ import java.util.function.Supplier;
 final class HeartbeatPublisher {
     private static final long INTERVAL_MILLIS = 500;
 
-    private final Courier transport;
-    private final Roster roster;
+    private final ClusterTransport transport;
+    private final NodeList roster;
     private final Scheduler timing;
 
-    HeartbeatPublisher(Courier transport, Roster roster, Scheduler timing) {
+    HeartbeatPublisher(ClusterTransport transport, NodeList roster, Scheduler timing) {
         this.transport = transport;
         this.roster = roster;
         this.timing = timing;
@@ -39,10 +37,10 @@ final class HeartbeatPublisher {
 
     private void publish(Heartbeat beat) {
         Buffer body = HeartbeatCodec.encode(beat);
-        transport.publish(Topics.HEARTBEATS, body);
-        for (Peer peer : roster.heardLately()) {
+        transport.publish(EventBusAddresses.HEARTBEATS, body);
+        for (NodeInfo peer : roster.liveNodes()) {
             if (!peer.session().equals(beat.node().session())) {
-                transport.send(peer.address(Topics.PULSE), body);
+                transport.send(peer.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body);
             }
         }
     }

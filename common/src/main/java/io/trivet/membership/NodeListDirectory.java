@@ -1,10 +1,8 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Topics;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.membership.ClusterMembership.LocalLanes;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.EventBusAddresses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +11,10 @@ import java.util.function.Supplier;
 
 /** The directory that heartbeats make. */
 public final class NodeListDirectory implements WorkerDirectory {
-    private final Roster roster;
+    private final NodeList roster;
     private final Supplier<LocalLanes> localLanes;
 
-    public NodeListDirectory(Roster roster, Supplier<LocalLanes> localLanes) {
+    public NodeListDirectory(NodeList roster, Supplier<LocalLanes> localLanes) {
         this.roster = roster;
         this.localLanes = localLanes;
     }
@@ -26,7 +24,7 @@ public final class NodeListDirectory implements WorkerDirectory {
         LocalLanes local = localLanes.get();
         return worker == local.number()
                 ? Optional.of(local.laneOf(partition))
-                : roster.reachable(worker).map(peer -> peer.laneOf(partition));
+                : roster.liveWorker(worker).map(peer -> peer.addressForPartition(partition));
     }
 
     @Override
@@ -34,23 +32,25 @@ public final class NodeListDirectory implements WorkerDirectory {
         LocalLanes local = localLanes.get();
         return worker == local.number()
                 ? local.endpoints()
-                : roster.reachable(worker).map(Peer::lanes).orElse(List.of());
+                : roster.liveWorker(worker).map(NodeInfo::laneAddresses).orElse(List.of());
     }
 
     @Override
     public Optional<String> mainAddress(UUID identity) {
-        return roster.heardLately().stream()
-                .filter(peer ->
-                        peer.heartbeat().life().map(DatabaseLineage::identity).equals(Optional.of(identity)))
-                .max(Comparator.comparing(Peer::since))
-                .map(peer -> peer.address(Topics.DESK));
+        return roster.liveNodes().stream()
+                .filter(peer -> peer.heartbeat()
+                        .lineage()
+                        .map(DatabaseLineage::identity)
+                        .equals(Optional.of(identity)))
+                .max(Comparator.comparing(NodeInfo::firstSeenMillis))
+                .map(peer -> peer.address(EventBusAddresses.MAIN_ENDPOINT));
     }
 
     @Override
     public Optional<String> newestMapAddress() {
-        return roster.heardLately().stream()
+        return roster.liveNodes().stream()
                 .filter(peer -> peer.heartbeat().mapVersion() > 0)
-                .max(Comparator.comparing((Peer peer) -> peer.heartbeat().mapVersion()))
-                .map(peer -> peer.address(Topics.DESK));
+                .max(Comparator.comparing((NodeInfo peer) -> peer.heartbeat().mapVersion()))
+                .map(peer -> peer.address(EventBusAddresses.MAIN_ENDPOINT));
     }
 }

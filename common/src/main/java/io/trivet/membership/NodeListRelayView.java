@@ -1,23 +1,22 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.HeartbeatCodec;
-import io.trivet.bus.Relays;
-import io.trivet.bus.Topics;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.HeartbeatCodec;
+import io.trivet.transport.rpc.RelayTransport;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows the roster to the {@link Relays}. */
-final class NodeListRelayView implements Relays.Nodes {
-    private final Roster roster;
+/** Shows the roster to the {@link RelayTransport}. */
+final class NodeListRelayView implements RelayTransport.Nodes {
+    private final NodeList roster;
     private final Consumer<Buffer> heartbeats;
     private Optional<Heartbeat> own = Optional.empty();
 
-    NodeListRelayView(Roster roster, Consumer<Buffer> heartbeats) {
+    NodeListRelayView(NodeList roster, Consumer<Buffer> heartbeats) {
         this.roster = roster;
         this.heartbeats = heartbeats;
     }
@@ -39,19 +38,20 @@ final class NodeListRelayView implements Relays.Nodes {
     }
 
     @Override
-    public Map<String, Long> silences() {
+    public Map<String, Long> heartbeatAges() {
         Map<String, Long> silences = new HashMap<>();
-        roster.heardLately().forEach(peer -> silences.put(prefix(peer.heartbeat()), roster.age(peer)));
+        roster.liveNodes().forEach(peer -> silences.put(prefix(peer.heartbeat()), roster.heartbeatAgeMillis(peer)));
         self().ifPresent(silences::remove);
         return silences;
     }
 
     @Override
-    public void heard(Buffer heartbeat) {
+    public void onHeartbeat(Buffer heartbeat) {
         heartbeats.accept(heartbeat);
     }
 
     private static String prefix(Heartbeat heartbeat) {
-        return Topics.session(heartbeat.node().name(), heartbeat.node().session());
+        return EventBusAddresses.sessionPrefix(
+                heartbeat.node().name(), heartbeat.node().session());
     }
 }

@@ -4,7 +4,6 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.node.cluster.Roster;
 import java.util.Optional;
 
 /**
@@ -12,9 +11,9 @@ import java.util.Optional;
  * do not come; Hazelcast takes several more, and until then the process looks to itself as if all were well.
  */
 final class QuorumReachability {
-    private final Roster roster;
+    private final NodeList roster;
 
-    QuorumReachability(Roster roster) {
+    QuorumReachability(NodeList roster) {
         this.roster = roster;
     }
 
@@ -23,7 +22,7 @@ final class QuorumReachability {
         WorkerSet heard = WorkerSet.of(map.workers().stream()
                 .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
                 .mapToInt(WorkerInfo::number)
-                .filter(number -> number == self || roster.reachable(number).isPresent())
+                .filter(number -> number == self || roster.liveWorker(number).isPresent())
                 .toArray());
         boolean servesAny = map.partitions().stream()
                 .anyMatch(assignment -> Quorum.of(assignment.config()).isReachedBy(heard));

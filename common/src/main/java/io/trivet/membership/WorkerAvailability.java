@@ -1,7 +1,5 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Heartbeat.Role;
-import io.trivet.bus.Heartbeat.Status;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.ClusterHealth;
@@ -9,8 +7,8 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.NodeStatus.NodeHealth;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.Status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +23,7 @@ import java.util.function.Predicate;
 public final class WorkerAvailability {
     private static final long TICK_MILLIS = 500;
 
-    private final Roster roster;
+    private final NodeList roster;
     private final Scheduler timing;
     private final FailureDetector detector;
     private final long replaceAfterMillis;
@@ -33,7 +31,7 @@ public final class WorkerAvailability {
     private final Map<UUID, Long> inMapSince = new HashMap<>();
     private final Map<UUID, Long> downSince = new HashMap<>();
 
-    public WorkerAvailability(Roster roster, Scheduler timing, FailureDetectionSettings settings) {
+    public WorkerAvailability(NodeList roster, Scheduler timing, FailureDetectionSettings settings) {
         this.roster = roster;
         this.timing = timing;
         this.detector =
@@ -50,9 +48,9 @@ public final class WorkerAvailability {
 
     private void update(ClusterMap map) {
         long now = timing.nowMillis();
-        for (Peer peer : roster.view().peers()) {
+        for (NodeInfo peer : roster.snapshot().nodes()) {
             if (isServing(peer)) {
-                lastServingAt.merge(identity(peer).orElseThrow(), peer.heard(), Math::max);
+                lastServingAt.merge(identity(peer).orElseThrow(), peer.lastSeenMillis(), Math::max);
             }
         }
         lastServingAt.keySet().removeIf(identity -> map.worker(identity).isEmpty());
@@ -72,18 +70,18 @@ public final class WorkerAvailability {
     private boolean isStarting(WorkerInfo worker, long now) {
         Optional<UUID> identity = Optional.of(worker.identity());
         return detector.health(now - inMapSince.get(worker.identity()), now) != NodeHealth.DOWN
-                && roster.heardLately().stream().anyMatch(peer -> identity(peer).equals(identity));
+                && roster.liveNodes().stream().anyMatch(peer -> identity(peer).equals(identity));
     }
 
-    private static boolean isServing(Peer peer) {
+    private static boolean isServing(NodeInfo peer) {
         return peer.role() == Role.WORKER
                 && peer.heartbeat().node().number().isPresent()
-                && peer.heartbeat().store().status() == Status.WELL
+                && peer.heartbeat().store().status() == Status.HEALTHY
                 && identity(peer).isPresent();
     }
 
-    private static Optional<UUID> identity(Peer peer) {
-        return peer.heartbeat().life().map(DatabaseLineage::identity);
+    private static Optional<UUID> identity(NodeInfo peer) {
+        return peer.heartbeat().lineage().map(DatabaseLineage::identity);
     }
 
     private NodeHealth health(WorkerInfo worker, long now) {
@@ -136,10 +134,10 @@ public final class WorkerAvailability {
 
     private Map<Integer, Integer> synced() {
         Map<Integer, Integer> synced = new HashMap<>();
-        roster.heardLately()
+        roster.liveNodes()
                 .forEach(peer -> peer.heartbeat()
-                        .duties()
-                        .synced()
+                        .partitions()
+                        .syncedEpochs()
                         .forEach((partition, epoch) -> synced.merge(partition, epoch, Math::max)));
         return synced;
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemoryBudget {
     /** The rest of the heap is for caches, for the node itself, and for copies that live for one turn. */
-    private static final int PART_OF_HEAP = 4;
+    private static final int HEAP_DIVISOR = 4;
 
     private final Optional<MemoryBudget> parent;
     private final long limit;
@@ -24,7 +24,7 @@ public final class MemoryBudget {
         NEW_REQUEST(70),
         OPERATION(80),
         TRANSFER(90),
-        ANSWER(98),
+        RESPONSE(98),
         SMALL(100);
 
         private final int percent;
@@ -48,7 +48,7 @@ public final class MemoryBudget {
     }
 
     public static MemoryBudget ofHeap() {
-        return new MemoryBudget(Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+        return new MemoryBudget(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }
 
     /** The bytes of a part also count against this budget. */

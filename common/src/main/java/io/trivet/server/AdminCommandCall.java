@@ -1,16 +1,16 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.NotSent;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response.Ordered;
-import io.trivet.bus.Response.Ordered.Fate;
-import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.membership.ActiveController;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.membership.NodeInfo;
+import io.trivet.membership.NodeList;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse.CommandResult;
+import io.trivet.transport.message.RpcResponse.CommandResult.Status;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -24,14 +24,14 @@ final class AdminCommandCall {
 
     private static final long BETWEEN_TRIES = 250;
 
-    private final Desk desk;
-    private final Roster roster;
+    private final RpcEndpoint desk;
+    private final NodeList roster;
     private final Scheduler timing;
     private final AdminCommand order;
     private final long deadline;
-    private Optional<Ordered> unknown = Optional.empty();
+    private Optional<CommandResult> unknown = Optional.empty();
 
-    AdminCommandCall(Desk desk, Roster roster, Scheduler timing, AdminCommand order, long timeoutMillis) {
+    AdminCommandCall(RpcEndpoint desk, NodeList roster, Scheduler timing, AdminCommand order, long timeoutMillis) {
         this.desk = desk;
         this.roster = roster;
         this.timing = timing;
@@ -40,34 +40,34 @@ final class AdminCommandCall {
     }
 
     /** Never fails: what became of it is in the answer. */
-    Future<Ordered> run() {
+    Future<CommandResult> run() {
         return give().compose(this::orAgain);
     }
 
-    private Future<Ordered> give() {
+    private Future<CommandResult> give() {
         return ActiveController.find(roster)
                 .map(this::give)
                 .orElseGet(() -> Future.succeededFuture(nobody("no controller was heard of lately")));
     }
 
-    private Future<Ordered> give(Peer active) {
+    private Future<CommandResult> give(NodeInfo active) {
         long limit = Math.min(EACH, deadline - timing.nowMillis());
-        return desk.ask(active.address(Topics.DESK), new Question.CarryOut(order), limit)
-                .map(Ordered.class::cast)
-                .otherwise(cause -> cause instanceof NotSent
+        return desk.send(active.address(EventBusAddresses.MAIN_ENDPOINT), new RpcRequest.RunCommand(order), limit)
+                .map(CommandResult.class::cast)
+                .otherwise(cause -> cause instanceof RpcException.NotSent
                         ? nobody(cause.getMessage())
-                        : new Ordered(Fate.UNKNOWN, 0, cause.getMessage()));
+                        : new CommandResult(Status.UNKNOWN, 0, cause.getMessage()));
     }
 
-    private static Ordered nobody(String why) {
+    private static CommandResult nobody(String why) {
         return AdminCommandHandler.notAccepted("No controller can take orders now: " + why + ".");
     }
 
-    private Future<Ordered> orAgain(Ordered last) {
-        if (last.fate() == Fate.DONE || last.fate() == Fate.REFUSED) {
+    private Future<CommandResult> orAgain(CommandResult last) {
+        if (last.status() == Status.DONE || last.status() == Status.REFUSED) {
             return Future.succeededFuture(last);
         }
-        if (last.fate() == Fate.UNKNOWN) {
+        if (last.status() == Status.UNKNOWN) {
             unknown = Optional.of(last);
         }
         if (deadline - timing.nowMillis() <= BETWEEN_TRIES) {

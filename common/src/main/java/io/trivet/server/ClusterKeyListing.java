@@ -1,14 +1,14 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response.Listed;
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -27,14 +27,14 @@ final class ClusterKeyListing implements KeyListing {
     /** How long the first round waits for a lane: one that is frozen is not to use up all the time there is. */
     private static final long FIRST_TIMEOUT_MILLIS = 400;
 
-    private final Desk desk;
+    private final RpcEndpoint desk;
     private final Scheduler timing;
     private final ClusterInfo cluster;
     private final WorkerDirectory directory;
     private final LeaderSearch search;
 
     ClusterKeyListing(
-            Desk desk, Scheduler timing, ClusterInfo cluster, WorkerDirectory directory, LeaderSearch search) {
+            RpcEndpoint desk, Scheduler timing, ClusterInfo cluster, WorkerDirectory directory, LeaderSearch search) {
         this.desk = desk;
         this.timing = timing;
         this.cluster = cluster;
@@ -90,13 +90,13 @@ final class ClusterKeyListing implements KeyListing {
         }
 
         private Future<Void> ask(String address, List<Integer> partitions, List<Integer> missing) {
-            Question listing =
-                    new Question.Listing(partitions, query.prefix(), query.after(), query.limit(), query.values());
-            return desk.ask(address, listing, Math.min(timeoutMillis, deadline - timing.nowMillis()))
+            RpcRequest listing =
+                    new RpcRequest.ListKeys(partitions, query.prefix(), query.after(), query.limit(), query.values());
+            return desk.send(address, listing, Math.min(timeoutMillis, deadline - timing.nowMillis()))
                     .onSuccess(response -> {
-                        Listed listed = (Listed) response;
+                        KeyPage listed = (KeyPage) response;
                         merger.add(listed);
-                        missing.addAll(listed.notHere());
+                        missing.addAll(listed.unservedPartitions());
                     })
                     .onFailure(cause -> {
                         desk.suspect(address);

@@ -1,6 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.bus.Heartbeat;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
@@ -13,9 +12,10 @@ import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.membership.ActiveController;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetector;
+import io.trivet.membership.NodeInfo;
+import io.trivet.membership.NodeList;
 import io.trivet.membership.WorkerAvailability;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.Heartbeat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,14 +24,14 @@ import java.util.OptionalInt;
 
 /** What this process knows of the cluster, from heartbeats and the map. */
 final class ClusterStateView implements ClusterInfo {
-    private final Roster roster;
+    private final NodeList roster;
     private final ClusterMapTracker maps;
     private final WorkerAvailability attendance;
     private final String self;
     private final Role role;
 
     ClusterStateView(
-            Roster roster, ClusterMapTracker maps, WorkerAvailability attendance, String self, Heartbeat.Role role) {
+            NodeList roster, ClusterMapTracker maps, WorkerAvailability attendance, String self, Heartbeat.Role role) {
         this.roster = roster;
         this.maps = maps;
         this.attendance = attendance;
@@ -42,20 +42,20 @@ final class ClusterStateView implements ClusterInfo {
     /** Nothing before anybody was heard: what a database remembers may be long out of date, and nobody serves by it. */
     @Override
     public Optional<ClusterMap> map() {
-        return roster.view().peers().isEmpty() ? Optional.empty() : maps.newest();
+        return roster.snapshot().nodes().isEmpty() ? Optional.empty() : maps.newest();
     }
 
     /** Before its own first heartbeat it knows no more of itself than its name. */
     @Override
     public NodeStatus self() {
-        return roster.view().named(self).map(this::status).orElseGet(this::selfWithoutHeartbeat);
+        return roster.snapshot().byName(self).map(this::status).orElseGet(this::selfWithoutHeartbeat);
     }
 
     @Override
     public List<NodeStatus> nodes() {
         List<NodeStatus> nodes = new ArrayList<>();
-        List<Peer> peers = roster.view().peers();
-        if (roster.view().named(self).isEmpty()) {
+        List<NodeInfo> peers = roster.snapshot().nodes();
+        if (roster.snapshot().byName(self).isEmpty()) {
             nodes.add(selfWithoutHeartbeat());
         }
         peers.stream().filter(peer -> !isRemovedAndSilent(peer)).forEach(peer -> nodes.add(status(peer)));
@@ -68,18 +68,18 @@ final class ClusterStateView implements ClusterInfo {
     }
 
     /** It has fallen silent, and nothing is expected of it any more. Removed before it started, it has no number. */
-    private boolean isRemovedAndSilent(Peer peer) {
+    private boolean isRemovedAndSilent(NodeInfo peer) {
         return roster.isSilent(peer)
                 && peer.heartbeat()
-                        .life()
+                        .lineage()
                         .flatMap(life -> maps.newest().flatMap(map -> map.worker(life.identity())))
                         .filter(worker -> worker.state() == WorkerInfo.State.REMOVED)
                         .isPresent();
     }
 
-    private static boolean hasHeartbeat(List<Peer> peers, WorkerInfo worker) {
+    private static boolean hasHeartbeat(List<NodeInfo> peers, WorkerInfo worker) {
         return peers.stream()
-                .flatMap(peer -> peer.heartbeat().life().stream())
+                .flatMap(peer -> peer.heartbeat().lineage().stream())
                 .anyMatch(life -> life.identity().equals(worker.identity()));
     }
 
@@ -93,24 +93,26 @@ final class ClusterStateView implements ClusterInfo {
 
     @Override
     public Optional<String> activeController() {
-        return ActiveController.find(roster).map(Peer::name);
+        return ActiveController.find(roster).map(NodeInfo::name);
     }
 
     /** The highest ballot of those that say they lead. */
     @Override
     public OptionalInt leader(int partition) {
-        return roster.heardLately().stream()
+        return roster.liveNodes().stream()
                 .flatMap(peer ->
-                        Optional.ofNullable(peer.heartbeat().duties().leads().get(partition)).stream())
+                        Optional.ofNullable(
+                                peer.heartbeat().partitions().leaderBallots().get(partition))
+                                .stream())
                 .max(Comparator.naturalOrder())
                 .map(ballot -> OptionalInt.of(ballot.worker()))
                 .orElse(OptionalInt.empty());
     }
 
-    private NodeStatus status(Peer peer) {
+    private NodeStatus status(NodeInfo peer) {
         Heartbeat beat = peer.heartbeat();
         Heartbeat.Node node = beat.node();
-        long silenceMillis = node.name().equals(self) ? 0 : roster.age(peer);
+        long silenceMillis = node.name().equals(self) ? 0 : roster.heartbeatAgeMillis(peer);
         return new NodeStatus(
                 new NodeStatus.Node(node.name(), node.number(), node.httpUrl(), node.zone(), node.version()),
                 role(node.role()),
@@ -121,24 +123,24 @@ final class ClusterStateView implements ClusterInfo {
 
     /** Whoever is down leads nothing any more, whatever it said last. */
     private static Stats vitals(Heartbeat beat, boolean down) {
-        Heartbeat.Duties duties = down ? Heartbeat.Duties.NONE : beat.duties();
+        Heartbeat.PartitionReport duties = down ? Heartbeat.PartitionReport.NONE : beat.partitions();
         Heartbeat.StoreReport store = beat.store();
         return new Stats(
                 storeStatus(store),
-                store.micros(),
+                store.commitMicros(),
                 store.keys(),
                 store.bytes(),
                 beat.mapVersion(),
-                duties.leads().size(),
-                duties.verified(),
-                duties.behind());
+                duties.leaderBallots().size(),
+                duties.verifiedCount(),
+                duties.missedWrites());
     }
 
     private static String storeStatus(Heartbeat.StoreReport store) {
         if (store.status() == Heartbeat.Status.LEAVING) {
             return Stats.LEAVING;
         }
-        return store.why().isEmpty() ? Stats.OK : store.why();
+        return store.reason().isEmpty() ? Stats.OK : store.reason();
     }
 
     private static Role role(Heartbeat.Role role) {

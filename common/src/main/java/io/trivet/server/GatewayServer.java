@@ -1,7 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Heartbeat;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.ClientOperation;
 import io.trivet.core.routing.Gateway;
@@ -19,6 +17,8 @@ import io.trivet.membership.PortUnavailableException;
 import io.trivet.membership.WorkerAvailability;
 import io.trivet.telemetry.HealthChecks;
 import io.trivet.telemetry.Metrics;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -48,7 +48,7 @@ public final class GatewayServer {
     private final ServerSettings settings;
     private final ClusterMembership membership;
     private final Heartbeat.Role role;
-    private final Desk endpoint;
+    private final RpcEndpoint endpoint;
     private final Gateway gateway;
     private final WorkerAvailability availability;
     private final ClusterStateView cluster;
@@ -95,7 +95,8 @@ public final class GatewayServer {
         membership.maps().onNewer(gateway::updateMap);
         membership.onHeartbeat((peer, beat) -> beat.node()
                 .number()
-                .ifPresent(number -> gateway.onHeartbeat(number, beat.duties().leads())));
+                .ifPresent(
+                        number -> gateway.onHeartbeat(number, beat.partitions().leaderBallots())));
         startWarmUp();
         health.addReadinessCheck(
                 "staying", () -> leaving ? Optional.of("this process is about to end") : Optional.empty());
@@ -226,7 +227,7 @@ public final class GatewayServer {
         main.runOnContext(turn -> task.run());
     }
 
-    public Desk endpoint() {
+    public RpcEndpoint endpoint() {
         return endpoint;
     }
 

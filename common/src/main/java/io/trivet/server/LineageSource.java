@@ -1,7 +1,7 @@
 package io.trivet.server;
 
-import io.trivet.bus.Standing;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.UUID;
 /** What a process knows of databases, its own and others'. */
 public interface LineageSource {
     /** What to say of this process in each parcel. */
-    Standing senderState();
+    MessageBatch.SenderState senderState();
 
     /** The furthest life that was seen of this database. Fails while that cannot be said for sure. */
     Future<Optional<DatabaseLineage>> latestLineage(UUID identity);

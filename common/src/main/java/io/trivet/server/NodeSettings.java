@@ -1,12 +1,12 @@
 package io.trivet.server;
 
-import io.trivet.node.cluster.ClusterSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HttpSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
 import io.trivet.telemetry.Logging;
+import io.trivet.transport.cluster.ClusterSettings;
 import java.util.List;
 
 /**

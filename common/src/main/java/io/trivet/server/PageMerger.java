@@ -1,10 +1,10 @@
 package io.trivet.server;
 
-import io.trivet.bus.Response;
-import io.trivet.bus.Response.Listed;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.KeyPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +17,16 @@ import java.util.TreeMap;
  */
 final class PageMerger {
     private final Query query;
-    private final TreeMap<Bytes, Response.Item> items = new TreeMap<>();
+    private final TreeMap<Bytes, RpcResponse.ListedKey> items = new TreeMap<>();
     private Optional<Bytes> lastCompleteKey = Optional.empty();
 
     PageMerger(Query query) {
         this.query = query;
     }
 
-    void add(Listed listed) {
+    void add(KeyPage listed) {
         listed.items().forEach(item -> items.put(item.key(), item));
-        if (listed.more() && !listed.items().isEmpty()) {
+        if (listed.hasMore() && !listed.items().isEmpty()) {
             Bytes last = listed.items().get(listed.items().size() - 1).key();
             lastCompleteKey = Optional.of(
                     lastCompleteKey.filter(known -> known.compareTo(last) < 0).orElse(last));
@@ -46,7 +46,7 @@ final class PageMerger {
     KeyListing.Page page() {
         List<KeyListing.Item> page = new ArrayList<>();
         int bytes = 0;
-        for (Map.Entry<Bytes, Response.Item> entry : items.entrySet()) {
+        for (Map.Entry<Bytes, RpcResponse.ListedKey> entry : items.entrySet()) {
             if (lastCompleteKey.isPresent() && entry.getKey().compareTo(lastCompleteKey.get()) > 0) {
                 return new KeyListing.Page(page, true);
             }
@@ -61,12 +61,12 @@ final class PageMerger {
         return new KeyListing.Page(page, lastCompleteKey.isPresent());
     }
 
-    static KeyListing.Item item(Response.Item item) {
+    static KeyListing.Item item(RpcResponse.ListedKey item) {
         return new KeyListing.Item(
                 item.key(),
                 item.etag(),
                 item.version(),
-                item.type(),
+                item.contentType(),
                 item.size(),
                 item.expiresAt(),
                 item.writtenAt(),

@@ -1,26 +1,31 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Response.Ordered;
 import io.trivet.core.Scheduler;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.UnavailableException;
-import io.trivet.node.cluster.Roster;
+import io.trivet.membership.NodeList;
+import io.trivet.transport.message.RpcResponse.CommandResult;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The way from an operator's call to the controller that keeps the map. */
 final class RpcAdminClient implements AdminClient {
-    private final Desk desk;
-    private final Roster roster;
+    private final RpcEndpoint desk;
+    private final NodeList roster;
     private final Scheduler timing;
     private final Supplier<Future<Void>> leave;
     private final BooleanSupplier leaving;
 
     /** @param leave prepares this node to be stopped */
-    RpcAdminClient(Desk desk, Roster roster, Scheduler timing, Supplier<Future<Void>> leave, BooleanSupplier leaving) {
+    RpcAdminClient(
+            RpcEndpoint desk,
+            NodeList roster,
+            Scheduler timing,
+            Supplier<Future<Void>> leave,
+            BooleanSupplier leaving) {
         this.desk = desk;
         this.roster = roster;
         this.timing = timing;
@@ -45,14 +50,14 @@ final class RpcAdminClient implements AdminClient {
         return leaving.getAsBoolean();
     }
 
-    private static Future<Long> judge(Ordered ordered) {
-        return switch (ordered.fate()) {
-            case DONE -> Future.succeededFuture(ordered.version());
-            case REFUSED -> Future.failedFuture(new AdminCommand.RefusedException(ordered.why()));
-            case NOT_TAKEN -> Future.failedFuture(new UnavailableException(ordered.why()));
+    private static Future<Long> judge(CommandResult ordered) {
+        return switch (ordered.status()) {
+            case DONE -> Future.succeededFuture(ordered.mapVersion());
+            case REFUSED -> Future.failedFuture(new AdminCommand.RefusedException(ordered.reason()));
+            case NOT_STARTED -> Future.failedFuture(new UnavailableException(ordered.reason()));
             case UNKNOWN ->
                 Future.failedFuture(new AdminClient.OutcomeUnknownException(
-                        "The order may or may not have been carried out (" + ordered.why() + ")."));
+                        "The order may or may not have been carried out (" + ordered.reason() + ")."));
         };
     }
 }

@@ -1,9 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Response.Listed;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
@@ -16,6 +12,10 @@ import io.trivet.http.backend.KeyListing.Query;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -30,12 +30,12 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
 
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
-    private final Desk desk;
+    private final RpcEndpoint desk;
     private final Scheduler timing;
     private final ClusterInfo cluster;
     private final WorkerDirectory directory;
 
-    RpcStorageClient(Desk desk, Scheduler timing, ClusterInfo cluster, WorkerDirectory directory) {
+    RpcStorageClient(RpcEndpoint desk, Scheduler timing, ClusterInfo cluster, WorkerDirectory directory) {
         this.desk = desk;
         this.timing = timing;
         this.cluster = cluster;
@@ -46,8 +46,10 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
     public Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {
         return partition(key)
                 .compose(partition -> ask(
-                        directory.laneAddress(worker, partition), new Question.Stored(partition, key), timeoutMillis))
-                .map(response -> ((Response.Found) response).row());
+                        directory.laneAddress(worker, partition),
+                        new RpcRequest.GetStoredRow(partition, key),
+                        timeoutMillis))
+                .map(response -> ((RpcResponse.StoredRow) response).row());
     }
 
     private Future<Integer> partition(Bytes key) {
@@ -56,8 +58,8 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
                 .orElseGet(() -> Future.failedFuture(new UnavailableException("There is no cluster map yet.")));
     }
 
-    private Future<Response> ask(Optional<String> address, Question question, long limit) {
-        return address.map(to -> desk.ask(to, question, limit))
+    private Future<RpcResponse> ask(Optional<String> address, RpcRequest question, long limit) {
+        return address.map(to -> desk.send(to, question, limit))
                 .orElseGet(() -> Future.failedFuture("it was not heard of lately"))
                 .recover(cause -> Future.failedFuture(
                         new UnavailableException("The worker does not answer: " + cause.getMessage() + ".")));
@@ -67,11 +69,11 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
     @Override
     public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
         PageMerger merger = new PageMerger(new Query(Bytes.EMPTY, after, limit, values, MAX_PAGE_BYTES, timeoutMillis));
-        Question stored = new Question.StoredPage(after, limit, values);
+        RpcRequest stored = new RpcRequest.ListStoredKeys(after, limit, values);
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {
             pages.add(ask(Optional.of(address), stored, timeoutMillis)
-                    .onSuccess(response -> merger.add((Listed) response))
+                    .onSuccess(response -> merger.add((KeyPage) response))
                     .mapEmpty());
         }
         return pages.isEmpty()
@@ -102,10 +104,10 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
         cluster.map().orElseThrow().config(search.partition()).replicas().minus(known).stream()
                 .forEach(worker -> requests.add(ask(
                                 directory.laneAddress(worker, search.partition()),
-                                new Question.Stored(search.partition(), search.key()),
+                                new RpcRequest.GetStoredRow(search.partition(), search.key()),
                                 Math.max(1, Math.min(POLL_TIMEOUT_MILLIS, remainingMillis)))
                         .onSuccess(response -> {
-                            if (holds((Response.Found) response, search.atLeast())) {
+                            if (holds((RpcResponse.StoredRow) response, search.atLeast())) {
                                 found[0] = found[0].with(worker);
                                 completeIfEnough(search, found[0]);
                             }
@@ -129,7 +131,7 @@ final class RpcStorageClient implements WorkerStorageClient, Copies {
     }
 
     /** A row that was restamped since keeps the ETag of its write. */
-    private static boolean holds(Response.Found found, Stamp atLeast) {
+    private static boolean holds(RpcResponse.StoredRow found, Stamp atLeast) {
         return found.row().filter(row -> row.stamp().compareTo(atLeast) >= 0).isPresent();
     }
 }

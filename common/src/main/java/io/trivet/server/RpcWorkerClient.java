@@ -1,15 +1,15 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.NotSent;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -18,12 +18,12 @@ final class RpcWorkerClient implements WorkerClient {
     /** An answer may still say that nothing was done when its operation is long over: that is worth a short wait. */
     private static final long GRACE_MILLIS = 1_000;
 
-    private final Desk desk;
+    private final RpcEndpoint desk;
     private final Scheduler timing;
     private final WorkerDirectory directory;
     private final long mapTimeoutMillis;
 
-    RpcWorkerClient(Desk desk, Scheduler timing, WorkerDirectory directory, long mapTimeoutMillis) {
+    RpcWorkerClient(RpcEndpoint desk, Scheduler timing, WorkerDirectory directory, long mapTimeoutMillis) {
         this.desk = desk;
         this.timing = timing;
         this.directory = directory;
@@ -38,11 +38,11 @@ final class RpcWorkerClient implements WorkerClient {
                     new WorkerClient.NeverSentException("worker " + worker + " was not heard of lately"));
         }
         long timeoutMillis = send.deadlineMillis() - timing.nowMillis() + GRACE_MILLIS;
-        return desk.ask(address.get(), new Question.Operate(send), timeoutMillis)
-                .map(response -> ((Response.Operated) response).performed())
+        return desk.send(address.get(), new RpcRequest.Execute(send), timeoutMillis)
+                .map(response -> ((RpcResponse.Executed) response).outcome())
                 .recover(cause -> Future.failedFuture(
-                        cause instanceof NotSent notSent
-                                ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.isForWantOfRoom())
+                        cause instanceof RpcException.NotSent notSent
+                                ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.isBackpressure())
                                 : cause));
     }
 
@@ -55,8 +55,8 @@ final class RpcWorkerClient implements WorkerClient {
     public Future<ClusterMap> fetchNewestMap() {
         return directory
                 .newestMapAddress()
-                .map(address -> desk.ask(address, new Question.NewestMap(), mapTimeoutMillis))
+                .map(address -> desk.send(address, new RpcRequest.GetMap(), mapTimeoutMillis))
                 .orElseGet(() -> Future.failedFuture("nobody is known to have a map"))
-                .map(response -> ((Response.Map) response).map().orElseThrow());
+                .map(response -> ((RpcResponse.NewestMap) response).map().orElseThrow());
     }
 }

@@ -1,20 +1,20 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.DeskCounters;
-import io.trivet.bus.DeskCounters.Count;
-import io.trivet.bus.Relays;
 import io.trivet.core.routing.Gateway;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.telemetry.Metrics;
+import io.trivet.transport.rpc.RelayTransport;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcMetrics;
+import io.trivet.transport.rpc.RpcMetrics.Count;
 import java.util.Locale;
 
 /** The figures that every process has. */
 public final class ServerMetrics {
     private ServerMetrics() {}
 
-    static void register(Metrics metrics, Gateway gateway, ClusterMembership membership, Desk desk) {
+    static void register(Metrics metrics, Gateway gateway, ClusterMembership membership, RpcEndpoint desk) {
         metrics.gauge(
                 "operations.active", "Operations of clients that wait for their answer", gateway, Gateway::inFlight);
         metrics.gauge("map.version", "The newest cluster map seen", membership.maps(), maps -> maps.version());
@@ -29,13 +29,13 @@ public final class ServerMetrics {
                 "cluster.relayed.nodes",
                 "Nodes that this node reaches only through a third node",
                 membership.relays(),
-                Relays::relayedNodes);
+                RelayTransport::relayedNodes);
         ClusterMetrics.bind(metrics, membership.connection(), membership.nodeList());
-        registerEndpoint(metrics, "main", desk.counters());
+        registerEndpoint(metrics, "main", desk.metrics());
     }
 
     /** What a desk has counted. */
-    public static void registerEndpoint(Metrics metrics, String name, DeskCounters counters) {
+    public static void registerEndpoint(Metrics metrics, String name, RpcMetrics counters) {
         for (Count count : Count.values()) {
             metrics.functionCounter(
                     "bus." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),

@@ -21,8 +21,8 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "com.hazelcast.",
             "io.netty.",
             "io.vertx.",
-            "io.trivet.node.cluster.Joining",
-            "io.trivet.node.cluster.PortLimits",
+            "io.trivet.transport.cluster.SessionFactory",
+            "io.trivet.transport.cluster.PortLimits",
             "io.trivet.http.");
     private static final int ENTRIES_PER_WINDOW = 10;
     private static final long WINDOW_MILLIS = 60_000;

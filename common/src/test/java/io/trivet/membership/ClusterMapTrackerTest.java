@@ -3,11 +3,11 @@ package io.trivet.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.MapCodec;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.transport.message.MapCodec;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -22,10 +22,10 @@ final class ClusterMapTrackerTest {
     private final ClusterMap first = MembershipSamples.map(4);
     private final ClusterMap second = first.withWorker(MembershipSamples.worker(3));
     private final List<ClusterMap> told = new ArrayList<>();
-    private final List<Promise<Response>> asked = new ArrayList<>();
+    private final List<Promise<RpcResponse>> asked = new ArrayList<>();
 
-    private Future<Response> ask(Question question) {
-        assertEquals(new Question.NewestMap(), question);
+    private Future<RpcResponse> ask(RpcRequest question) {
+        assertEquals(new RpcRequest.GetMap(), question);
         asked.add(Promise.promise());
         return asked.get(asked.size() - 1).future();
     }
@@ -83,7 +83,7 @@ final class ClusterMapTrackerTest {
         maps.fetchIfNewer(second.version(), this::ask);
         assertEquals(1, asked.size());
 
-        asked.get(0).complete(new Response.Map(Optional.of(second)));
+        asked.get(0).complete(new RpcResponse.NewestMap(Optional.of(second)));
         assertEquals(Optional.of(second), maps.newest());
     }
 
@@ -92,7 +92,7 @@ final class ClusterMapTrackerTest {
         maps.fetchIfNewer(1, this::ask);
         asked.get(0).fail("no answer in time");
         maps.fetchIfNewer(1, this::ask);
-        asked.get(1).complete(new Response.Map(Optional.empty()));
+        asked.get(1).complete(new RpcResponse.NewestMap(Optional.empty()));
         maps.fetchIfNewer(1, this::ask);
         assertEquals(3, asked.size());
         assertEquals(0, maps.version());

@@ -18,7 +18,7 @@ final class ClusterMembershipTest {
 
     private void hears(int worker) {
         here.nodeList()
-                .heard(MembershipSamples.worker(
+                .onHeartbeat(MembershipSamples.worker(
                         street.addNode("w" + worker, 100L * worker), worker, 1, map.version(), Map.of()));
     }
 

@@ -2,9 +2,9 @@ package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.HeartbeatCodec;
-import io.trivet.bus.Topics;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.HeartbeatCodec;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ final class HeartbeatPublisherTest {
     private Optional<Heartbeat> own = Optional.of(MembershipSamples.controller(here, "c1", 0));
 
     HeartbeatPublisherTest() {
-        street.open(one.address(Topics.PULSE), body -> reached.add("w1 " + name(body)));
-        street.open(two.address(Topics.PULSE), body -> reached.add("w2 " + name(body)));
-        street.open(here.address(Topics.PULSE), body -> reached.add("c1 " + name(body)));
+        street.open(one.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w1 " + name(body)));
+        street.open(two.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w2 " + name(body)));
+        street.open(here.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("c1 " + name(body)));
         new HeartbeatPublisher(here, here.nodeList(), here.scheduler()).start(() -> own);
     }
 
@@ -33,13 +33,13 @@ final class HeartbeatPublisherTest {
     }
 
     private void hear(InMemoryNode whom, int number) {
-        here.nodeList().heard(MembershipSamples.worker(whom, number, 1, 1, Map.of()));
+        here.nodeList().onHeartbeat(MembershipSamples.worker(whom, number, 1, 1, Map.of()));
     }
 
     @Test
     void whoeverWasHeardIsToldEvenIfNothingThatIsPublishedReachesHim() {
         hear(one, 1);
-        here.nodeList().heard(own.orElseThrow());
+        here.nodeList().onHeartbeat(own.orElseThrow());
         street.advance(600);
         assertEquals(List.of("w1 c1"), reached, "not who was not heard, and not itself");
         hear(two, 2);

@@ -1,7 +1,7 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Heartbeat;
 import io.trivet.simulation.world.VirtualTime;
+import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public final class InMemoryNetwork {
     /** All hear this a moment later, whoever says it too. */
     public void broadcast(Heartbeat beat) {
         all.forEach(one -> virtualTime.schedule(
-                1, () -> one.scheduler().deliver(() -> one.nodeList().heard(beat))));
+                1, () -> one.scheduler().deliver(() -> one.nodeList().onHeartbeat(beat))));
     }
 
     VirtualTime virtualTime() {

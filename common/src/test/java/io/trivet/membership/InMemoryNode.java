@@ -1,19 +1,16 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Answering;
-import io.trivet.bus.Courier;
-import io.trivet.bus.Desk;
-import io.trivet.bus.DeskSettings;
-import io.trivet.bus.Desks;
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Standing;
-import io.trivet.bus.Topics;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
-import io.trivet.node.cluster.RosterListener;
 import io.trivet.simulation.world.SimScheduler;
 import io.trivet.simulation.world.SimWallClock;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.rpc.ClusterTransport;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcEndpointRegistry;
+import io.trivet.transport.rpc.RpcHandler;
+import io.trivet.transport.rpc.RpcLimits;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +18,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** One process among its neighbours: in the cluster, until it leaves. */
-public final class InMemoryNode implements Courier, RosterListener {
+public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
     private static final long SILENT_AFTER_MILLIS = 2_000;
     private static final long HEARTBEAT_INTERVAL_MILLIS = 500;
 
     private final InMemoryNetwork street;
     private final String name;
     private final SimScheduler scheduler;
-    private final Desks desks = new Desks(this, DeskSettings.DEFAULT, MemoryBudget.ofHeap());
-    private final Roster nodeList;
+    private final RpcEndpointRegistry desks = new RpcEndpointRegistry(this, RpcLimits.DEFAULT, MemoryBudget.ofHeap());
+    private final NodeList nodeList;
     private final List<Buffer> published = new ArrayList<>();
     private boolean connected = true;
 
@@ -37,8 +34,8 @@ public final class InMemoryNode implements Courier, RosterListener {
         this.street = street;
         this.name = name;
         this.scheduler = new SimScheduler(street.virtualTime(), clock, SimWallClock.exact());
-        this.nodeList = new Roster(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
-        desks.joined(name, session());
+        this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
+        desks.onSessionStarted(name, session());
     }
 
     public String session() {
@@ -50,14 +47,14 @@ public final class InMemoryNode implements Courier, RosterListener {
     }
 
     public String address(String desk) {
-        return Topics.inbox(name, session(), desk);
+        return EventBusAddresses.remote(name, session(), desk);
     }
 
     public SimScheduler scheduler() {
         return scheduler;
     }
 
-    public Roster nodeList() {
+    public NodeList nodeList() {
         return nodeList;
     }
 
@@ -66,8 +63,9 @@ public final class InMemoryNode implements Courier, RosterListener {
         return published;
     }
 
-    public Desk openEndpoint(String desk, Answering answering) {
-        Desk opened = desks.open(desk, scheduler, scheduler::deliver, () -> Standing.NONE, answering);
+    public RpcEndpoint openEndpoint(String desk, RpcHandler answering) {
+        RpcEndpoint opened =
+                desks.open(desk, scheduler, scheduler::deliver, () -> MessageBatch.SenderState.NONE, answering);
         street.open(address(desk), parcel -> scheduler.deliver(() -> opened.receive(parcel)));
         return opened;
     }
@@ -87,7 +85,7 @@ public final class InMemoryNode implements Courier, RosterListener {
 
     public void leave() {
         connected = false;
-        desks.left();
+        desks.onSessionEnded();
     }
 
     @Override
@@ -104,8 +102,8 @@ public final class InMemoryNode implements Courier, RosterListener {
     }
 
     @Override
-    public void arrived(Peer peer) {}
+    public void onNodeJoined(NodeInfo peer) {}
 
     @Override
-    public void gone(Peer peer) {}
+    public void onNodeLeft(NodeInfo peer) {}
 }

@@ -1,9 +1,5 @@
 package io.trivet.membership;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.Role;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
@@ -16,6 +12,10 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public final class MembershipSamples {
                 mapVersion > 0 ? Optional.of(CLUSTER) : Optional.empty(),
                 Optional.of(lineage(number, 1, 0)),
                 mapVersion,
-                new Duties(leads, Map.of(), 0, 0),
+                new PartitionReport(leads, Map.of(), 0, 0),
                 StoreReport.NONE,
                 0,
                 0);
@@ -82,7 +82,7 @@ public final class MembershipSamples {
                 cluster,
                 Optional.of(lineage(number, 1, 0)),
                 cluster.isPresent() ? 1 : 0,
-                Duties.NONE,
+                PartitionReport.NONE,
                 StoreReport.NONE,
                 0,
                 0);
@@ -94,7 +94,7 @@ public final class MembershipSamples {
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                Duties.NONE,
+                PartitionReport.NONE,
                 StoreReport.NONE,
                 activeFor,
                 0);

@@ -2,8 +2,8 @@ package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.bus.Heartbeat.Role;
 import io.trivet.membership.ClusterMembership.LocalLanes;
+import io.trivet.transport.message.Heartbeat.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class NodeListDirectoryTest {
     private final NodeListDirectory directory = new NodeListDirectory(here.nodeList(), () -> own);
 
     private void heard(long mapVersion) {
-        here.nodeList().heard(MembershipSamples.worker(other, 1, 2, mapVersion, Map.of()));
+        here.nodeList().onHeartbeat(MembershipSamples.worker(other, 1, 2, mapVersion, Map.of()));
     }
 
     @Test
@@ -47,7 +47,7 @@ final class NodeListDirectoryTest {
 
     @Test
     void aWorkerWithoutANumberIsFoundByItsDatabaseOnly() {
-        here.nodeList().heard(MembershipSamples.newWorker(other, 1, Optional.empty()));
+        here.nodeList().onHeartbeat(MembershipSamples.newWorker(other, 1, Optional.empty()));
         assertEquals(Optional.of(other.address("desk")), directory.mainAddress(MembershipSamples.identity(1)));
         assertEquals(Optional.empty(), directory.laneAddress(1, 0));
     }
@@ -57,9 +57,9 @@ final class NodeListDirectoryTest {
         heard(0);
         assertEquals(Optional.empty(), directory.newestMapAddress());
         InMemoryNode third = street.addNode("w2", 1);
-        here.nodeList().heard(MembershipSamples.worker(third, 2, 1, 5, Map.of()));
+        here.nodeList().onHeartbeat(MembershipSamples.worker(third, 2, 1, 5, Map.of()));
         heard(4);
-        here.nodeList().heard(MembershipSamples.controller(street.addNode("c1", 1), Role.CONTROLLER.name(), 0));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(street.addNode("c1", 1), Role.CONTROLLER.name(), 0));
         assertEquals(Optional.of(third.address("desk")), directory.newestMapAddress());
     }
 }

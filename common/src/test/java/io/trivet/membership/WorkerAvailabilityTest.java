@@ -2,14 +2,14 @@ package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,7 +27,7 @@ final class WorkerAvailabilityTest {
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final WorkerAvailability attendance = new WorkerAvailability(
             here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, GRACE));
-    private Status ofOne = Status.WELL;
+    private Status ofOne = Status.HEALTHY;
     private ClusterMap map = MembershipSamples.map(4);
 
     WorkerAvailabilityTest() {
@@ -44,7 +44,7 @@ final class WorkerAvailabilityTest {
                 Optional.of(MembershipSamples.CLUSTER),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 1,
-                new Duties(Map.of(), synced, 0, 0),
+                new PartitionReport(Map.of(), synced, 0, 0),
                 new StoreReport(status, "", 0, 0, 0),
                 0,
                 0);
@@ -91,7 +91,7 @@ final class WorkerAvailabilityTest {
     @Test
     void aWorkerWithoutItsDatabaseCountsAsSilent() {
         street.advance(1_000);
-        ofOne = Status.AWAY;
+        ofOne = Status.UNAVAILABLE;
         street.advance(3_000);
         assertEquals(workers(0), situation().up());
         street.advance(4_000);
@@ -100,7 +100,7 @@ final class WorkerAvailabilityTest {
 
     @Test
     void aWorkerThatNobodyHasVouchedForDoesNotCount() {
-        two.startHeartbeats(() -> worker(two, 2, OptionalInt.empty(), Status.WELL, Map.of()));
+        two.startHeartbeats(() -> worker(two, 2, OptionalInt.empty(), Status.HEALTHY, Map.of()));
         street.advance(7_000);
         assertEquals(workers(2), situation().down());
     }
@@ -141,7 +141,7 @@ final class WorkerAvailabilityTest {
         maps.offer(map);
         street.advance(7_000);
         assertEquals(workers(), situation().lost());
-        two.startHeartbeats(() -> worker(two, 9, OptionalInt.of(3), Status.WELL, Map.of()));
+        two.startHeartbeats(() -> worker(two, 9, OptionalInt.of(3), Status.HEALTHY, Map.of()));
         street.advance(1_000);
         assertEquals(workers(2), situation().lost());
     }
@@ -164,7 +164,7 @@ final class WorkerAvailabilityTest {
         WorkerAvailability beforeBootstrap = new WorkerAvailability(
                 here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
         beforeBootstrap.start(new ClusterMapTracker());
-        ofOne = Status.AWAY;
+        ofOne = Status.UNAVAILABLE;
         street.advance(10_000);
         assertEquals(workers(2), beforeBootstrap.clusterHealth(map).lost());
         street.advance(7_000);

@@ -2,10 +2,6 @@ package io.trivet.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Role;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
@@ -18,6 +14,10 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.WorkerAvailability;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class ClusterStateViewTest {
             new ClusterStateView(here.nodeList(), maps, attendance, "c1", Role.CONTROLLER);
 
     private void hear(InMemoryNode whom, int number, Map<Integer, Ballot> leads) {
-        here.nodeList().heard(MembershipSamples.worker(whom, number, 1, 1, leads));
+        here.nodeList().onHeartbeat(MembershipSamples.worker(whom, number, 1, 1, leads));
     }
 
     private List<String> names() {
@@ -61,22 +61,22 @@ final class ClusterStateViewTest {
     void aMapThatWasRememberedCountsWhenSomebodyIsHeard() {
         maps.offer(MembershipSamples.map(4));
         assertEquals(Optional.empty(), view.map());
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
         assertEquals(maps.newest(), view.map());
     }
 
     @Test
     void theControllerThatKeepsTheMapIsKnownByName() {
         assertEquals(Optional.empty(), view.activeController());
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 1));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 1));
         assertEquals(Optional.of("c1"), view.activeController());
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
         assertEquals(Optional.empty(), view.activeController(), "it has left");
     }
 
     @Test
     void workersOfTheMapThatWereNeverHeardAreShownToo() {
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
         maps.offer(MembershipSamples.map(4));
         hear(one, 1, Map.of());
         assertEquals(List.of("w1", "c1", "w0", "w2"), names());
@@ -85,7 +85,7 @@ final class ClusterStateViewTest {
 
     @Test
     void aRemovedWorkerIsShownAsLongAsItIsHeard() {
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
         hear(one, 1, Map.of());
         ClusterMap map = MembershipSamples.map(4);
         maps.offer(map.nextVersion()
@@ -99,8 +99,8 @@ final class ClusterStateViewTest {
     /** Started again by mistake, it has ended itself as soon as it knew. */
     @Test
     void soIsOneThatWasRemovedBeforeItStarted() {
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
-        here.nodeList().heard(MembershipSamples.newWorker(one, 1, Optional.of(MembershipSamples.CLUSTER)));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().onHeartbeat(MembershipSamples.newWorker(one, 1, Optional.of(MembershipSamples.CLUSTER)));
         ClusterMap map = MembershipSamples.map(4);
         maps.offer(map.nextVersion()
                 .worker(map.worker(1).orElseThrow().withState(WorkerInfo.State.REMOVED))
@@ -113,15 +113,15 @@ final class ClusterStateViewTest {
     void aWorkerThatLeavesIsKnownByWhatItsStoreSays() {
         Heartbeat beat = MembershipSamples.worker(one, 1, 1, 1, Map.of());
         StoreReport leaves = new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0);
-        Heartbeat last = new Heartbeat(beat.node(), beat.cluster(), beat.life(), 1, beat.duties(), leaves, 0, 0);
-        here.nodeList().heard(last);
+        Heartbeat last = new Heartbeat(beat.node(), beat.cluster(), beat.lineage(), 1, beat.partitions(), leaves, 0, 0);
+        here.nodeList().onHeartbeat(last);
         assertEquals(Stats.LEAVING, view.nodes().get(1).stats().database());
     }
 
     @Test
     void silenceShowsAndTheNodeItselfIsNeverSilent() {
         attendance.start(maps);
-        here.nodeList().heard(MembershipSamples.controller(here, "c1", 0));
+        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
         hear(one, 1, Map.of());
         street.advance(2_000);
         assertEquals(NodeHealth.SUSPECT, health("w1"));

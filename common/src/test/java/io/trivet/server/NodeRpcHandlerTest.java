@@ -3,14 +3,13 @@ package io.trivet.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Sender;
-import io.trivet.bus.Standing;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -23,58 +22,58 @@ final class NodeRpcHandlerTest {
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final Memory memory = new Memory();
     private final NodeRpcHandler desk = new NodeRpcHandler(maps, memory, AdminCommandHandler::rejectAll);
-    private final Sender somebody =
-            new Sender("somebody", new Standing(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
+    private final MessageBatch.Sender somebody = new MessageBatch.Sender(
+            "somebody", new MessageBatch.SenderState(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
 
-    private Future<Response> ask(Question question) {
-        return desk.on(somebody, question);
+    private Future<RpcResponse> ask(RpcRequest question) {
+        return desk.handle(somebody, question);
     }
 
     @Test
     void theNewestMapIsTold() {
         assertEquals(
-                new Response.Map(Optional.empty()),
-                ask(new Question.NewestMap()).result());
+                new RpcResponse.NewestMap(Optional.empty()),
+                ask(new RpcRequest.GetMap()).result());
         ClusterMap map = MembershipSamples.map(4);
         maps.offer(map);
         assertEquals(
-                new Response.Map(Optional.of(map)),
-                ask(new Question.NewestMap()).result());
+                new RpcResponse.NewestMap(Optional.of(map)),
+                ask(new RpcRequest.GetMap()).result());
     }
 
     @Test
     void whatWasHeardOfADatabaseIsTestified() {
-        Question testify = new Question.Testify(MembershipSamples.identity(1));
-        assertEquals(new Response.Testimony(Optional.empty()), ask(testify).result());
-        desk.heard(somebody);
+        RpcRequest testify = new RpcRequest.GetLineage(MembershipSamples.identity(1));
+        assertEquals(new RpcResponse.Lineage(Optional.empty()), ask(testify).result());
+        desk.onResponseBatch(somebody);
         assertEquals(
-                new Response.Testimony(Optional.of(MembershipSamples.lineage(1, 2, 3))),
+                new RpcResponse.Lineage(Optional.of(MembershipSamples.lineage(1, 2, 3))),
                 ask(testify).result());
     }
 
     @Test
     void whoDoesNotKnowYetWhatItHasSeenDoesNotSayThatItWasNothing() {
         memory.loaded = false;
-        assertTrue(ask(new Question.Testify(MembershipSamples.identity(1))).failed());
+        assertTrue(ask(new RpcRequest.GetLineage(MembershipSamples.identity(1))).failed());
     }
 
     @Test
     void whoIsGivenUpIsPassedOnIfItIsOfThisCluster() {
         List<UUID> lost = List.of(MembershipSamples.identity(1));
-        ask(new Question.GivenUp(MembershipSamples.CLUSTER, lost));
+        ask(new RpcRequest.DeclareLost(MembershipSamples.CLUSTER, lost));
         maps.offer(MembershipSamples.map(4));
-        ask(new Question.GivenUp(new UUID(6, 6), lost));
+        ask(new RpcRequest.DeclareLost(new UUID(6, 6), lost));
         assertEquals(List.of(), memory.givenUp);
         assertEquals(
-                new Response.Ok(),
-                ask(new Question.GivenUp(MembershipSamples.CLUSTER, lost)).result());
+                new RpcResponse.Ok(),
+                ask(new RpcRequest.DeclareLost(MembershipSamples.CLUSTER, lost)).result());
         assertEquals(lost, memory.givenUp);
     }
 
     @Test
     void itIsThereAndAnswersNothingThatALaneIsFor() {
-        assertEquals(new Response.Ok(), ask(new Question.Ping()).result());
-        assertTrue(ask(new Question.Lead(1)).failed());
+        assertEquals(new RpcResponse.Ok(), ask(new RpcRequest.Ping()).result());
+        assertTrue(ask(new RpcRequest.TakeLeadership(1)).failed());
     }
 
     private static final class Memory implements LineageSource {
@@ -83,8 +82,8 @@ final class NodeRpcHandlerTest {
         private List<UUID> givenUp = List.of();
 
         @Override
-        public Standing senderState() {
-            return Standing.NONE;
+        public MessageBatch.SenderState senderState() {
+            return MessageBatch.SenderState.NONE;
         }
 
         @Override

@@ -3,12 +3,12 @@ package io.trivet.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.node.cluster.ClusterSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HostPort;
 import io.trivet.settings.HttpSettings;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.telemetry.Logging;
+import io.trivet.transport.cluster.ClusterSettings;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Response;
-import io.trivet.bus.Response.Listed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.KeyPage;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,20 +23,20 @@ final class PageMergerTest {
         return new Query(Bytes.EMPTY, Bytes.EMPTY, limit, values, bytes, 1_000);
     }
 
-    private static Listed listed(boolean more, String... keys) {
-        return new Listed(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
+    private static KeyPage listed(boolean more, String... keys) {
+        return new KeyPage(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
     }
 
-    private static Response.Item item(String key) {
+    private static RpcResponse.ListedKey item(String key) {
         Row row = MembershipSamples.row(1, "ten bytes.");
-        return Response.Item.of(
+        return RpcResponse.ListedKey.of(
                 Bytes.utf8(key),
                 row.state(),
                 (KeyState.Content.Value) row.state().content(),
                 true);
     }
 
-    private static KeyListing.Page page(Query query, Listed... pages) {
+    private static KeyListing.Page page(Query query, KeyPage... pages) {
         PageMerger merging = new PageMerger(query);
         Stream.of(pages).forEach(merging::add);
         return merging.page();

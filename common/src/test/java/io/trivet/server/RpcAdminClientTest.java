@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Response.Ordered;
-import io.trivet.bus.Response.Ordered.Fate;
-import io.trivet.bus.Topics;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.CommandResult;
+import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,18 +27,18 @@ final class RpcAdminClientTest {
     private final InMemoryNetwork street = new InMemoryNetwork();
     private final InMemoryNode here = street.addNode("w1", 5_000);
     private final RpcAdminClient commands = new RpcAdminClient(
-            here.openEndpoint(Topics.DESK, (from, question) -> Future.failedFuture("asks only")),
+            here.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, question) -> Future.failedFuture("asks only")),
             here.nodeList(),
             here.scheduler(),
             () -> Future.failedFuture(new AdminCommand.RefusedException("It has to stay.")),
             () -> false);
     private final List<String> asked = new ArrayList<>();
-    private Future<Response> answer = Future.succeededFuture(new Ordered(Fate.DONE, 7, ""));
+    private Future<RpcResponse> answer = Future.succeededFuture(new CommandResult(Status.DONE, 7, ""));
 
     private InMemoryNode controller(String name, long activeFor) {
         InMemoryNode controller = street.addNode(name, 100);
-        controller.openEndpoint(Topics.DESK, (from, question) -> {
-            asked.add(name + " " + ((Question.CarryOut) question).order());
+        controller.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, question) -> {
+            asked.add(name + " " + ((RpcRequest.RunCommand) question).command());
             return answer;
         });
         controller.startHeartbeats(() -> MembershipSamples.controller(controller, name, activeFor));
@@ -68,7 +68,7 @@ final class RpcAdminClientTest {
 
     @Test
     void aRefusalIsPassedOn() {
-        answer = Future.succeededFuture(new Ordered(Fate.REFUSED, 0, "w1 is the last one."));
+        answer = Future.succeededFuture(new CommandResult(Status.REFUSED, 0, "w1 is the last one."));
         assertEquals(
                 "w1 is the last one.",
                 assertInstanceOf(AdminCommand.RefusedException.class, failure()).getMessage());
@@ -130,7 +130,7 @@ final class RpcAdminClientTest {
 
     @Test
     void whatTheControllerDoesNotKnowIsUnknown() {
-        answer = Future.succeededFuture(new Ordered(Fate.UNKNOWN, 0, "the leadership is over"));
+        answer = Future.succeededFuture(new CommandResult(Status.UNKNOWN, 0, "the leadership is over"));
         assertInstanceOf(AdminClient.OutcomeUnknownException.class, failure());
     }
 }

@@ -1,7 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Heartbeat;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
@@ -12,6 +10,8 @@ import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.NodeListDirectory;
 import io.trivet.membership.WorkerAvailability;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class RpcClientFixture {
 
     final InMemoryNetwork street = new InMemoryNetwork();
     final InMemoryNode here = street.addNode("c1", 5_000);
-    final Desk desk = here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
+    final RpcEndpoint desk = here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
     final ClusterMapTracker maps = new ClusterMapTracker();
     final NodeListDirectory directory = new NodeListDirectory(here.nodeList(), () -> LocalLanes.NONE);
     final WorkerAvailability attendance =

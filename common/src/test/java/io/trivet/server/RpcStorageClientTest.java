@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Question;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcRequest;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,8 @@ final class RpcStorageClientTest {
         assertEquals(Optional.of(MembershipSamples.row(4, "value")), row.result());
         int partition = gate.map.partitionOf(KEY.array());
         assertEquals(
-                new Question.Stored(partition, KEY), gate.lanes.get(1).asked.get(0));
+                new RpcRequest.GetStoredRow(partition, KEY),
+                gate.lanes.get(1).asked.get(0));
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trivet.bus.NoAnswer;
-import io.trivet.bus.Response;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
@@ -15,6 +13,8 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class RpcWorkerClientTest {
         gate.street.advance(1_900);
         assertFalse(performed.isComplete());
         gate.street.advance(200);
-        assertInstanceOf(NoAnswer.class, performed.cause());
+        assertInstanceOf(RpcException.NoResponse.class, performed.cause());
     }
 
     @Test
@@ -73,9 +73,10 @@ final class RpcWorkerClientTest {
         gate.workers
                 .get(2)
                 .openEndpoint(
-                        "desk", (from, question) -> Future.succeededFuture(new Response.Map(Optional.of(gate.map))));
+                        "desk",
+                        (from, question) -> Future.succeededFuture(new RpcResponse.NewestMap(Optional.of(gate.map))));
         gate.street.advance(2_001);
-        gate.here.nodeList().heard(MembershipSamples.worker(gate.workers.get(2), 2, 1, 9, Map.of()));
+        gate.here.nodeList().onHeartbeat(MembershipSamples.worker(gate.workers.get(2), 2, 1, 9, Map.of()));
         Future<ClusterMap> map = workers.fetchNewestMap();
         gate.street.advance(10);
         assertEquals(gate.map, map.result());

@@ -1,14 +1,14 @@
 package io.trivet.server;
 
-import io.trivet.bus.Answering;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Response.Listed;
-import io.trivet.bus.Sender;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A lane as others see it: what it leads, what it stores, and what it was asked. */
-final class StubLane implements Answering {
-    final List<Question> asked = new ArrayList<>();
+final class StubLane implements RpcHandler {
+    final List<RpcRequest> asked = new ArrayList<>();
     final Set<Integer> verified = new HashSet<>();
     final Map<Bytes, Row> stored = new TreeMap<>();
 
@@ -29,25 +29,25 @@ final class StubLane implements Answering {
     }
 
     @Override
-    public Future<Response> on(Sender from, Question question) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest question) {
         asked.add(question);
-        if (question instanceof Question.Listing listing) {
+        if (question instanceof RpcRequest.ListKeys listing) {
             List<Integer> notHere = listing.partitions().stream()
                     .filter(partition -> !verified.contains(partition))
                     .toList();
             boolean some = notHere.size() < listing.partitions().size();
-            return Future.succeededFuture(new Listed(some ? items() : List.of(), false, notHere));
-        } else if (question instanceof Question.StoredPage) {
-            return Future.succeededFuture(new Listed(items(), false, List.of()));
-        } else if (question instanceof Question.Stored one) {
-            return Future.succeededFuture(new Response.Found(Optional.ofNullable(stored.get(one.key()))));
+            return Future.succeededFuture(new KeyPage(some ? items() : List.of(), false, notHere));
+        } else if (question instanceof RpcRequest.ListStoredKeys) {
+            return Future.succeededFuture(new KeyPage(items(), false, List.of()));
+        } else if (question instanceof RpcRequest.GetStoredRow one) {
+            return Future.succeededFuture(new RpcResponse.StoredRow(Optional.ofNullable(stored.get(one.key()))));
         }
         return Future.failedFuture("not asked in these tests");
     }
 
-    private List<Response.Item> items() {
+    private List<RpcResponse.ListedKey> items() {
         return stored.entrySet().stream()
-                .map(row -> Response.Item.of(
+                .map(row -> RpcResponse.ListedKey.of(
                         row.getKey(),
                         row.getValue().state(),
                         (KeyState.Content.Value) row.getValue().state().content(),

@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Desk;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -8,7 +7,8 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.node.cluster.Peer;
+import io.trivet.membership.NodeInfo;
+import io.trivet.transport.rpc.RpcEndpoint;
 import java.security.SecureRandom;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ final class ActiveControllerCandidacy {
     /** Whoever looked at nothing for so long was not heard either: others have stepped in. */
     private static final long STALL_MILLIS = 2_000;
 
-    private final Desk desk;
+    private final RpcEndpoint desk;
     private final Scheduler timing;
     private final SecureRandom random = new SecureRandom();
     private final int proposerNumber = WorkerSet.CONTROLLER_BIT | random.nextInt(WorkerSet.CONTROLLER_BIT);
@@ -25,7 +25,7 @@ final class ActiveControllerCandidacy {
     private long checkedAt;
     private boolean withdrawn;
 
-    ActiveControllerCandidacy(Desk desk, Scheduler timing) {
+    ActiveControllerCandidacy(RpcEndpoint desk, Scheduler timing) {
         this.desk = desk;
         this.timing = timing;
         this.candidateSince = timing.nowMillis();
@@ -36,7 +36,7 @@ final class ActiveControllerCandidacy {
         return proposerNumber;
     }
 
-    Desk desk() {
+    RpcEndpoint desk() {
         return desk;
     }
 
@@ -63,7 +63,7 @@ final class ActiveControllerCandidacy {
      * about a second apart would take turns with each heartbeat.
      */
     boolean isActive(WorkerDiscovery discovery, Optional<String> session) {
-        Optional<String> active = discovery.activeController().map(Peer::session);
+        Optional<String> active = discovery.activeController().map(NodeInfo::session);
         boolean anotherIsActive = active.isPresent() && !active.equals(session);
         if (anotherIsActive || hasStalled()) {
             candidateSince = timing.nowMillis();

@@ -3,7 +3,7 @@ package io.trivet.controller;
 import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.core.topology.BootstrapCheck.Verdict;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.node.cluster.Peer;
+import io.trivet.membership.NodeInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +36,7 @@ final class ClusterBootstrap {
 
     /** A first map, if this is the time for one. */
     Optional<ClusterMap> propose() {
-        List<Peer> workers = discovery.workers();
+        List<NodeInfo> workers = discovery.workers();
         Verdict verdict = BootstrapCheck.decide(settings.mapVoters(), WorkerDiscovery.byName(workers));
         if (verdict instanceof Verdict.Bootstrap found) {
             return proposeWith(workers, found.mapVoters());
@@ -62,7 +62,7 @@ final class ClusterBootstrap {
         }
     }
 
-    private Optional<ClusterMap> proposeWith(List<Peer> workers, List<BootstrapCheck.DiscoveredWorker> electors) {
+    private Optional<ClusterMap> proposeWith(List<NodeInfo> workers, List<BootstrapCheck.DiscoveredWorker> electors) {
         long since = votersUpSince.orElseGet(clock::getAsLong);
         votersUpSince = Optional.of(since);
         if (workers.size() < settings.workers() && clock.getAsLong() - since < settings.timeoutMillis()) {

@@ -1,11 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Courier;
-import io.trivet.bus.MapCodec;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response.Ordered;
-import io.trivet.bus.Response.Ordered.Fate;
-import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
@@ -20,8 +14,14 @@ import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.membership.ClusterMapTracker;
-import io.trivet.node.cluster.Peer;
+import io.trivet.membership.NodeInfo;
 import io.trivet.server.AdminCommandHandler;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.MapCodec;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse.CommandResult;
+import io.trivet.transport.message.RpcResponse.CommandResult.Status;
+import io.trivet.transport.rpc.ClusterTransport;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class ClusterMapManager {
     private static final long REPUBLISH_MILLIS = 2_000;
 
     private final ClusterMapTracker maps;
-    private final Courier transport;
+    private final ClusterTransport transport;
     private final Supplier<Optional<String>> session;
     private final Scheduler timing;
     private final WorkerDiscovery discovery;
@@ -58,7 +58,7 @@ final class ClusterMapManager {
     /** @param session of this process, while it is in the cluster */
     ClusterMapManager(
             ClusterMapTracker maps,
-            Courier transport,
+            ClusterTransport transport,
             Supplier<Optional<String>> session,
             Scheduler timing,
             WorkerDiscovery discovery,
@@ -152,8 +152,8 @@ final class ClusterMapManager {
             // Who lacks the version before hears of this one by heartbeats, and asks for it.
             before.map(known -> MapCodec.encode(ClusterMapDiff.between(known, map)))
                     .ifPresentOrElse(
-                            difference -> transport.publish(Topics.MAPS, difference),
-                            () -> transport.publish(Topics.MAPS, MapCodec.encode(map)));
+                            difference -> transport.publish(EventBusAddresses.MAPS, difference),
+                            () -> transport.publish(EventBusAddresses.MAPS, MapCodec.encode(map)));
             publishedAt = timing.nowMillis();
         }
     }
@@ -190,13 +190,13 @@ final class ClusterMapManager {
 
     private void publish(ClusterMap map) {
         publishedAt = timing.nowMillis();
-        transport.publish(Topics.MAPS, MapCodec.encode(map));
+        transport.publish(EventBusAddresses.MAPS, MapCodec.encode(map));
     }
 
     // ---------------------------------------------------------------- orders
 
     /** Never fails: what became of it is in the answer. */
-    Future<Ordered> execute(AdminCommand order) {
+    Future<CommandResult> execute(AdminCommand order) {
         Optional<ClusterMap> known = maps.newest();
         if (order instanceof AdminCommand.Recover recover
                 && known.filter(this::lacksVoterQuorum).isPresent()) {
@@ -218,14 +218,14 @@ final class ClusterMapManager {
     }
 
     /** No quorum of the electors is left: those that survive are asked by the config that they are to get. */
-    private Future<Ordered> recover(AdminCommand.Recover order, ClusterMap known) {
+    private Future<CommandResult> recover(AdminCommand.Recover order, ClusterMap known) {
         ClusterHealth situation = upkeep.clusterHealth(known);
         CommandAttempt dryRun = new CommandAttempt(order);
         ClusterMap proposal = dryRun.applyTo(known, situation).orElse(known);
         if (dryRun.isRefused()) {
             return Future.succeededFuture(dryRun.result(known));
         }
-        List<Peer> starting = discovery.workersInMapExcept(
+        List<NodeInfo> starting = discovery.workersInMapExcept(
                 situation.up().union(known.removedWorkers()).union(order.lost()), known);
         if (!starting.isEmpty()) {
             announceLostWorkers(starting, order, known);
@@ -252,13 +252,13 @@ final class ClusterMapManager {
      * Before they serve they wait for the word of others, which those that are lost will never give. Who is named is
      * known to be down, or the order would have been refused.
      */
-    private void announceLostWorkers(List<Peer> starting, AdminCommand.Recover order, ClusterMap known) {
+    private void announceLostWorkers(List<NodeInfo> starting, AdminCommand.Recover order, ClusterMap known) {
         List<UUID> lost = order.lost().stream()
                 .mapToObj(worker -> known.worker(worker).orElseThrow().identity())
                 .toList();
-        Question givenUp = new Question.GivenUp(known.clusterId(), lost);
+        RpcRequest givenUp = new RpcRequest.DeclareLost(known.clusterId(), lost);
         // Whoever does not hear it is told again when the order is given again.
-        starting.forEach(peer -> seat.desk().ask(peer.address(Topics.DESK), givenUp, TICK_MILLIS));
+        starting.forEach(peer -> seat.desk().send(peer.address(EventBusAddresses.MAIN_ENDPOINT), givenUp, TICK_MILLIS));
     }
 
     /** Survivors may know of an older map than the last one that was chosen, which may have reached this process. */
@@ -269,7 +269,7 @@ final class ClusterMapManager {
                 .or(() -> known);
     }
 
-    private Future<Ordered> execute(
+    private Future<CommandResult> execute(
             ReplicatedClusterMap mapRegister, CommandAttempt order, Function<ClusterMap, ClusterHealth> situation) {
         return change(mapRegister, known -> newest(known).flatMap(map -> order.applyTo(map, situation.apply(map))))
                 .map(chosen -> chosen.map(order::result)
@@ -303,13 +303,13 @@ final class ClusterMapManager {
         }
 
         /** @param resultingMap the map as it is after it */
-        Ordered result(ClusterMap resultingMap) {
-            return refusal.map(refused -> new Ordered(Fate.REFUSED, 0, refused.getMessage()))
-                    .orElseGet(() -> new Ordered(Fate.DONE, resultingMap.version(), ""));
+        CommandResult result(ClusterMap resultingMap) {
+            return refusal.map(refused -> new CommandResult(Status.REFUSED, 0, refused.getMessage()))
+                    .orElseGet(() -> new CommandResult(Status.DONE, resultingMap.version(), ""));
         }
 
-        static Ordered unknown(String why) {
-            return new Ordered(Fate.UNKNOWN, 0, why);
+        static CommandResult unknown(String why) {
+            return new CommandResult(Status.UNKNOWN, 0, why);
         }
     }
 }

@@ -1,10 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.bus.Response.Ordered;
-import io.trivet.bus.Standing;
 import io.trivet.console.Console;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
@@ -15,6 +10,11 @@ import io.trivet.membership.ProcessExit;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
 import io.trivet.server.VertxScheduler;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.RpcResponse.CommandResult;
+import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
@@ -52,7 +52,7 @@ final class ControllerServer implements LineageSource {
                 new MapMaintenance(discovery, server.availability(), settings.plan()),
                 seat);
         this.console = new Console(vertx, server, settings.server().api().access(), settings.console(), timing);
-        membership.onHeartbeat((peer, beat) -> beat.life().ifPresent(this::recordLineage));
+        membership.onHeartbeat((peer, beat) -> beat.lineage().ifPresent(this::recordLineage));
     }
 
     /** Completes when it listens for clients and is in the cluster. */
@@ -77,7 +77,7 @@ final class ControllerServer implements LineageSource {
         return leave().eventually(server::close).eventually(membership::leave);
     }
 
-    private Future<Ordered> execute(AdminCommand order) {
+    private Future<CommandResult> execute(AdminCommand order) {
         return keeper.execute(order);
     }
 
@@ -87,15 +87,15 @@ final class ControllerServer implements LineageSource {
                 membership.maps().newest().map(ClusterMap::clusterId),
                 Optional.empty(),
                 membership.maps().version(),
-                Duties.NONE,
+                PartitionReport.NONE,
                 StoreReport.NONE,
                 seat.seniorityMillis(),
                 timing.nowMillis());
     }
 
     @Override
-    public Standing senderState() {
-        return new Standing(Optional.empty(), membership.maps().version());
+    public MessageBatch.SenderState senderState() {
+        return new MessageBatch.SenderState(Optional.empty(), membership.maps().version());
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.membership.NodeInfo;
 import io.trivet.membership.WorkerAvailability;
-import io.trivet.node.cluster.Peer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +124,7 @@ final class MapMaintenance {
     /** Who has the name of one that is gone takes its place; of one that is there he would drive it out. */
     private Set<String> namesInUse(ClusterMap map) {
         return discovery.workersInMapExcept(map.removedWorkers(), map).stream()
-                .map(Peer::name)
+                .map(NodeInfo::name)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 

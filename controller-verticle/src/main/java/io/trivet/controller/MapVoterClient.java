@@ -1,14 +1,14 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ClusterMapTracker;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -21,12 +21,12 @@ import java.util.Optional;
 final class MapVoterClient implements ReplicaClient {
     private static final long TIMEOUT_MILLIS = 5_000;
 
-    private final Desk desk;
+    private final RpcEndpoint desk;
     private final WorkerDiscovery discovery;
     private final ClusterMapTracker maps;
     private final Optional<ClusterMap> proposed;
 
-    MapVoterClient(Desk desk, WorkerDiscovery discovery, ClusterMapTracker maps, Optional<ClusterMap> proposed) {
+    MapVoterClient(RpcEndpoint desk, WorkerDiscovery discovery, ClusterMapTracker maps, Optional<ClusterMap> proposed) {
         this.desk = desk;
         this.discovery = discovery;
         this.maps = maps;
@@ -43,8 +43,8 @@ final class MapVoterClient implements ReplicaClient {
                 .filter(peer -> maps.newest().isEmpty()
                         || peer.heartbeat().node().number().isPresent())
                 .map(WorkerDiscovery::mapVoterAddress)
-                .map(address -> desk.ask(address, new Question.OfMember(request), TIMEOUT_MILLIS))
+                .map(address -> desk.send(address, new RpcRequest.ToReplica(request), TIMEOUT_MILLIS))
                 .orElseGet(() -> Future.failedFuture("elector " + worker + " cannot be asked now"))
-                .map(response -> ((Response.OfMember) response).answer());
+                .map(response -> ((RpcResponse.FromReplica) response).response());
     }
 }

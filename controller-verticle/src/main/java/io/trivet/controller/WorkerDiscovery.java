@@ -1,14 +1,14 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Topics;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ActiveController;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.membership.NodeInfo;
+import io.trivet.membership.NodeList;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,17 +17,17 @@ import java.util.UUID;
 
 /** Who is heard now, as the keeper of the map needs it. */
 final class WorkerDiscovery {
-    private final Roster roster;
+    private final NodeList roster;
 
-    WorkerDiscovery(Roster roster) {
+    WorkerDiscovery(NodeList roster) {
         this.roster = roster;
     }
 
     /** Workers that have told of their database. */
-    List<Peer> workers() {
-        return roster.heardLately().stream()
+    List<NodeInfo> workers() {
+        return roster.liveNodes().stream()
                 .filter(peer -> peer.role() == Heartbeat.Role.WORKER)
-                .filter(peer -> peer.heartbeat().life().isPresent())
+                .filter(peer -> peer.heartbeat().lineage().isPresent())
                 .toList();
     }
 
@@ -40,7 +40,7 @@ final class WorkerDiscovery {
     }
 
     /** Workers of the map that are there, and are none of these. */
-    List<Peer> workersInMapExcept(WorkerSet excluded, ClusterMap map) {
+    List<NodeInfo> workersInMapExcept(WorkerSet excluded, ClusterMap map) {
         return workers().stream()
                 .filter(peer -> map.worker(lineage(peer).identity())
                         .filter(worker -> !excluded.contains(worker.number()))
@@ -48,23 +48,23 @@ final class WorkerDiscovery {
                 .toList();
     }
 
-    Optional<Peer> activeController() {
+    Optional<NodeInfo> activeController() {
         return ActiveController.find(roster);
     }
 
-    Optional<Peer> worker(UUID identity) {
+    Optional<NodeInfo> worker(UUID identity) {
         return workers().stream()
                 .filter(peer -> lineage(peer).identity().equals(identity))
                 .findFirst();
     }
 
     /** The desk that the map's own partition has there. */
-    static String mapVoterAddress(Peer worker) {
-        return worker.address(Topics.lane(0));
+    static String mapVoterAddress(NodeInfo worker) {
+        return worker.address(EventBusAddresses.laneEndpoint(0));
     }
 
     /** Workers by name, as the first start of a cluster judges them. */
-    static Map<String, BootstrapCheck.DiscoveredWorker> byName(List<Peer> workers) {
+    static Map<String, BootstrapCheck.DiscoveredWorker> byName(List<NodeInfo> workers) {
         Map<String, BootstrapCheck.DiscoveredWorker> byName = new TreeMap<>();
         workers.forEach(peer -> byName.put(
                 peer.name(),
@@ -73,7 +73,7 @@ final class WorkerDiscovery {
         return byName;
     }
 
-    static DiscoveredWorker describe(Peer worker) {
+    static DiscoveredWorker describe(NodeInfo worker) {
         DatabaseLineage lineage = lineage(worker);
         Heartbeat.Node node = worker.heartbeat().node();
         return new DiscoveredWorker(
@@ -85,8 +85,8 @@ final class WorkerDiscovery {
                 node.zone());
     }
 
-    static DatabaseLineage lineage(Peer worker) {
-        return worker.heartbeat().life().orElseThrow();
+    static DatabaseLineage lineage(NodeInfo worker) {
+        return worker.heartbeat().lineage().orElseThrow();
     }
 
     /** A worker that was heard and is to be in the map. */

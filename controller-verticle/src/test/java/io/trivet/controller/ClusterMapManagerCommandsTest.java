@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Response.Ordered;
-import io.trivet.bus.Response.Ordered.Fate;
 import io.trivet.controller.ControllerFixture.TestController;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.WorkerInfo.State;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcResponse.CommandResult;
+import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import io.vertx.core.Promise;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,8 @@ final class ClusterMapManagerCommandsTest {
         town.advance(3_000);
     }
 
-    private Ordered give(TestController to, AdminCommand order) {
-        Promise<Ordered> ordered = Promise.promise();
+    private CommandResult give(TestController to, AdminCommand order) {
+        Promise<CommandResult> ordered = Promise.promise();
         to.at.scheduler().deliver(() -> to.keeper.execute(order).onComplete(ordered));
         town.advance(15_000);
         assertTrue(ordered.future().succeeded(), "orders never fail, and end");
@@ -46,28 +46,28 @@ final class ClusterMapManagerCommandsTest {
     @Test
     void whatIsOrderedIsInTheMapThatIsNamed() {
         long before = only.map().version();
-        Ordered ordered = give(only, new AdminCommand.Drain(3));
-        assertEquals(Fate.DONE, ordered.fate());
-        assertTrue(ordered.version() > before);
+        CommandResult ordered = give(only, new AdminCommand.Drain(3));
+        assertEquals(Status.DONE, ordered.status());
+        assertTrue(ordered.mapVersion() > before);
         assertEquals(State.DRAINING, state(3));
-        assertEquals(Fate.DONE, give(only, new AdminCommand.Undrain(3)).fate());
+        assertEquals(Status.DONE, give(only, new AdminCommand.Undrain(3)).status());
         assertEquals(State.ACTIVE, state(3));
     }
 
     @Test
     void givenTwiceItDoesNothingMore() {
-        Ordered once = give(only, new AdminCommand.Drain(3));
+        CommandResult once = give(only, new AdminCommand.Drain(3));
         long version = only.map().version();
-        assertEquals(once.fate(), give(only, new AdminCommand.Drain(3)).fate());
+        assertEquals(once.status(), give(only, new AdminCommand.Drain(3)).status());
         assertEquals(version, only.map().version());
     }
 
     @Test
     void whatMustNotBeDoneIsRefusedWithASentence() {
-        assertEquals(Fate.DONE, give(only, new AdminCommand.Drain(3)).fate());
-        Ordered ordered = give(only, new AdminCommand.Drain(2));
-        assertEquals(Fate.REFUSED, ordered.fate());
-        assertTrue(ordered.why().contains("w3"), ordered.why());
+        assertEquals(Status.DONE, give(only, new AdminCommand.Drain(3)).status());
+        CommandResult ordered = give(only, new AdminCommand.Drain(2));
+        assertEquals(Status.REFUSED, ordered.status());
+        assertTrue(ordered.reason().contains("w3"), ordered.reason());
         assertEquals(State.ACTIVE, state(2));
     }
 
@@ -75,7 +75,7 @@ final class ClusterMapManagerCommandsTest {
     void aControllerThatDoesNotKeepTheMapTakesNothing() {
         TestController other = town.addController("c2");
         town.advance(2_000);
-        assertEquals(Fate.NOT_TAKEN, give(other, new AdminCommand.Drain(3)).fate());
+        assertEquals(Status.NOT_STARTED, give(other, new AdminCommand.Drain(3)).status());
         assertEquals(State.ACTIVE, state(3));
     }
 
@@ -93,19 +93,19 @@ final class ClusterMapManagerCommandsTest {
     void anOperatorNeedNotWaitForThat() {
         freeze(1);
         town.advance(7_000);
-        assertEquals(Fate.DONE, give(only, new AdminCommand.Rebalance()).fate());
+        assertEquals(Status.DONE, give(only, new AdminCommand.Rebalance()).status());
         assertEquals(WorkerSet.of(0, 2, 3), only.map().mapVoters().voters());
     }
 
     @Test
     void anElectorThatIsDrainedIsReplacedAndAnotherControllerGoesOnFromThere() {
-        assertEquals(Fate.DONE, give(only, new AdminCommand.Drain(0)).fate());
+        assertEquals(Status.DONE, give(only, new AdminCommand.Drain(0)).status());
         assertEquals(WorkerSet.of(1, 2, 3), only.map().mapVoters().voters());
         TestController other = town.addController("c2");
         town.advance(2_000);
         only.at.freeze(FOR_GOOD);
         town.advance(5_000);
-        assertEquals(Fate.DONE, give(other, new AdminCommand.Undrain(0)).fate());
+        assertEquals(Status.DONE, give(other, new AdminCommand.Undrain(0)).status());
         assertEquals(State.ACTIVE, other.map().worker(0).orElseThrow().state());
     }
 
@@ -117,12 +117,12 @@ final class ClusterMapManagerCommandsTest {
         town.advance(30_000);
         assertEquals(before, only.map().version(), "nobody can change it");
         assertEquals(
-                Fate.DONE,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+                Status.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).status());
         assertFalse(only.map().mapVoters().replicas().intersects(WorkerSet.of(0, 1)));
         assertEquals(State.REMOVED, state(0));
         assertTrue(only.map().recoveredInVersion() > before, "and the map says so");
-        assertEquals(Fate.DONE, give(only, new AdminCommand.Rebalance()).fate());
+        assertEquals(Status.DONE, give(only, new AdminCommand.Rebalance()).status());
     }
 
     @Test
@@ -134,10 +134,10 @@ final class ClusterMapManagerCommandsTest {
         freeze(2);
         town.advance(10_000);
         assertEquals(
-                Fate.DONE,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 2))).fate());
+                Status.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 2))).status());
         assertEquals(WorkerSet.of(3, 4, 5), only.map().mapVoters().voters());
-        assertEquals(Fate.DONE, give(only, new AdminCommand.Drain(3)).fate());
+        assertEquals(Status.DONE, give(only, new AdminCommand.Drain(3)).status());
         assertEquals(State.DRAINING, state(3));
     }
 
@@ -148,14 +148,14 @@ final class ClusterMapManagerCommandsTest {
         freeze(1);
         town.workers.get(2).at.freeze(40_000);
         town.advance(10_000);
-        Ordered ordered = give(only, new AdminCommand.Recover(WorkerSet.of(0, 1)));
-        assertEquals(Fate.NOT_TAKEN, ordered.fate());
-        assertTrue(ordered.why().contains("start the others"), ordered.why());
+        CommandResult ordered = give(only, new AdminCommand.Recover(WorkerSet.of(0, 1)));
+        assertEquals(Status.NOT_STARTED, ordered.status());
+        assertTrue(ordered.reason().contains("start the others"), ordered.reason());
         assertEquals(before, only.map().version());
         town.advance(20_000);
         assertEquals(
-                Fate.DONE,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+                Status.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).status());
         assertTrue(only.map().mapVoters().isReplica(2));
     }
 
@@ -166,12 +166,12 @@ final class ClusterMapManagerCommandsTest {
         InMemoryMapVoter restarted = town.workers.get(2).notAdmitted();
         town.advance(10_000);
         assertEquals(
-                Fate.NOT_TAKEN,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+                Status.NOT_STARTED,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).status());
         assertEquals(List.of(MembershipSamples.identity(1), MembershipSamples.identity(2)), restarted.excused);
         assertEquals(
-                Fate.DONE,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+                Status.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).status());
         assertTrue(only.map().mapVoters().isReplica(2));
     }
 
@@ -181,8 +181,8 @@ final class ClusterMapManagerCommandsTest {
         town.workers.get(1).losesItsDatabase();
         town.advance(10_000);
         assertEquals(
-                Fate.DONE,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).fate());
+                Status.DONE,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1))).status());
     }
 
     @Test
@@ -192,8 +192,8 @@ final class ClusterMapManagerCommandsTest {
         InMemoryMapVoter restarted = town.workers.get(2).notAdmitted();
         town.advance(10_000);
         assertEquals(
-                Fate.REFUSED,
-                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 3))).fate());
+                Status.REFUSED,
+                give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 3))).status());
         assertEquals(List.of(), restarted.excused);
     }
 
@@ -202,9 +202,9 @@ final class ClusterMapManagerCommandsTest {
         freeze(0);
         freeze(1);
         town.advance(10_000);
-        Ordered ordered = give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 2)));
-        assertEquals(Fate.REFUSED, ordered.fate());
-        assertTrue(ordered.why().contains("w3"), ordered.why());
+        CommandResult ordered = give(only, new AdminCommand.Recover(WorkerSet.of(0, 1, 2)));
+        assertEquals(Status.REFUSED, ordered.status());
+        assertTrue(ordered.reason().contains("w3"), ordered.reason());
         assertEquals(0, only.map().recoveredInVersion());
     }
 }

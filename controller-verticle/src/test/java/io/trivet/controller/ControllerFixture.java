@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Topics;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
@@ -9,6 +8,7 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.WorkerAvailability;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -35,7 +35,9 @@ final class ControllerFixture {
         private TestController(String name) {
             at = street.addNode(name, 300_000);
             ActiveControllerCandidacy seat = new ActiveControllerCandidacy(
-                    at.openEndpoint(Topics.DESK, (from, question) -> Future.failedFuture("asks only")), at.scheduler());
+                    at.openEndpoint(
+                            EventBusAddresses.MAIN_ENDPOINT, (from, question) -> Future.failedFuture("asks only")),
+                    at.scheduler());
             WorkerDiscovery heard = new WorkerDiscovery(at.nodeList());
             ClusterBootstrap.Settings founding = new ClusterBootstrap.Settings(4, 3, List.of("w1", "w2", "w3"), 0, 0);
             ClusterBootstrap founder =

@@ -1,9 +1,9 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Heartbeat;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.Heartbeat;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -22,7 +22,7 @@ final class DiscoveryFixture {
         Heartbeat beat = MembershipSamples.newWorker(street.addNode(name, 0), database, cluster);
         Heartbeat.Node node = beat.node();
         here.nodeList()
-                .heard(new Heartbeat(
+                .onHeartbeat(new Heartbeat(
                         new Heartbeat.Node(
                                 node.role(),
                                 name,
@@ -33,9 +33,9 @@ final class DiscoveryFixture {
                                 node.zone(),
                                 node.version()),
                         beat.cluster(),
-                        beat.life(),
+                        beat.lineage(),
                         beat.mapVersion(),
-                        beat.duties(),
+                        beat.partitions(),
                         beat.store(),
                         0,
                         0));

@@ -1,15 +1,6 @@
 package io.trivet.controller;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.Role;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Heartbeat.StoreReport;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Sender;
-import io.trivet.bus.Topics;
-import io.trivet.bus.wire.RowCodec;
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -22,6 +13,15 @@ import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -62,22 +62,22 @@ final class InMemoryMapVoter {
     /** Others have not vouched for its database. It serves when it need not wait for some of them any more. */
     InMemoryMapVoter notAdmitted() {
         admitted = false;
-        at.openEndpoint(Topics.DESK, (from, question) -> {
-            excused = ((Question.GivenUp) question).workers();
+        at.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, question) -> {
+            excused = ((RpcRequest.DeclareLost) question).workers();
             admitted = true;
-            return Future.succeededFuture(new Response.Ok());
+            return Future.succeededFuture(new RpcResponse.Ok());
         });
         return this;
     }
 
     /** It says so, and answers nothing more. */
     void losesItsDatabase() {
-        store = new StoreReport(Status.AWAY, "gone", 0, 0, 0);
+        store = new StoreReport(Status.UNAVAILABLE, "gone", 0, 0, 0);
     }
 
-    private Future<Response> on(Sender from, Question question) {
-        return question instanceof Question.OfMember member && store.status() == Status.WELL
-                ? replica.handle(member.request()).map(Response.OfMember::new)
+    private Future<RpcResponse> on(MessageBatch.Sender from, RpcRequest question) {
+        return question instanceof RpcRequest.ToReplica member && store.status() == Status.HEALTHY
+                ? replica.handle(member.request()).map(RpcResponse.FromReplica::new)
                 : Future.failedFuture("not asked in these tests");
     }
 
@@ -92,7 +92,7 @@ final class InMemoryMapVoter {
                 maps.newest().map(ClusterMap::clusterId),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 maps.version(),
-                Duties.NONE,
+                PartitionReport.NONE,
                 store,
                 0,
                 0);

@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.Role;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -19,6 +15,10 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.WorkerAvailability;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ final class MapMaintenanceTest {
                 Optional.of(MembershipSamples.CLUSTER),
                 Optional.of(MembershipSamples.lineage(database, incarnation, 10)),
                 1,
-                Duties.NONE,
+                PartitionReport.NONE,
                 StoreReport.NONE,
                 0,
                 0));

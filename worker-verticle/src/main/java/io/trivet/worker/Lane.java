@@ -1,14 +1,14 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.wire.RowCodec;
 import io.trivet.core.Scheduler;
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.MonitoredStorage;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.StoreException.Kind;
@@ -164,7 +164,7 @@ final class Lane {
     }
 
     Status status() {
-        return replicas().isEmpty() ? Status.AWAY : isStalled() ? Status.SLOW : Status.WELL;
+        return replicas().isEmpty() ? Status.UNAVAILABLE : isStalled() ? Status.SLOW : Status.HEALTHY;
     }
 
     private boolean isStalled() {

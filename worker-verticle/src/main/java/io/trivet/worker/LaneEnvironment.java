@@ -1,8 +1,8 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Topics;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.worker.store.StoreContext;
 
 /**
@@ -31,6 +31,6 @@ record LaneEnvironment(
     record Tuning(long stallMillis, long reconnectMillis, long responseTimeoutMillis, ConsensusSettings consensus) {}
 
     boolean owns(int partition) {
-        return Topics.laneOf(partition, lanes) == index;
+        return EventBusAddresses.laneOf(partition, lanes) == index;
     }
 }

@@ -1,11 +1,11 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.core.watch.WatchRules;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.GatewayServer;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.worker.store.StoreContext;
 import io.trivet.worker.store.StoreException;
 import io.vertx.core.DeploymentOptions;
@@ -90,7 +90,7 @@ final class LaneGroup {
     /** Makes this worker lead a partition. */
     void lead(int partition) {
         verticles
-                .get(Topics.laneOf(partition, verticles.size()))
+                .get(EventBusAddresses.laneOf(partition, verticles.size()))
                 .execute(lane -> lane.replicas().ifPresent(replicas -> replicas.tryToLead(partition)));
     }
 }

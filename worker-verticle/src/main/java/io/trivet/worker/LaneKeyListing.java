@@ -1,15 +1,15 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Response.Item;
-import io.trivet.bus.Response.Listed;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.transport.message.RpcResponse.ListedKey;
 import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class LaneKeyListing {
     // ---------------------------------------------------------------- what the leaders here know
 
     /** Of those partitions that this lane leads and has verified; the others are named. */
-    Future<Listed> list(Question.Listing request) {
+    Future<KeyPage> list(RpcRequest.ListKeys request) {
         Map<Integer, Leader> leaders = new TreeMap<>();
         List<Integer> skippedPartitions = new ArrayList<>();
         for (int partition : request.partitions()) {
@@ -48,14 +48,14 @@ final class LaneKeyListing {
                     .ifPresentOrElse(leader -> leaders.put(partition, leader), () -> skippedPartitions.add(partition));
         }
         if (leaders.isEmpty()) {
-            return Future.succeededFuture(new Listed(List.of(), false, skippedPartitions));
+            return Future.succeededFuture(new KeyPage(List.of(), false, skippedPartitions));
         }
-        PageBuilder page = new PageBuilder(request.limit(), request.values(), skippedPartitions);
+        PageBuilder page = new PageBuilder(request.limit(), request.includeValues(), skippedPartitions);
         return store().compose(store -> list(store, page, leaders, request));
     }
 
-    private Future<Listed> list(
-            PostgresStore store, PageBuilder page, Map<Integer, Leader> leaders, Question.Listing request) {
+    private Future<KeyPage> list(
+            PostgresStore store, PageBuilder page, Map<Integer, Leader> leaders, RpcRequest.ListKeys request) {
         // Noted before the database is asked and after: what is written meanwhile would be found in neither, and what
         // is deleted meanwhile may come back.
         SortedMap<Bytes, Leader> unwritten = unwrittenKeys(leaders, request);
@@ -63,13 +63,13 @@ final class LaneKeyListing {
                 .compose(stored -> confirmLeaderships(leaders.values()).map(stored))
                 .onSuccess(stored -> unwritten.putAll(unwrittenKeys(leaders, request)))
                 .compose(stored -> fill(page, candidateKeys(stored, unwritten, leaders), sizes(stored), stored.more())
-                        .compose(listed -> listed.items().isEmpty() && listed.more()
-                                ? list(new Question.Listing(
+                        .compose(listed -> listed.items().isEmpty() && listed.hasMore()
+                                ? list(new RpcRequest.ListKeys(
                                         request.partitions(),
                                         request.prefix(),
                                         lastKey(stored),
                                         request.limit(),
-                                        request.values()))
+                                        request.includeValues()))
                                 : Future.succeededFuture(listed)));
     }
 
@@ -95,7 +95,7 @@ final class LaneKeyListing {
         return leader.isLeading() && leader.isVerified();
     }
 
-    private static SortedMap<Bytes, Leader> unwrittenKeys(Map<Integer, Leader> leaders, Question.Listing request) {
+    private static SortedMap<Bytes, Leader> unwrittenKeys(Map<Integer, Leader> leaders, RpcRequest.ListKeys request) {
         SortedMap<Bytes, Leader> keys = new TreeMap<>();
         leaders.values()
                 .forEach(leader -> leader.cache().dirtyKeys().stream()
@@ -135,7 +135,7 @@ final class LaneKeyListing {
     }
 
     /** A few keys at a time, and few bytes: whole rows are read, whether or not their values are wanted. */
-    private Future<Listed> fill(
+    private Future<KeyPage> fill(
             PageBuilder page, SortedMap<Bytes, Leader> keys, Map<Bytes, Integer> sizes, boolean more) {
         if (keys.isEmpty() || page.isFull()) {
             return Future.succeededFuture(page.build(more || !keys.isEmpty()));
@@ -153,16 +153,16 @@ final class LaneKeyListing {
     // ---------------------------------------------------------------- whatever is stored
 
     /** Chosen or not. */
-    Future<Optional<Row>> readStored(Question.Stored request) {
+    Future<Optional<Row>> readStored(RpcRequest.GetStoredRow request) {
         return store().compose(store -> store.read(request.partition(), List.of(request.key())))
                 .map(rows -> rows.get(0));
     }
 
     /** Of all partitions that this worker has in this lane by its map. */
-    Future<Listed> listStored(Question.StoredPage request) {
-        return store().compose(
-                        store -> store.listUnexpired(partitions(), request.after(), request.limit(), request.values()))
-                .map(stored -> new Response.Listed(stored.items(), stored.more(), List.of()));
+    Future<KeyPage> listStored(RpcRequest.ListStoredKeys request) {
+        return store().compose(store ->
+                        store.listUnexpired(partitions(), request.after(), request.limit(), request.includeValues()))
+                .map(stored -> new RpcResponse.KeyPage(stored.items(), stored.more(), List.of()));
     }
 
     private List<Integer> partitions() {
@@ -194,7 +194,7 @@ final class LaneKeyListing {
         private final int limit;
         private final boolean withValues;
         private final List<Integer> skippedPartitions;
-        private final List<Item> items = new ArrayList<>();
+        private final List<ListedKey> items = new ArrayList<>();
         private int bytes;
         private boolean truncated;
 
@@ -230,7 +230,7 @@ final class LaneKeyListing {
         private void add(Bytes key, Row row) {
             truncated |= bytes >= MAX_BYTES;
             if (!truncated && row.state().content() instanceof KeyState.Content.Value value) {
-                items.add(Item.of(key, row.state(), value, withValues));
+                items.add(ListedKey.of(key, row.state(), value, withValues));
                 bytes += key.length() + (withValues ? value.bytes().length() : 0);
             }
         }
@@ -239,8 +239,8 @@ final class LaneKeyListing {
             return items.size() >= limit || bytes >= MAX_BYTES;
         }
 
-        Listed build(boolean more) {
-            return new Listed(items, more || truncated, skippedPartitions);
+        KeyPage build(boolean more) {
+            return new KeyPage(items, more || truncated, skippedPartitions);
         }
     }
 }

@@ -1,8 +1,5 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaClient;
@@ -11,6 +8,9 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ final class LaneReplicaClient implements ReplicaClient {
     private final ReplicaLatency latency = new ReplicaLatency();
     private final Map<Sent, Long> unanswered = new HashMap<>();
     private final long timeoutMillis;
-    private Optional<Desk> endpoint = Optional.empty();
+    private Optional<RpcEndpoint> endpoint = Optional.empty();
     private Optional<LaneReplicas> localReplicas = Optional.empty();
     private int self;
 
@@ -57,7 +57,7 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     /** The desk answers for the lane, and the lane asks by the desk: one of the two has to come first. */
-    void setEndpoint(Desk laneEndpoint) {
+    void setEndpoint(RpcEndpoint laneEndpoint) {
         endpoint = Optional.of(laneEndpoint);
     }
 
@@ -79,7 +79,7 @@ final class LaneReplicaClient implements ReplicaClient {
 
     @Override
     public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-        Question.OfMember call = new Question.OfMember(request);
+        RpcRequest.ToReplica call = new RpcRequest.ToReplica(request);
         if (request instanceof ReplicaRequest.ProbeLeader) {
             return sendTwice(worker, call);
         }
@@ -96,7 +96,7 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     /** The first question may be lost on a connection that has just broken. The second takes the relay found since. */
-    private Future<ReplicaResponse> sendTwice(int worker, Question.OfMember call) {
+    private Future<ReplicaResponse> sendTwice(int worker, RpcRequest.ToReplica call) {
         Promise<ReplicaResponse> answer = Promise.promise();
         send(worker, call).onSuccess(answer::tryComplete);
         scheduler.schedule(Math.max(PROBE_RESEND_MILLIS, adaptiveTimeoutMillis() / 2), () -> {
@@ -108,7 +108,7 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     /** Leaders repeat requests quickly. Under load, or with large values, that would slow a replica further. */
-    private Future<ReplicaResponse> sendUnlessPending(int worker, Question.OfMember call, long resendMillis) {
+    private Future<ReplicaResponse> sendUnlessPending(int worker, RpcRequest.ToReplica call, long resendMillis) {
         Sent sent = new Sent(worker, call.request());
         Long since = unanswered.get(sent);
         if (since != null && (worker == self || scheduler.nowMillis() - since < resendMillis)) {
@@ -118,7 +118,7 @@ final class LaneReplicaClient implements ReplicaClient {
         return send(worker, call).andThen(answered -> unanswered.remove(sent));
     }
 
-    private Future<ReplicaResponse> send(int worker, Question.OfMember call) {
+    private Future<ReplicaResponse> send(int worker, RpcRequest.ToReplica call) {
         ReplicaRequest request = call.request();
         if (worker == self && localReplicas.isPresent()) {
             return localReplicas.get().handle(request);
@@ -129,13 +129,13 @@ final class LaneReplicaClient implements ReplicaClient {
         long sentAt = scheduler.nowMillis();
         return directory
                 .laneAddress(worker, request.partition())
-                .flatMap(address -> endpoint.map(from -> from.ask(address, call, timeLimit)))
+                .flatMap(address -> endpoint.map(from -> from.send(address, call, timeLimit)))
                 .orElseGet(() -> Future.failedFuture("w" + worker + " was not heard of lately"))
                 .map(response -> {
                     if (!(request instanceof ReplicaRequest.Digest || request instanceof ReplicaRequest.ListKeys)) {
                         latency.record(sentAt, scheduler.nowMillis());
                     }
-                    return ((Response.OfMember) response).answer();
+                    return ((RpcResponse.FromReplica) response).response();
                 });
     }
 }

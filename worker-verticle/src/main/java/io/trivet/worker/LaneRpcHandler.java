@@ -1,10 +1,5 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Answering;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
-import io.trivet.bus.Sender;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -17,13 +12,18 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.watch.ChangeFeed;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
 /** What a lane is asked over the bus. */
-final class LaneRpcHandler implements Answering {
+final class LaneRpcHandler implements RpcHandler {
     private final Lane lane;
     private final LaneKeyListing keyListing;
     private final ChangeFeed changeFeed;
@@ -37,33 +37,33 @@ final class LaneRpcHandler implements Answering {
     }
 
     @Override
-    public Future<Response> on(Sender from, Question request) {
-        if (request instanceof Question.OfMember replicaCall) {
-            return handleReplicaRequest(replicaCall.request()).map(Response.OfMember::new);
-        } else if (request instanceof Question.Operate operate) {
-            return execute(operate.perform()).map(Response.Operated::new);
-        } else if (request instanceof Question.Listing listing) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+        if (request instanceof RpcRequest.ToReplica replicaCall) {
+            return handleReplicaRequest(replicaCall.request()).map(RpcResponse.FromReplica::new);
+        } else if (request instanceof RpcRequest.Execute operate) {
+            return execute(operate.request()).map(RpcResponse.Executed::new);
+        } else if (request instanceof RpcRequest.ListKeys listing) {
             return keyListing.list(listing).map(listed -> listed);
-        } else if (request instanceof Question.Stored stored) {
-            return keyListing.readStored(stored).map(Response.Found::new);
-        } else if (request instanceof Question.StoredPage page) {
+        } else if (request instanceof RpcRequest.GetStoredRow stored) {
+            return keyListing.readStored(stored).map(RpcResponse.StoredRow::new);
+        } else if (request instanceof RpcRequest.ListStoredKeys page) {
             return keyListing.listStored(page).map(listed -> listed);
-        } else if (request instanceof Question.Lead lead) {
+        } else if (request instanceof RpcRequest.TakeLeadership lead) {
             return lead(lead.partition());
-        } else if (request instanceof Question.Yield yielding) {
-            return transferLeadership(yielding.partition(), yielding.to());
-        } else if (request instanceof Question.Watch watch) {
-            return changeFeed.poll(from.address(), watch.poll()).map(Response.Watched::new);
-        } else if (request instanceof Question.Ping) {
-            return Future.succeededFuture(new Response.Ok());
+        } else if (request instanceof RpcRequest.TransferLeadership yielding) {
+            return transferLeadership(yielding.partition(), yielding.targetWorker());
+        } else if (request instanceof RpcRequest.PollChanges watch) {
+            return changeFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
+        } else if (request instanceof RpcRequest.Ping) {
+            return Future.succeededFuture(new RpcResponse.Ok());
         }
         return Future.failedFuture("a lane cannot answer this");
     }
 
     @Override
-    public void heard(Sender from) {
-        from.standing()
-                .life()
+    public void onResponseBatch(MessageBatch.Sender from) {
+        from.state()
+                .lineage()
                 .ifPresent(lineage -> seenLineages.merge(lineage.identity(), lineage, DatabaseLineage::merge));
     }
 
@@ -88,7 +88,7 @@ final class LaneRpcHandler implements Answering {
 
     private Future<OperationResponse> execute(OperationRequest request) {
         return lane.replicas()
-                .filter(replicas -> lane.status() == Status.WELL)
+                .filter(replicas -> lane.status() == Status.HEALTHY)
                 .map(replicas -> execute(replicas, request))
                 .orElseGet(
                         () -> Future.succeededFuture(new OperationResponse(Rejected.notLeader(Rejected.NO_HINT), 0)));
@@ -119,17 +119,17 @@ final class LaneRpcHandler implements Answering {
         }
     }
 
-    private Future<Response> lead(int partition) {
+    private Future<RpcResponse> lead(int partition) {
         lane.replicas().ifPresent(replicas -> replicas.tryToLead(partition));
-        return Future.succeededFuture(new Response.Ok());
+        return Future.succeededFuture(new RpcResponse.Ok());
     }
 
-    private Future<Response> transferLeadership(int partition, int to) {
+    private Future<RpcResponse> transferLeadership(int partition, int to) {
         return lane.replicas()
                 .filter(replicas -> replicas.activeLeader(partition).isPresent())
                 .map(replicas -> replicas.transferLeadership(partition, to))
                 .orElseGet(() -> Future.failedFuture("it does not lead partition " + partition))
-                .map(yielded -> new Response.Ok());
+                .map(yielded -> new RpcResponse.Ok());
     }
 
     /**

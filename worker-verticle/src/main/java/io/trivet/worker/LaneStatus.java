@@ -1,8 +1,8 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Heartbeat.Status;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.worker.store.PostgresStore;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +26,6 @@ record LaneStatus(
         int missedKeys,
         Optional<PostgresStore.Stats> storeStats,
         Map<UUID, DatabaseLineage> seenLineages) {
-    static final LaneStatus NOT_STARTED =
-            new LaneStatus(Status.AWAY, "it has not started yet", Map.of(), Map.of(), 0, 0, Optional.empty(), Map.of());
+    static final LaneStatus NOT_STARTED = new LaneStatus(
+            Status.UNAVAILABLE, "it has not started yet", Map.of(), Map.of(), 0, 0, Optional.empty(), Map.of());
 }

@@ -1,8 +1,5 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Standing;
-import io.trivet.bus.Topics;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
@@ -10,6 +7,9 @@ import io.trivet.membership.ClusterMembership;
 import io.trivet.server.ServerMetrics;
 import io.trivet.server.VertxScheduler;
 import io.trivet.telemetry.Metrics;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -63,9 +63,10 @@ final class LaneVerticle extends VerticleBase {
                 new LaneKeyListing(lane, new LaneReads(scheduler)),
                 environment.events().changeFeed());
         environment.events().changeFeed().attach(lane::replicas);
-        Desk endpoint = membership.openEndpoint(Topics.lane(index), context, scheduler, this::senderState, handler);
+        RpcEndpoint endpoint = membership.openEndpoint(
+                EventBusAddresses.laneEndpoint(index), context, scheduler, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);
-        ServerMetrics.registerEndpoint(metrics, endpoint.name(), endpoint.counters());
+        ServerMetrics.registerEndpoint(metrics, endpoint.name(), endpoint.metrics());
         vertx.setPeriodic(REPORT_INTERVAL_MILLIS, tick -> statusListener.accept(status()));
         vertx.setPeriodic(PROBE_INTERVAL_MILLIS, tick -> lane.probe());
         return Future.succeededFuture();
@@ -80,9 +81,9 @@ final class LaneVerticle extends VerticleBase {
     }
 
     /** Only what is durable is told of the database. */
-    private Standing senderState() {
+    private MessageBatch.SenderState senderState() {
         lane.store().ifPresent(store -> environment.commitCounter().update(index, store.commitCount()));
-        return new Standing(
+        return new MessageBatch.SenderState(
                 Optional.of(environment.commitCounter().lineage()),
                 membership.maps().version());
     }

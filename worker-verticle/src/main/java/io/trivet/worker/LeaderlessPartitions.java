@@ -4,7 +4,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.node.cluster.Roster;
+import io.trivet.membership.NodeList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,19 +27,19 @@ final class LeaderlessPartitions {
     /** Partitions taken at a time, so that a worker that is alone at first does not take all in one go. */
     private static final int MAX_PER_ROUND = 32;
 
-    private final Roster nodes;
+    private final NodeList nodes;
     private final Map<Integer, Long> leaderlessSince = new HashMap<>();
 
-    LeaderlessPartitions(Roster nodes) {
+    LeaderlessPartitions(NodeList nodes) {
         this.nodes = nodes;
     }
 
     /** @param led by this worker itself */
     List<Integer> dueFor(int self, ClusterMap map, Set<Integer> led, long now) {
         Set<Integer> withLeader = new HashSet<>(led);
-        nodes.heardLately()
-                .forEach(node ->
-                        withLeader.addAll(node.heartbeat().duties().leads().keySet()));
+        nodes.liveNodes()
+                .forEach(node -> withLeader.addAll(
+                        node.heartbeat().partitions().leaderBallots().keySet()));
 
         List<Integer> due = new ArrayList<>();
         for (int partition = 0; partition < map.partitions().size() && due.size() < MAX_PER_ROUND; partition++) {
@@ -62,7 +62,7 @@ final class LeaderlessPartitions {
 
     private boolean isQuorumReachable(PartitionConfig config, int self) {
         int[] reachable = config.replicas().stream()
-                .filter(worker -> worker == self || nodes.reachable(worker).isPresent())
+                .filter(worker -> worker == self || nodes.liveWorker(worker).isPresent())
                 .toArray();
         return Quorum.of(config).isReachedBy(WorkerSet.of(reachable));
     }

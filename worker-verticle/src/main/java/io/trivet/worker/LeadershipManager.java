@@ -1,10 +1,10 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Heartbeat.Status;
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,11 @@ final class LeadershipManager {
 
     /** @param takeLeadership makes this worker lead a partition */
     LeadershipManager(
-            ClusterMembership membership, Desk endpoint, WorkerState state, int lanes, IntConsumer takeLeadership) {
+            ClusterMembership membership,
+            RpcEndpoint endpoint,
+            WorkerState state,
+            int lanes,
+            IntConsumer takeLeadership) {
         this.membership = membership;
         this.scheduler = membership.scheduler();
         this.state = state;
@@ -53,7 +57,7 @@ final class LeadershipManager {
         }
         scheduler.schedule(INTERVAL_MILLIS, this::runRound);
         Optional<ClusterMap> map = membership.maps().newest();
-        if (map.isPresent() && state.storeReport().status() == Status.WELL) {
+        if (map.isPresent() && state.storeReport().status() == Status.HEALTHY) {
             runRound(self.orElseThrow(), map.get());
         }
     }

@@ -1,11 +1,11 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Topics;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.membership.NodeList;
 import io.trivet.membership.WorkerDirectory;
-import io.trivet.node.cluster.Roster;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 final class LeadershipTransfer {
     private static final long TIMEOUT_MILLIS = 3_000;
 
-    private final Desk endpoint;
+    private final RpcEndpoint endpoint;
     private final WorkerDirectory directory;
-    private final Roster nodes;
+    private final NodeList nodes;
     private final int lanes;
 
-    LeadershipTransfer(Desk endpoint, WorkerDirectory directory, Roster nodes, int lanes) {
+    LeadershipTransfer(RpcEndpoint endpoint, WorkerDirectory directory, NodeList nodes, int lanes) {
         this.endpoint = endpoint;
         this.directory = directory;
         this.nodes = nodes;
@@ -31,12 +31,15 @@ final class LeadershipTransfer {
 
     /** This worker lets go, and the other is asked to lead at once. Fails when this worker goes on leading. */
     Future<Void> transfer(int partition, int to) {
-        String ownLane = Topics.here(Topics.lane(Topics.laneOf(partition, lanes)));
+        String ownLane =
+                EventBusAddresses.local(EventBusAddresses.laneEndpoint(EventBusAddresses.laneOf(partition, lanes)));
         return directory
                 .laneAddress(to, partition)
-                .map(targetLane -> endpoint.ask(ownLane, new Question.Yield(partition, to), TIMEOUT_MILLIS)
+                .map(targetLane -> endpoint.send(
+                                ownLane, new RpcRequest.TransferLeadership(partition, to), TIMEOUT_MILLIS)
                         // Should this get lost, the first request that comes to the other makes it lead all the same.
-                        .onSuccess(yielded -> endpoint.ask(targetLane, new Question.Lead(partition), TIMEOUT_MILLIS)))
+                        .onSuccess(yielded ->
+                                endpoint.send(targetLane, new RpcRequest.TakeLeadership(partition), TIMEOUT_MILLIS)))
                 .orElseGet(() -> Future.failedFuture("worker " + to + " is not reachable"))
                 .mapEmpty();
     }

@@ -1,14 +1,14 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -30,7 +30,7 @@ final class LineageCheck {
     private static final long MAP_WAIT_MILLIS = 1_500;
 
     private final Supplier<DatabaseLineage> ownLineage;
-    private final Desk endpoint;
+    private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
     private final WorkerDirectory directory;
     private final Supplier<ClusterMap> newestMap;
@@ -41,7 +41,7 @@ final class LineageCheck {
 
     private LineageCheck(
             Supplier<DatabaseLineage> ownLineage,
-            Desk endpoint,
+            RpcEndpoint endpoint,
             Scheduler scheduler,
             WorkerDirectory directory,
             Supplier<ClusterMap> newestMap,
@@ -64,7 +64,7 @@ final class LineageCheck {
      */
     static Future<Void> run(
             Supplier<DatabaseLineage> ownLineage,
-            Desk endpoint,
+            RpcEndpoint endpoint,
             Scheduler scheduler,
             WorkerDirectory directory,
             Supplier<ClusterMap> newestMap,
@@ -103,9 +103,9 @@ final class LineageCheck {
     }
 
     private void ask(int number, String address) {
-        endpoint.ask(address, new Question.Testify(ownLineage.get().identity()), 2 * RETRY_MILLIS)
+        endpoint.send(address, new RpcRequest.GetLineage(ownLineage.get().identity()), 2 * RETRY_MILLIS)
                 .onSuccess(response -> {
-                    responses.putIfAbsent(number, ((Response.Testimony) response).life());
+                    responses.putIfAbsent(number, ((RpcResponse.Lineage) response).lineage());
                     decide();
                 });
     }

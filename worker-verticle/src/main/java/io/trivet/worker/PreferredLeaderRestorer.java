@@ -1,10 +1,10 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Status;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.node.cluster.Peer;
-import io.trivet.node.cluster.Roster;
+import io.trivet.membership.NodeInfo;
+import io.trivet.membership.NodeList;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,12 +32,12 @@ final class PreferredLeaderRestorer {
 
     private static final int MAX_TRANSFERS_PER_ROUND = 8;
 
-    private final Roster nodes;
+    private final NodeList nodes;
     private final Map<Integer, Long> healthySince = new HashMap<>();
     private final Map<Integer, Long> ledSince = new HashMap<>();
     private final Map<Integer, Attempt> lastAttempts = new HashMap<>();
 
-    PreferredLeaderRestorer(Roster nodes) {
+    PreferredLeaderRestorer(NodeList nodes) {
         this.nodes = nodes;
     }
 
@@ -100,7 +100,7 @@ final class PreferredLeaderRestorer {
 
     private void updateHealth(ClusterMap map, long now) {
         map.workers().forEach(worker -> {
-            if (nodes.reachable(worker.number())
+            if (nodes.liveWorker(worker.number())
                     .filter(node -> isHealthy(node, map))
                     .isPresent()) {
                 healthySince.putIfAbsent(worker.number(), now);
@@ -111,8 +111,8 @@ final class PreferredLeaderRestorer {
     }
 
     /** One that has not seen this map may not know yet that it is the primary. */
-    private static boolean isHealthy(Peer node, ClusterMap map) {
+    private static boolean isHealthy(NodeInfo node, ClusterMap map) {
         Heartbeat heartbeat = node.heartbeat();
-        return heartbeat.store().status() == Status.WELL && heartbeat.mapVersion() >= map.version();
+        return heartbeat.store().status() == Status.HEALTHY && heartbeat.mapVersion() >= map.version();
     }
 }

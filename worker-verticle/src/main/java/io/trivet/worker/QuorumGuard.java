@@ -5,15 +5,15 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo.State;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.node.cluster.Roster;
+import io.trivet.membership.NodeList;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Whether a worker may be missed for a while, as it has heard of the others: what it holds needs a quorum of them. */
 final class QuorumGuard {
-    private final Roster nodes;
+    private final NodeList nodes;
 
-    QuorumGuard(Roster nodes) {
+    QuorumGuard(NodeList nodes) {
         this.nodes = nodes;
     }
 
@@ -28,7 +28,7 @@ final class QuorumGuard {
      */
     WorkerSet staying(int self, WorkerSet healthy) {
         return WorkerSet.of(healthy.stream()
-                .filter(other -> nodes.canLead(other) || other < self && nodes.left(other))
+                .filter(other -> nodes.canLead(other) || other < self && nodes.isLeaving(other))
                 .toArray());
     }
 
@@ -37,7 +37,7 @@ final class QuorumGuard {
      * all others leave or have left, the whole cluster is being ended, and nobody waits for another.
      */
     Optional<String> objectionToLeaving(int self, ClusterMap map, WorkerSet others) {
-        if (others(self, map).allMatch(nodes::left)) {
+        if (others(self, map).allMatch(nodes::isLeaving)) {
             return Optional.empty();
         }
         long partitions = map.partitions().stream()

@@ -1,8 +1,8 @@
 package io.trivet.worker;
 
 import io.trivet.membership.ProcessExit;
-import io.trivet.node.cluster.ClusterLink;
-import io.trivet.node.cluster.JoinFailed;
+import io.trivet.transport.cluster.ClusterConnection;
+import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.worker.store.StoreException;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,8 +16,9 @@ record WorkerExit(ProcessExit process) {
 
     /** It could not join the cluster: unless something is in its way for good, another start may. */
     void joinFailed(Throwable cause) {
-        boolean retryable = cause instanceof JoinFailed failure && !failure.isForGood();
-        process.exit(retryable ? ClusterLink.HOPELESS : ProcessExit.NEEDS_OPERATOR, messageOf(cause));
+        boolean retryable = cause instanceof JoinFailedException failure && !failure.isPermanent();
+        process.exit(
+                retryable ? ClusterConnection.REJOIN_FAILED_EXIT_CODE : ProcessExit.NEEDS_OPERATOR, messageOf(cause));
     }
 
     /** It cannot go on with its database, nor could the next one. */

@@ -35,7 +35,7 @@ final class WorkerMetrics {
                 .filter(partition ->
                         partition >= 0 && partition < map.partitions().size())
                 .filter(partition -> map.config(partition).voters().stream()
-                                .filter(worker -> !membership.nodeList().silent(worker))
+                                .filter(worker -> !membership.nodeList().isWorkerSilent(worker))
                                 .count()
                         < map.replicationFactor())
                 .count();

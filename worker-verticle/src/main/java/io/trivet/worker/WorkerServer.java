@@ -1,7 +1,5 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Standing;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
@@ -14,6 +12,8 @@ import io.trivet.server.AdminCommandHandler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
 import io.trivet.server.VertxScheduler;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.StoreContext;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.WorkerDatabase;
@@ -133,7 +133,7 @@ final class WorkerServer implements LineageSource {
         workerState = Optional.of(state);
         opened.startState().map().ifPresent(membership.maps()::offer);
         membership.onHeartbeat(
-                (node, heartbeat) -> heartbeat.life().ifPresent(lineage -> heard(lineage, heartbeat, state)));
+                (node, heartbeat) -> heartbeat.lineage().ifPresent(lineage -> heard(lineage, heartbeat, state)));
         WorkerMetrics.registerWorker(gateway.metrics(), state, membership);
         measureSizePeriodically(opened, state);
         lanes.deploy(vertx, state, this::transferLeadershipsOnce)
@@ -222,8 +222,8 @@ final class WorkerServer implements LineageSource {
     // ---------------------------------------------------------------- what it tells
 
     @Override
-    public Standing senderState() {
-        return new Standing(
+    public MessageBatch.SenderState senderState() {
+        return new MessageBatch.SenderState(
                 workerState.map(state -> state.commitCounter().lineage()),
                 membership.maps().version());
     }

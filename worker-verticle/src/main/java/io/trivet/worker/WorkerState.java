@@ -1,10 +1,10 @@
 package io.trivet.worker;
 
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.WorkerDatabase;
 import java.util.Collection;
@@ -97,14 +97,14 @@ final class WorkerState {
         leaving = value;
     }
 
-    Duties leadershipReport() {
+    PartitionReport leadershipReport() {
         Map<Integer, Ballot> leaderships = new TreeMap<>();
         Map<Integer, Integer> synced = new TreeMap<>();
         laneStatuses.forEach(status -> {
             leaderships.putAll(status.leaderships());
             synced.putAll(status.syncedEpochs());
         });
-        return new Duties(leaderships, synced, verifiedPartitions(), missedKeys());
+        return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys());
     }
 
     // What follows is for any thread.
@@ -142,13 +142,13 @@ final class WorkerState {
                 .mapToLong(PostgresStore.Stats::lastCommitMicros)
                 .max()
                 .orElse(0);
-        return leaving && worst.storeStatus() == Status.WELL
+        return leaving && worst.storeStatus() == Status.HEALTHY
                 ? new StoreReport(Status.LEAVING, LEAVING, micros, size.rows(), size.bytes())
                 : new StoreReport(worst.storeStatus(), worst.problem(), micros, size.rows(), size.bytes());
     }
 
     Optional<String> problem() {
-        return Optional.of(storeReport().why()).filter(why -> !why.isEmpty());
+        return Optional.of(storeReport().reason()).filter(why -> !why.isEmpty());
     }
 
     /**

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Heartbeat;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -71,9 +71,9 @@ final class GracefulShutdownTest {
         return new Heartbeat(
                 healthy.node(),
                 healthy.cluster(),
-                healthy.life(),
+                healthy.lineage(),
                 healthy.mapVersion(),
-                healthy.duties(),
+                healthy.partitions(),
                 new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0),
                 0,
                 0);

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Response.Item;
-import io.trivet.bus.Response.Listed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.transport.message.RpcResponse.ListedKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,11 +49,11 @@ final class LaneKeyListingTest {
         page.add(rows(Optional.empty(), "absent"));
         page.add(rows(Optional.of(tombstone()), "deleted"));
         page.add(rows(Optional.of(VALUE), "b", "a"));
-        Listed listed = page.build(false);
+        KeyPage listed = page.build(false);
         assertEquals(
                 List.of(Bytes.utf8("a"), Bytes.utf8("b")),
-                listed.items().stream().map(Item::key).toList());
-        assertEquals(List.of(4), listed.notHere());
+                listed.items().stream().map(ListedKey::key).toList());
+        assertEquals(List.of(4), listed.unservedPartitions());
     }
 
     @Test
@@ -69,10 +69,11 @@ final class LaneKeyListingTest {
     void anAnswerStaysAMessageOfOrdinarySize() {
         LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(100, true, List.of());
         page.add(rows(Optional.of(MembershipSamples.row(1, "v".repeat(600 << 10))), "a", "b", "c"));
-        Listed listed = page.build(false);
+        KeyPage listed = page.build(false);
         assertEquals(
-                List.of(Bytes.utf8("a")), listed.items().stream().map(Item::key).toList());
-        assertTrue(listed.more());
+                List.of(Bytes.utf8("a")),
+                listed.items().stream().map(ListedKey::key).toList());
+        assertTrue(listed.hasMore());
     }
 
     @Test
@@ -93,7 +94,7 @@ final class LaneKeyListingTest {
         LaneKeyListing.PageBuilder without = new LaneKeyListing.PageBuilder(10, false, List.of());
         without.add(rows(Optional.of(large), "a"));
         assertFalse(without.isFull());
-        Item item = without.build(true).items().get(0);
+        ListedKey item = without.build(true).items().get(0);
         assertEquals(600 << 10, item.size());
         assertEquals(Optional.empty(), item.value());
     }

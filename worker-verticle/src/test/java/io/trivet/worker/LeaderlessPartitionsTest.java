@@ -31,7 +31,7 @@ final class LeaderlessPartitionsTest {
     private void hear(InMemoryNode other, int number, Integer... leads) {
         Map<Integer, Ballot> led = new TreeMap<>();
         List.of(leads).forEach(partition -> led.put(partition, BALLOT));
-        here.nodeList().heard(MembershipSamples.worker(other, number, 1, 1, led));
+        here.nodeList().onHeartbeat(MembershipSamples.worker(other, number, 1, 1, led));
     }
 
     private void hearBoth() {

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Desk;
-import io.trivet.bus.Question;
-import io.trivet.bus.Response;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -17,6 +14,9 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.WorkerDirectory;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,8 @@ final class LineageCheckTest {
 
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode here = network.addNode("w0", 0);
-    private final Desk endpoint = here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
+    private final RpcEndpoint endpoint =
+            here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
     private final Map<UUID, String> addresses = new HashMap<>();
     private DatabaseLineage announced = OWN;
     private ClusterMap newest = MembershipSamples.map(4);
@@ -41,8 +42,8 @@ final class LineageCheckTest {
     private void addWorker(int number, Optional<DatabaseLineage> seen) {
         InMemoryNode other = network.addNode("w" + number, 40_000L * number);
         other.openEndpoint("desk", (from, question) -> {
-            assertEquals(new Question.Testify(OWN.identity()), question);
-            return Future.succeededFuture(new Response.Testimony(seen));
+            assertEquals(new RpcRequest.GetLineage(OWN.identity()), question);
+            return Future.succeededFuture(new RpcResponse.Lineage(seen));
         });
         addresses.put(MembershipSamples.identity(number), other.address("desk"));
     }

@@ -30,11 +30,11 @@ final class PreferredLeaderRestorerTest {
 
     private void pass(long millis, long mapVersion) {
         for (long passed = 0; passed < millis; passed += 500) {
-            here.nodeList().heard(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
+            here.nodeList().onHeartbeat(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
             due(led);
             network.advance(500);
         }
-        here.nodeList().heard(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
+        here.nodeList().onHeartbeat(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
     }
 
     @Test

@@ -24,7 +24,7 @@ final class QuorumGuardTest {
 
     private void hear(List<InMemoryNode> others) {
         others.forEach(other -> here.nodeList()
-                .heard(MembershipSamples.worker(other, other == zero ? 0 : 2, 1, map.version(), Map.of())));
+                .onHeartbeat(MembershipSamples.worker(other, other == zero ? 0 : 2, 1, map.version(), Map.of())));
     }
 
     private Optional<String> objection() {

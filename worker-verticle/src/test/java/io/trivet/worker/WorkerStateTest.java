@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Heartbeat.Duties;
-import io.trivet.bus.Heartbeat.Status;
-import io.trivet.bus.Heartbeat.StoreReport;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.WorkerDatabase;
 import java.util.List;
@@ -34,7 +34,7 @@ final class WorkerStateTest {
     }
 
     private static LaneStatus healthy(int partition) {
-        return report(Status.WELL, "", partition, Map.of());
+        return report(Status.HEALTHY, "", partition, Map.of());
     }
 
     @Test
@@ -63,7 +63,7 @@ final class WorkerStateTest {
 
     @Test
     void beforeAnyLaneHasReportedTheStoreIsAway() {
-        assertEquals(Status.AWAY, workerState.storeReport().status());
+        assertEquals(Status.UNAVAILABLE, workerState.storeReport().status());
         assertEquals(Optional.of("it has not started yet"), workerState.problem());
     }
 
@@ -84,8 +84,8 @@ final class WorkerStateTest {
         workerState.setLeaving(true);
         assertEquals(Status.LEAVING, workerState.storeReport().status());
         assertTrue(workerState.problem().orElseThrow().contains("about to end"));
-        workerState.updateLane(1, report(Status.AWAY, "it is gone", 1, Map.of()));
-        assertEquals(new StoreReport(Status.AWAY, "it is gone", 10, 0, 0), workerState.storeReport());
+        workerState.updateLane(1, report(Status.UNAVAILABLE, "it is gone", 1, Map.of()));
+        assertEquals(new StoreReport(Status.UNAVAILABLE, "it is gone", 10, 0, 0), workerState.storeReport());
         workerState.updateLane(1, healthy(1));
         workerState.setLeaving(false);
         assertEquals(Optional.empty(), workerState.problem());
@@ -97,14 +97,15 @@ final class WorkerStateTest {
         workerState.updateLane(1, healthy(3));
         workerState.updateLane(1, healthy(1));
         assertEquals(
-                new Duties(Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10), workerState.leadershipReport());
+                new PartitionReport(Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10),
+                workerState.leadershipReport());
         assertEquals(Set.of(0, 1), workerState.ledPartitions());
     }
 
     @Test
     void whatALaneHasHeardIsRemembered() {
         DatabaseLineage third = MembershipSamples.lineage(3, 1, 1);
-        workerState.updateLane(0, report(Status.WELL, "", 0, Map.of(third.identity(), third)));
+        workerState.updateLane(0, report(Status.HEALTHY, "", 0, Map.of(third.identity(), third)));
         assertEquals(Optional.of(third), workerState.seenLineage(third.identity()));
     }
 }

@@ -117,11 +117,11 @@ public final class RequestLimiter {
         }
 
         public boolean hasRoomForResponse(long more) {
-            return fits(more, Priority.ANSWER);
+            return fits(more, Priority.RESPONSE);
         }
 
         private boolean fits(long more, Priority priorityIfLarge) {
-            int divisor = priorityIfLarge == Priority.ANSWER ? SMALL_RESERVE_DIVISOR : RESPONSE_RESERVE_DIVISOR;
+            int divisor = priorityIfLarge == Priority.RESPONSE ? SMALL_RESERVE_DIVISOR : RESPONSE_RESERVE_DIVISOR;
             return heldBytes + more <= KeyState.Content.LARGE_BYTES
                     ? memory.hasRoom(more, Priority.SMALL)
                     : memory.hasRoom(more, priorityIfLarge)
@@ -136,7 +136,7 @@ public final class RequestLimiter {
 
         /** Makes room for an answer, or throws. */
         public void reserveResponse(long more) {
-            checkRoom(more, Priority.ANSWER);
+            checkRoom(more, Priority.RESPONSE);
             resize(heldBytes + more);
         }
 

@@ -1,11 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.bus.wire.AnswerCodec;
-import io.trivet.bus.wire.OutcomeCodec;
-import io.trivet.bus.wire.PerformCodec;
-import io.trivet.bus.wire.RequestCodec;
-import io.trivet.bus.wire.WatchCodec;
-import io.trivet.bus.wire.WireWriter;
+import io.trivet.core.codec.ByteWriter;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -18,6 +13,11 @@ import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.VirtualTime;
+import io.trivet.transport.message.AnswerCodec;
+import io.trivet.transport.message.OutcomeCodec;
+import io.trivet.transport.message.PerformCodec;
+import io.trivet.transport.message.ReplicaMessageCodec;
+import io.trivet.transport.message.WatchCodec;
 import java.util.function.Consumer;
 
 /**
@@ -53,7 +53,7 @@ final class RunDigest {
     }
 
     void addReplicaRequest(int from, int to, ReplicaRequest request) {
-        add(Event.REPLICA_REQUEST, from, to, out -> RequestCodec.write(out, request));
+        add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.write(out, request));
     }
 
     void addReplicaResponse(int from, int to, ReplicaResponse response) {
@@ -70,22 +70,22 @@ final class RunDigest {
 
     void addCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult committed) {
         add(Event.COMMIT, worker, write.partition(), out -> {
-            out.flag(write.clearRows());
-            write.acceptorState().ifPresent(state -> out.ballot(state.promised()));
-            write.rows().forEach(entry -> out.fixed(RowDigest.of(entry.key(), entry.row(), 0)));
-            write.removal().ifPresent(removal -> out.stamp(removal.stamp()));
-            committed.rows().forEach(row -> out.octet(row.ordinal()));
+            out.writeBoolean(write.clearRows());
+            write.acceptorState().ifPresent(state -> out.writeBallot(state.promised()));
+            write.rows().forEach(entry -> out.writeFixed(RowDigest.of(entry.key(), entry.row(), 0)));
+            write.removal().ifPresent(removal -> out.writeStamp(removal.stamp()));
+            committed.rows().forEach(row -> out.writeByte(row.ordinal()));
         });
     }
 
     void addClientResult(int operation, OperationResult result) {
         add(Event.CLIENT_RESULT, operation, 0, out -> {
-            out.id(result.id());
-            out.flag(result instanceof OperationResult.Done);
-            out.flag(result instanceof OperationResult.Found);
-            out.flag(result instanceof OperationResult.Unknown);
+            out.writeOperationId(result.id());
+            out.writeBoolean(result instanceof OperationResult.Done);
+            out.writeBoolean(result instanceof OperationResult.Found);
+            out.writeBoolean(result instanceof OperationResult.Unknown);
             if (result instanceof OperationResult.NotApplied failed) {
-                out.octet(failed.reason().ordinal());
+                out.writeByte(failed.reason().ordinal());
             }
         });
     }
@@ -100,37 +100,37 @@ final class RunDigest {
 
     void addWatchChange(int watcher, Change change) {
         add(Event.WATCH_CHANGE, watcher, 0, out -> {
-            out.bytes(change.key());
-            out.stamp(change.stamp());
+            out.writeBytes(change.key());
+            out.writeStamp(change.stamp());
         });
     }
 
     void addWatchCursor(int watcher, String eventId, boolean mustList) {
         add(Event.WATCH_CURSOR, watcher, 0, out -> {
-            out.text(eventId);
-            out.flag(mustList);
+            out.writeString(eventId);
+            out.writeBoolean(mustList);
         });
     }
 
     long finish(boolean violated) {
         add(Event.END, 0, 0, out -> {
-            out.number(time.executed());
-            out.flag(violated);
+            out.writeVarint(time.executed());
+            out.writeBoolean(violated);
         });
         return hash;
     }
 
-    private void add(Event event, int source, int target, Consumer<WireWriter> content) {
+    private void add(Event event, int source, int target, Consumer<ByteWriter> content) {
         if (!enabled) {
             return;
         }
-        WireWriter out = new WireWriter();
-        out.number(time.now());
-        out.octet(event.ordinal());
-        out.fixed(source);
-        out.fixed(target);
+        ByteWriter out = new ByteWriter();
+        out.writeVarint(time.now());
+        out.writeByte(event.ordinal());
+        out.writeFixed(source);
+        out.writeFixed(target);
         content.accept(out);
-        byte[] bytes = out.bytes();
+        byte[] bytes = out.writeBytes();
         hash = KeyHash.hash(bytes, 0, bytes.length, hash);
     }
 }

@@ -1,7 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.bus.Topics;
-import io.trivet.bus.wire.RowCodec;
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -18,6 +17,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.SimStore;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -94,7 +94,7 @@ final class SimLane implements MonitoredStorage.Listener {
     }
 
     private boolean isOwn(int partition) {
-        return index == Topics.laneOf(partition, process.lanes().size());
+        return index == EventBusAddresses.laneOf(partition, process.lanes().size());
     }
 
     private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {

@@ -1,6 +1,5 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.bus.Topics;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
@@ -8,6 +7,7 @@ import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.ChangeSource;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.simulation.world.SimScheduler;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
@@ -67,7 +67,7 @@ final class SimWatchHub implements ChangeSource {
         int worker = highest.equals(Ballot.NONE)
                 ? map().orElseThrow().assignment(partition).preferredLeader()
                 : highest.worker();
-        int lane = Topics.laneOf(partition, cluster.profile().shape().lanes());
+        int lane = EventBusAddresses.laneOf(partition, cluster.profile().shape().lanes());
         return Optional.of(worker + "." + lane);
     }
 

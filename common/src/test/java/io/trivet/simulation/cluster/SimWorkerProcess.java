@@ -1,6 +1,5 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.bus.Topics;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -12,6 +11,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.SimScheduler;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -188,7 +188,7 @@ final class SimWorkerProcess {
     }
 
     SimLane lane(int partition) {
-        return lanes.get(Topics.laneOf(partition, lanes.size()));
+        return lanes.get(EventBusAddresses.laneOf(partition, lanes.size()));
     }
 
     List<SimLane> lanes() {

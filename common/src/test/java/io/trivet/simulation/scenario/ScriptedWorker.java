@@ -1,6 +1,6 @@
 package io.trivet.simulation.scenario;
 
-import io.trivet.bus.wire.RowCodec;
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;

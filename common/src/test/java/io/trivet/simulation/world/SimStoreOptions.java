@@ -1,6 +1,6 @@
 package io.trivet.simulation.world;
 
-import io.trivet.bus.Topics;
+import io.trivet.transport.message.EventBusAddresses;
 import java.util.Set;
 
 /**
@@ -70,6 +70,6 @@ public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw
     }
 
     int laneOf(int partition) {
-        return Topics.laneOf(partition, lanes);
+        return EventBusAddresses.laneOf(partition, lanes);
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
-import io.trivet.bus.Response;
 import io.trivet.core.data.Bytes;
+import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
@@ -88,7 +88,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
     @Override
     public List<PostgresStore.ListPage> results(List<Request> requests, RowSet<Row> found) {
         Request request = requests.get(0);
-        List<Response.Item> items = new ArrayList<>(found.size());
+        List<RpcResponse.ListedKey> items = new ArrayList<>(found.size());
         for (Row row : found) {
             if (row.getValue(0) == null) {
                 break;
@@ -102,8 +102,8 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
         return List.of(new PostgresStore.ListPage(items, false));
     }
 
-    private static Response.Item item(Row row, boolean withValue) {
-        return new Response.Item(
+    private static RpcResponse.ListedKey item(Row row, boolean withValue) {
+        return new RpcResponse.ListedKey(
                 RowColumns.bytes(row, 0),
                 RowColumns.stamp(row, 1),
                 row.getLong("version"),

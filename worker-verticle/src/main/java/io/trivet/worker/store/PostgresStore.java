@@ -1,13 +1,13 @@
 package io.trivet.worker.store;
 
-import io.trivet.bus.Response;
-import io.trivet.bus.Topics;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.util.Collection;
@@ -214,7 +214,7 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     private boolean isOwn(int partition) {
-        return lane == Topics.laneOf(partition, lanes);
+        return lane == EventBusAddresses.laneOf(partition, lanes);
     }
 
     private void requireOwn(int partition) {
@@ -243,7 +243,7 @@ public final class PostgresStore implements ReplicaStorage {
      *
      * @param more whether there are keys after the last one
      */
-    public record ListPage(List<Response.Item> items, boolean more) {
+    public record ListPage(List<RpcResponse.ListedKey> items, boolean more) {
         public ListPage {
             items = List.copyOf(items);
         }

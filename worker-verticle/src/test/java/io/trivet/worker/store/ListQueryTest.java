@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.bus.Response;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
+import io.trivet.transport.message.RpcResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +68,8 @@ class ListQueryTest {
         Bytes prefix = Bytes.of(new byte[] {'a', -1});
         PostgresStore.ListPage high = StoreTestLoop.await(store.list(ALL, prefix, Bytes.EMPTY, 10));
         assertEquals(
-                List.of(highest), high.items().stream().map(Response.Item::key).toList());
+                List.of(highest),
+                high.items().stream().map(RpcResponse.ListedKey::key).toList());
     }
 
     @Test
@@ -98,14 +99,14 @@ class ListQueryTest {
     @Test
     void valuesComeOnlyIfTheyAreWanted() {
         store(0, entry("a", 1, 1, "value"));
-        Response.Item without = list("", "", 10).items().get(0);
+        RpcResponse.ListedKey without = list("", "", 10).items().get(0);
         assertEquals(Optional.empty(), without.value());
         assertEquals(5, without.size());
         PostgresStore.ListPage listed = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
         assertEquals(Optional.of(Bytes.utf8("value")), listed.items().get(0).value());
         assertEquals(stamp(1, 1), without.etag());
         assertEquals(7, without.version());
-        assertEquals("text/plain", without.type());
+        assertEquals("text/plain", without.contentType());
         assertEquals(KeyState.NEVER, without.expiresAt());
     }
 

@@ -1,6 +1,6 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.bus.wire.RowCodec;
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;

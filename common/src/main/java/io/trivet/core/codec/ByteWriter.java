@@ -1,0 +1,142 @@
+package io.trivet.core.codec;
+
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Stamp;
+import io.vertx.core.buffer.Buffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+
+/** Writes what {@link ByteReader} reads, into one array that grows and is used again. */
+public final class ByteWriter {
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    static final int MAX_VARINT_BYTES = 10;
+
+    private static final int INITIAL_CAPACITY = 512;
+
+    private byte[] out = new byte[INITIAL_CAPACITY];
+    private int length;
+
+    public int length() {
+        return length;
+    }
+
+    /** Takes back all that was written after this length. */
+    public void truncate(int newLength) {
+        length = newLength;
+    }
+
+    public byte[] writeBytes() {
+        return Arrays.copyOf(out, length);
+    }
+
+    public void appendTo(Buffer buffer) {
+        appendTo(buffer, 0, length);
+    }
+
+    public void appendTo(Buffer buffer, int start, int count) {
+        buffer.appendBytes(out, start, count);
+    }
+
+    public void writeByte(int value) {
+        ensureRoom(1);
+        out[length++] = (byte) value;
+    }
+
+    public void writeBoolean(boolean value) {
+        writeByte(value ? 1 : 0);
+    }
+
+    /** Seven bits to a byte, the lowest first: short for numbers that are small and not negative. */
+    public void writeVarint(long value) {
+        ensureRoom(MAX_VARINT_BYTES);
+        long rest = value;
+        while (rest >>> 7 != 0) {
+            out[length++] = (byte) (rest & 0x7F | 0x80);
+            rest >>>= 7;
+        }
+        out[length++] = (byte) rest;
+    }
+
+    /** A number of which Long.MAX_VALUE, for never, is as frequent as any. */
+    public void writeExpiry(long value) {
+        writeVarint(value == Long.MAX_VALUE ? 0 : value >= 0 ? value + 1 : value);
+    }
+
+    /** Partition -1 is the cluster map's. */
+    public void writePartition(int value) {
+        writeVarint(value + 1);
+    }
+
+    public void writeFixed(long value) {
+        ensureRoom(Long.BYTES);
+        LONGS.set(out, length, value);
+        length += Long.BYTES;
+    }
+
+    public void writeFixed(int value) {
+        ensureRoom(Integer.BYTES);
+        INTS.set(out, length, value);
+        length += Integer.BYTES;
+    }
+
+    public void writeBytes(Bytes value) {
+        writeBytes(value.array());
+    }
+
+    public void writeBytes(byte[] value) {
+        writeVarint(value.length);
+        ensureRoom(value.length);
+        System.arraycopy(value, 0, out, length, value.length);
+        length += value.length;
+    }
+
+    public void writeString(String value) {
+        writeBytes(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void writeUuid(UUID value) {
+        writeFixed(value.getMostSignificantBits());
+        writeFixed(value.getLeastSignificantBits());
+    }
+
+    public void writeOperationId(OperationId value) {
+        writeFixed(value.high());
+        writeFixed(value.low());
+    }
+
+    public void writeBallot(Ballot value) {
+        writeFixed(value.bits());
+    }
+
+    public void writeStamp(Stamp value) {
+        writeBallot(value.ballot());
+        writeVarint(value.step());
+    }
+
+    public <T> void writeList(Collection<T> values, BiConsumer<ByteWriter, T> element) {
+        writeVarint(values.size());
+        values.forEach(value -> element.accept(this, value));
+    }
+
+    public <T> void writeOptional(Optional<T> value, BiConsumer<ByteWriter, T> content) {
+        writeBoolean(value.isPresent());
+        value.ifPresent(present -> content.accept(this, present));
+    }
+
+    /** Leaves room after a large value. Otherwise the few bytes that follow it would double the array. */
+    private void ensureRoom(int more) {
+        if (length + more > out.length) {
+            out = Arrays.copyOf(out, Math.max(2 * out.length, length + more + INITIAL_CAPACITY * 8));
+        }
+    }
+}

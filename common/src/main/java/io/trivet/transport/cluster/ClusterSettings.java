@@ -1,0 +1,80 @@
+package io.trivet.transport.cluster;
+
+import io.trivet.settings.Configuration;
+import io.trivet.settings.HostPort;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How a process finds the others.
+ *
+ * @param name of the cluster
+ * @param host that this process listens on and that the others reach it by
+ * @param members some of the processes of the cluster: whoever reaches one finds all
+ * @param busPort of the event bus, 0 for any
+ * @param evictAfter how long a process may be silent before the others drop its event bus addresses
+ */
+public record ClusterSettings(
+        String name, String host, int port, List<HostPort> seedNodes, int busPort, Duration evictAfter) {
+    private static final SettingType<Duration> EVICTION = SettingType.DURATION.where(
+            time -> time.toSeconds() >= 5 && time.toSeconds() <= 60 && time.toMillisPart() == 0,
+            "a duration from 5s to 60s, in whole seconds");
+
+    private static final Setting<String> CLUSTER_NAME = Setting.of(
+            "CLUSTER_NAME", SettingType.NAME, "trivet", "Only nodes with the same cluster name join each other.");
+    private static final Setting<String> CLUSTER_HOST = Setting.of(
+            "CLUSTER_HOST",
+            SettingType.TEXT,
+            "127.0.0.1",
+            "The address at which this node listens for other nodes. It is also announced to" + " them.");
+    private static final Setting<Integer> CLUSTER_PORT = Setting.of(
+            "CLUSTER_PORT", SettingType.PORT, "5701", "The port on which nodes find each other (Hazelcast).");
+    private static final Setting<List<HostPort>> SEED_NODES = Setting.of(
+            "SEED_NODES",
+            SettingType.listOf(SettingType.HOST_PORT),
+            "127.0.0.1:5701",
+            "The nodes to contact first, each with its `CLUSTER_PORT`. List all controllers and a"
+                    + " few workers. A host name stands for all its addresses.");
+    private static final Setting<Integer> BUS_PORT = Setting.of(
+            "BUS_PORT",
+            SettingType.PORT_OR_ANY,
+            "0",
+            "The port for messages between nodes (the event bus). Set it if a firewall needs a" + " fixed port.");
+    private static final Setting<Duration> EVICT_AFTER = Setting.of(
+            "EVICT_AFTER",
+            EVICTION,
+            "5s",
+            "A node that is silent for this long must join the cluster again. Raise it only on"
+                    + " machines that stall. Use the same value on all nodes.");
+
+    private static final SettingGroup.Rule HOST_IS_NOT_WILDCARD = new SettingGroup.Rule(
+            List.of(CLUSTER_HOST),
+            settings -> !List.of("0.0.0.0", "::", "[::]").contains(settings.get(CLUSTER_HOST)),
+            "CLUSTER_HOST cannot be a wildcard address. Use an address that other nodes can reach.");
+    private static final SettingGroup.Rule PORTS_DIFFER = new SettingGroup.Rule(
+            List.of(CLUSTER_PORT, BUS_PORT),
+            settings -> !settings.get(CLUSTER_PORT).equals(settings.get(BUS_PORT)),
+            "CLUSTER_PORT and BUS_PORT are the same. Use two different ports.");
+
+    public static final SettingGroup GROUP = new SettingGroup(
+            "Cluster",
+            List.of(CLUSTER_NAME, CLUSTER_HOST, CLUSTER_PORT, SEED_NODES, BUS_PORT, EVICT_AFTER),
+            List.of(HOST_IS_NOT_WILDCARD, PORTS_DIFFER));
+
+    public ClusterSettings {
+        seedNodes = List.copyOf(seedNodes);
+    }
+
+    public static ClusterSettings read(Configuration configuration) {
+        return new ClusterSettings(
+                configuration.get(CLUSTER_NAME),
+                configuration.get(CLUSTER_HOST),
+                configuration.get(CLUSTER_PORT),
+                configuration.get(SEED_NODES),
+                configuration.get(BUS_PORT),
+                configuration.get(EVICT_AFTER));
+    }
+}

@@ -1,0 +1,215 @@
+package io.trivet.transport.cluster;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.InternetProtocolFamily;
+import io.netty.util.concurrent.AbstractEventExecutorGroup;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.datagram.DatagramSocketOptions;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.TcpConfig;
+import io.vertx.core.spi.transport.Transport;
+import java.net.SocketAddress;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The transport of another Vert.x, with one of its event loops in place of new ones. What a session takes in and sends
+ * is for that event loop anyhow; two threads that wake one another for each parcel cost more than the parcel.
+ */
+final class SharedEventLoopTransport implements Transport, io.vertx.core.transport.Transport {
+    private final Transport delegate;
+    private final EventLoop loop;
+
+    private SharedEventLoopTransport(Transport delegate, EventLoop loop) {
+        this.delegate = delegate;
+        this.loop = loop;
+    }
+
+    static SharedEventLoopTransport of(Vertx delegate) {
+        VertxInternal internal = (VertxInternal) delegate;
+        return new SharedEventLoopTransport(
+                internal.transport(), internal.nettyEventLoopGroup().next());
+    }
+
+    /** Connections are still accepted on a thread of the session's own, which has little to do. */
+    @Override
+    public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory factory, int ioRatio) {
+        return type == IO_EVENT_LOOP_GROUP
+                ? new SingleLoopGroup(loop)
+                : delegate.eventLoopGroup(type, threads, factory, ioRatio);
+    }
+
+    // ---------------------------------------------------------------- as one that Vert.x can be built with
+
+    @Override
+    public String name() {
+        return "borrowed";
+    }
+
+    @Override
+    public boolean available() {
+        return true;
+    }
+
+    @Override
+    public Throwable unavailabilityCause() {
+        return delegate.unavailabilityCause();
+    }
+
+    @Override
+    public Transport implementation() {
+        return this;
+    }
+
+    // ---------------------------------------------------------------- all else is the lender's
+
+    @Override
+    public boolean supportsDomainSockets() {
+        return delegate.supportsDomainSockets();
+    }
+
+    @Override
+    public boolean supportFileRegion() {
+        return delegate.supportFileRegion();
+    }
+
+    @Override
+    public SocketAddress convert(io.vertx.core.net.SocketAddress address) {
+        return delegate.convert(address);
+    }
+
+    @Override
+    public io.vertx.core.net.SocketAddress convert(SocketAddress address) {
+        return delegate.convert(address);
+    }
+
+    @Override
+    public IoHandlerFactory ioHandlerFactory() {
+        return delegate.ioHandlerFactory();
+    }
+
+    @Override
+    public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+        return delegate.datagramChannelFactory();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Netty's own; Vert.x still has it.
+    public DatagramChannel datagramChannel(InternetProtocolFamily family) {
+        return delegate.datagramChannel(family);
+    }
+
+    @Override
+    public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
+        return delegate.channelFactory(domainSocket);
+    }
+
+    @Override
+    public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
+        return delegate.serverChannelFactory(domainSocket);
+    }
+
+    @Override
+    public void configure(DatagramChannel channel, DatagramSocketOptions options) {
+        delegate.configure(channel, options);
+    }
+
+    @Override
+    public void configure(TcpConfig options, boolean domainSocket, Bootstrap bootstrap) {
+        delegate.configure(options, domainSocket, bootstrap);
+    }
+
+    @Override
+    public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap bootstrap) {
+        // The event bus is the only server of a session, and Vert.x offers no other access to its connections.
+        bootstrap.handler(BusFrameDecoder.installer());
+        delegate.configure(options, domainSocket, bootstrap);
+    }
+
+    /** Somebody else's event loop, as all that there is. Whoever borrows it cannot end it. */
+    static final class SingleLoopGroup extends AbstractEventExecutorGroup implements EventLoopGroup {
+        private final EventLoop loop;
+
+        SingleLoopGroup(EventLoop loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public EventLoop next() {
+            return loop;
+        }
+
+        @Override
+        public Iterator<EventExecutor> iterator() {
+            return Set.<EventExecutor>of(loop).iterator();
+        }
+
+        @Override
+        public ChannelFuture register(Channel channel) {
+            return loop.register(channel);
+        }
+
+        @Override
+        public ChannelFuture register(ChannelPromise promise) {
+            return loop.register(promise);
+        }
+
+        @Override
+        @Deprecated
+        public ChannelFuture register(Channel channel, ChannelPromise promise) {
+            return loop.register(channel, promise);
+        }
+
+        // ---------------------------------------------------------------- its end is not ours
+
+        @Override
+        public Future<?> shutdownGracefully(long quiet, long limit, TimeUnit unit) {
+            return loop.newSucceededFuture(null);
+        }
+
+        @Override
+        @Deprecated
+        public void shutdown() {
+            shutdownGracefully();
+        }
+
+        @Override
+        public Future<?> terminationFuture() {
+            return loop.terminationFuture();
+        }
+
+        @Override
+        public boolean isShuttingDown() {
+            return loop.isShuttingDown();
+        }
+
+        @Override
+        public boolean isShutdown() {
+            return loop.isShutdown();
+        }
+
+        @Override
+        public boolean isTerminated() {
+            return loop.isTerminated();
+        }
+
+        @Override
+        public boolean awaitTermination(long limit, TimeUnit unit) throws InterruptedException {
+            return loop.awaitTermination(limit, unit);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.trivet.transport.message;
+
+import static io.trivet.core.codec.ByteReader.require;
+
+import io.trivet.core.codec.ByteReader;
+import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.transport.message.Heartbeat.Node;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.vertx.core.buffer.Buffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Heartbeats as bytes. */
+public final class HeartbeatCodec {
+    private static final int FORMAT = 1;
+
+    private static final List<Role> ROLES = List.of(Role.WORKER, Role.CONTROLLER);
+    private static final List<Status> STATUSES =
+            List.of(Status.HEALTHY, Status.SLOW, Status.UNAVAILABLE, Status.LEAVING);
+
+    private HeartbeatCodec() {}
+
+    public static Buffer encode(Heartbeat heartbeat) {
+        ByteWriter out = new ByteWriter();
+        out.writeByte(FORMAT);
+        write(out, heartbeat.node());
+        out.writeOptional(heartbeat.cluster(), ByteWriter::writeUuid);
+        out.writeOptional(heartbeat.lineage(), LifeCodec::write);
+        out.writeVarint(heartbeat.mapVersion());
+        write(out, heartbeat.partitions());
+        write(out, heartbeat.store());
+        out.writeVarint(heartbeat.eligibleForMillis());
+        out.writeVarint(heartbeat.sentAtMillis());
+        return Buffer.buffer(out.writeBytes());
+    }
+
+    /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
+    public static Heartbeat decode(Buffer body) {
+        ByteReader in = new ByteReader(body.getBytes());
+        require(in.readByte() == FORMAT, "a heartbeat of an unknown format");
+        Heartbeat heartbeat = new Heartbeat(
+                readNode(in),
+                in.readOptional(ByteReader::readUuid),
+                in.readOptional(LifeCodec::read),
+                in.readVarint(),
+                readPartitionReport(in),
+                readStoreReport(in),
+                in.readVarint(),
+                in.readVarint());
+        in.requireEnd();
+        return heartbeat;
+    }
+
+    private static void write(ByteWriter out, Node node) {
+        out.writeByte(ROLES.indexOf(node.role()));
+        out.writeString(node.name());
+        out.writeString(node.session());
+        out.writeVarint(node.number().orElse(-1) + 1);
+        out.writeVarint(node.lanes());
+        out.writeString(node.httpUrl());
+        out.writeString(node.zone());
+        out.writeString(node.version());
+    }
+
+    private static Node readNode(ByteReader in) {
+        return new Node(
+                ROLES.get(in.readByte(ROLES.size() - 1)),
+                in.readString(),
+                in.readString(),
+                readWorkerNumber(in),
+                in.readVarint(Integer.MAX_VALUE),
+                in.readString(),
+                in.readString(),
+                in.readString());
+    }
+
+    private static OptionalInt readWorkerNumber(ByteReader in) {
+        int number = in.readVarint(WorkerSet.MAX_NUMBER + 1);
+        return number == 0 ? OptionalInt.empty() : OptionalInt.of(number - 1);
+    }
+
+    private static void write(ByteWriter out, PartitionReport report) {
+        byPartition(out, report.leaderBallots(), ByteWriter::writeBallot);
+        byPartition(out, report.syncedEpochs(), (to, epoch) -> to.writeVarint(epoch));
+        out.writeVarint(report.verifiedCount());
+        out.writeVarint(report.missedWrites());
+    }
+
+    private static PartitionReport readPartitionReport(ByteReader in) {
+        return new PartitionReport(
+                byPartition(in, Long.BYTES, ByteReader::readBallot),
+                byPartition(in, 1, each -> each.readVarint(Integer.MAX_VALUE)),
+                in.readVarint(Integer.MAX_VALUE),
+                in.readVarint(Integer.MAX_VALUE));
+    }
+
+    private static <T> void byPartition(ByteWriter out, Map<Integer, T> map, BiConsumer<ByteWriter, T> value) {
+        out.writeList(new TreeMap<>(map).entrySet(), (to, entry) -> {
+            to.writePartition(entry.getKey());
+            value.accept(to, entry.getValue());
+        });
+    }
+
+    private static <T> Map<Integer, T> byPartition(ByteReader in, int bytesEach, Function<ByteReader, T> value) {
+        TreeMap<Integer, T> map = new TreeMap<>();
+        int count = in.readCount(1 + bytesEach);
+        for (int i = 0; i < count; i++) {
+            int partition = in.readPartition();
+            require(map.isEmpty() || map.lastKey() < partition, "partitions out of order");
+            map.put(partition, value.apply(in));
+        }
+        return Collections.unmodifiableMap(map);
+    }
+
+    private static void write(ByteWriter out, StoreReport store) {
+        out.writeByte(STATUSES.indexOf(store.status()));
+        out.writeString(store.reason());
+        out.writeVarint(store.commitMicros());
+        out.writeVarint(store.keys());
+        out.writeVarint(store.bytes());
+    }
+
+    private static StoreReport readStoreReport(ByteReader in) {
+        return new StoreReport(
+                STATUSES.get(in.readByte(STATUSES.size() - 1)),
+                in.readString(),
+                in.readVarint(),
+                in.readVarint(),
+                in.readVarint());
+    }
+}

@@ -1,0 +1,141 @@
+package io.trivet.transport.rpc;
+
+import io.trivet.transport.rpc.RpcMetrics.Count;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * What a desk says, by address: gathered until the end of the turn, and then sent. While an address owes an answer,
+ * what comes up for it is kept a little longer: the busier it is, the more goes into a parcel. A parcel costs several
+ * times as much as what is in it.
+ */
+final class BatchFlusher {
+    private final RpcEndpoint endpoint;
+    private final Function<String, Optional<RpcChannel>> channelFactory;
+    private final BiConsumer<RpcChannel, List<PendingRequest>> onNotSent;
+    private final Map<String, RpcChannel> channels = new HashMap<>();
+    private List<RpcChannel> unflushed = new ArrayList<>();
+    private boolean flushScheduled;
+    private boolean lingerTimerSet;
+
+    /**
+     * @param channelFactory makes the line to an address, if there can be one
+     * @param onNotSent told of questions that have not left this process
+     */
+    BatchFlusher(
+            RpcEndpoint endpoint,
+            Function<String, Optional<RpcChannel>> channelFactory,
+            BiConsumer<RpcChannel, List<PendingRequest>> onNotSent) {
+        this.endpoint = endpoint;
+        this.channelFactory = channelFactory;
+        this.onNotSent = onNotSent;
+    }
+
+    Optional<RpcChannel> channel(String address) {
+        Optional<RpcChannel> known = find(address);
+        if (known.isPresent()) {
+            return known;
+        }
+        int maxAddresses = endpoint.limits().maxAddresses();
+        if (channels.size() >= maxAddresses) {
+            channels.values().removeIf(RpcChannel::isIdle);
+        }
+        Optional<RpcChannel> opened = channels.size() < maxAddresses ? channelFactory.apply(address) : Optional.empty();
+        opened.ifPresent(channel -> channels.put(address, channel));
+        return opened;
+    }
+
+    Optional<RpcChannel> find(String address) {
+        return Optional.ofNullable(channels.get(address));
+    }
+
+    Collection<RpcChannel> channels() {
+        return channels.values();
+    }
+
+    Optional<RpcChannel> remove(String address) {
+        return Optional.ofNullable(channels.remove(address));
+    }
+
+    boolean addRequest(PendingRequest pending, long remainingMillis) {
+        scheduleFlush(pending.channel());
+        return pending.channel().addRequest(pending, remainingMillis);
+    }
+
+    /** Returns false if the answer is dropped, because there is no memory for it or no way to the sender. */
+    boolean addResponse(MessageBatch.Sender to, MessageBatch.ResponseMessage reply) {
+        Optional<RpcChannel> channel = channel(to.address());
+        channel.ifPresent(this::scheduleFlush);
+        boolean added = channel.isPresent() && channel.get().addResponse(reply);
+        if (!added) {
+            endpoint.metrics().add(Count.DROPPED);
+        }
+        return added;
+    }
+
+    /** Somebody there is awake. */
+    void onReceived(String address) {
+        find(address).ifPresent(channel -> {
+            channel.onReceived(endpoint.scheduler().nowMillis());
+            if (channel.hasUnsent()) {
+                flushAtEndOfTurn();
+            }
+        });
+    }
+
+    private void scheduleFlush(RpcChannel channel) {
+        if (!channel.hasUnsent()) {
+            unflushed.add(channel);
+        }
+        if (shouldLinger(channel)) {
+            flushAfterLinger();
+        } else {
+            flushAtEndOfTurn();
+        }
+    }
+
+    private void flushAtEndOfTurn() {
+        if (!flushScheduled) {
+            flushScheduled = true;
+            endpoint.scheduler().runAtEndOfTurn(this::flush);
+        }
+    }
+
+    private void flush() {
+        flushScheduled = false;
+        List<RpcChannel> candidates = unflushed;
+        unflushed = new ArrayList<>();
+        for (RpcChannel channel : candidates) {
+            if (shouldLinger(channel)) {
+                unflushed.add(channel);
+            } else {
+                endpoint.runGuarded(() -> onNotSent.accept(
+                        channel, channel.flush(endpoint.scheduler().nowMillis())));
+            }
+        }
+        if (!unflushed.isEmpty()) {
+            flushAfterLinger();
+        }
+    }
+
+    private void flushAfterLinger() {
+        if (!lingerTimerSet) {
+            lingerTimerSet = true;
+            endpoint.scheduler().schedule(endpoint.limits().intervals().lingerMillis(), () -> {
+                lingerTimerSet = false;
+                flush();
+            });
+        }
+    }
+
+    private boolean shouldLinger(RpcChannel channel) {
+        return channel.shouldLinger(
+                endpoint.scheduler().nowMillis() - endpoint.limits().intervals().lingerMillis());
+    }
+}

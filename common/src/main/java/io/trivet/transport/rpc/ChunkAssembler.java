@@ -1,0 +1,65 @@
+package io.trivet.transport.rpc;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.memory.MemoryBudget.Priority;
+import io.trivet.transport.rpc.RpcMetrics.Count;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Puts the {@link BatchChunk}s that arrive at one desk together. A parcel that lacks a piece or finds no memory is lost. */
+final class ChunkAssembler {
+    private static final int MAX_BATCHES = 1_024;
+
+    private final MemoryBudget memory;
+    private final Scheduler scheduler;
+    private final RpcMetrics metrics;
+    private final Map<Id, Assembly> unfinished = new HashMap<>();
+
+    private record Id(String from, long batchId, int totalBytes) {}
+
+    /** @param bytes empty if there was no memory; the entry then keeps later pieces from starting the parcel again */
+    private record Assembly(Optional<byte[]> bytes, BitSet arrived, Cancellable expiry) {}
+
+    ChunkAssembler(MemoryBudget memory, Scheduler scheduler, RpcMetrics metrics) {
+        this.memory = memory;
+        this.scheduler = scheduler;
+        this.metrics = metrics;
+    }
+
+    /** Returns the parcel if this piece completes it. */
+    Optional<byte[]> add(BatchChunk chunk) {
+        Id id = new Id(chunk.from(), chunk.batchId(), chunk.totalBytes());
+        if (unfinished.size() >= MAX_BATCHES && !unfinished.containsKey(id)) {
+            return Optional.empty();
+        }
+        Assembly assembly = unfinished.computeIfAbsent(id, this::start);
+        assembly.bytes.ifPresent(whole ->
+                System.arraycopy(chunk.bytes(), 0, whole, chunk.index() * BatchChunk.SIZE, chunk.bytes().length));
+        assembly.arrived.set(chunk.index());
+        if (assembly.arrived.cardinality() < BatchChunk.count(id.totalBytes)) {
+            return Optional.empty();
+        }
+        assembly.expiry.cancel();
+        remove(id);
+        return assembly.bytes;
+    }
+
+    private Assembly start(Id id) {
+        boolean fits = memory.tryReserve(id.totalBytes, Priority.TRANSFER);
+        if (!fits) {
+            metrics.add(Count.DROPPED);
+        }
+        return new Assembly(
+                fits ? Optional.of(new byte[id.totalBytes]) : Optional.empty(),
+                new BitSet(),
+                scheduler.schedule(SendQueue.LARGE_BATCH_TIMEOUT_MILLIS, () -> remove(id)));
+    }
+
+    private void remove(Id id) {
+        unfinished.remove(id).bytes.ifPresent(whole -> memory.release(whole.length));
+    }
+}

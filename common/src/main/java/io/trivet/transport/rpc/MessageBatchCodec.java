@@ -1,0 +1,94 @@
+package io.trivet.transport.rpc;
+
+import static io.trivet.core.codec.ByteReader.require;
+
+import io.trivet.core.codec.ByteReader;
+import io.trivet.core.codec.ByteWriter;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.LifeCodec;
+import io.trivet.transport.message.ResponseCodec;
+import io.trivet.transport.message.RpcCodec;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.rpc.MessageBatch.RequestMessage;
+import io.trivet.transport.rpc.MessageBatch.ResponseMessage;
+import io.vertx.core.buffer.Buffer;
+
+/**
+ * Parcels as bytes: the format, the header, and then the items, which are written one by one before anybody knows how
+ * many they will be.
+ */
+final class MessageBatchCodec {
+    private static final int FORMAT = 1;
+
+    private static final int REQUEST = 0;
+    private static final int RESPONSE = 1;
+    private static final int MIN_MESSAGE_BYTES = 3;
+    private static final int HEADER_BYTES = 128;
+
+    private MessageBatchCodec() {}
+
+    /** Whether another release wrote it, as far as one can tell. */
+    static boolean hasUnknownFormat(Buffer batch) {
+        return batch.length() > 0 && batch.getByte(0) != FORMAT;
+    }
+
+    static void write(ByteWriter messages, MessageBatch.Message message) {
+        if (message instanceof RequestMessage call) {
+            messages.writeByte(REQUEST);
+            messages.writeVarint(call.correlationId());
+            RpcCodec.write(messages, call.request());
+            if (call.request().expires()) {
+                messages.writeVarint(Math.min(Math.max(0, call.remainingMillis()), Integer.MAX_VALUE));
+            }
+        } else if (message instanceof ResponseMessage reply) {
+            messages.writeByte(RESPONSE);
+            messages.writeVarint(reply.correlationId());
+            ResponseCodec.write(messages, reply.response());
+        }
+    }
+
+    private static MessageBatch.Message readMessage(ByteReader in) {
+        boolean reply = in.readByte(RESPONSE) == RESPONSE;
+        long correlationId = in.readVarint();
+        if (reply) {
+            return new ResponseMessage(correlationId, ResponseCodec.read(in));
+        }
+        RpcRequest request = RpcCodec.read(in);
+        return new RequestMessage(correlationId, request.expires() ? in.readVarint(Integer.MAX_VALUE) : 0, request);
+    }
+
+    static Buffer encode(MessageBatch.Sender from, long sentAt, int count, ByteWriter messages, int start, int length) {
+        ByteWriter header = new ByteWriter();
+        header.writeByte(FORMAT);
+        header.writeString(from.address());
+        header.writeOptional(from.state().lineage(), LifeCodec::write);
+        header.writeVarint(from.state().mapVersion());
+        header.writeVarint(sentAt);
+        header.writeVarint(count);
+        Buffer batch = Buffer.buffer(HEADER_BYTES + length);
+        header.appendTo(batch);
+        messages.appendTo(batch, start, length);
+        return batch;
+    }
+
+    /** @throws IllegalArgumentException for anything that a desk does not send */
+    static MessageBatch decode(Buffer batch) {
+        return decode(batch.getBytes());
+    }
+
+    static MessageBatch decode(byte[] batch) {
+        ByteReader in = new ByteReader(batch);
+        require(in.readByte() == FORMAT, "a parcel of an unknown format");
+        String address = EventBusAddresses.read(in);
+        require(!EventBusAddresses.isLocal(address), "a return address within this process");
+        MessageBatch.SenderState state =
+                new MessageBatch.SenderState(in.readOptional(LifeCodec::read), in.readVarint());
+        long sentAt = in.readVarint();
+        MessageBatch decoded = new MessageBatch(
+                new MessageBatch.Sender(address, state),
+                sentAt,
+                in.readList(MIN_MESSAGE_BYTES, MessageBatchCodec::readMessage));
+        in.requireEnd();
+        return decoded;
+    }
+}

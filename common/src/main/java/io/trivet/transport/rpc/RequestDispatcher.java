@@ -1,0 +1,105 @@
+package io.trivet.transport.rpc;
+
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.memory.MemoryBudget.Priority;
+import io.trivet.transport.message.PerformCodec;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch.RequestMessage;
+import io.trivet.transport.rpc.MessageBatch.ResponseMessage;
+import io.trivet.transport.rpc.RpcMetrics.Count;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+
+/** Takes up the questions that come to a desk, and sends their answers back. */
+final class RequestDispatcher {
+    private final RpcEndpoint endpoint;
+    private final RpcHandler handler;
+    private final RpcMetrics metrics;
+    private int activeRequests;
+
+    RequestDispatcher(RpcEndpoint endpoint, RpcHandler handler) {
+        this.endpoint = endpoint;
+        this.handler = handler;
+        this.metrics = endpoint.metrics();
+    }
+
+    /** @param delayMillis milliseconds that it lay somewhere, which are taken off the time left */
+    void dispatch(MessageBatch.Sender from, RequestMessage call, long delayMillis) {
+        long bytes = call.request().heapBytes();
+        metrics.add(Count.QUESTIONS);
+        long remainingMillis = call.remainingMillis() - delayMillis;
+        if (call.request().expires() && remainingMillis <= 0) {
+            metrics.add(Count.LATE);
+        } else if (activeRequests >= endpoint.limits().maxActiveRequests() || !tryReserve(call.request(), bytes)) {
+            metrics.add(Count.OVERLOADED);
+            rejectOverloaded(from, call);
+        } else {
+            activeRequests++;
+            callHandler(from, withLocalDeadline(call.request(), remainingMillis))
+                    .onComplete(result -> {
+                        activeRequests--;
+                        endpoint.memory().release(bytes);
+                        respond(from, call, result);
+                    });
+        }
+    }
+
+    /** A leader's tiny questions pass a full budget. Otherwise a busy replica would look dead. */
+    private boolean tryReserve(RpcRequest request, long bytes) {
+        boolean fromLeader = request instanceof RpcRequest.ToReplica;
+        if (fromLeader && bytes <= SendQueue.TINY_BYTES) {
+            endpoint.memory().reserve(bytes);
+            return true;
+        }
+        Priority priorityIfLarge = fromLeader ? Priority.TRANSFER : Priority.OPERATION;
+        return endpoint.memory().tryReserve(bytes, bytes > SendQueue.TINY_BYTES ? priorityIfLarge : Priority.SMALL);
+    }
+
+    private RpcRequest withLocalDeadline(RpcRequest request, long remainingMillis) {
+        return request instanceof RpcRequest.Execute execute
+                ? new RpcRequest.Execute(
+                        PerformCodec.due(execute.request(), endpoint.scheduler().nowMillis() + remainingMillis))
+                : request;
+    }
+
+    private Future<RpcResponse> callHandler(MessageBatch.Sender from, RpcRequest request) {
+        try {
+            return handler.handle(from, request);
+        } catch (RuntimeException bug) {
+            endpoint.reportBug(bug);
+            return Future.failedFuture(bug);
+        }
+    }
+
+    private void respond(MessageBatch.Sender from, RequestMessage call, AsyncResult<RpcResponse> result) {
+        if (result.succeeded()) {
+            boolean sent = endpoint.respond(from, new ResponseMessage(call.correlationId(), result.result()));
+            // Only a read may be refused afterwards: a write has taken effect.
+            if (!sent && call.request().isRead()) {
+                rejectOverloaded(from, call);
+            }
+            return;
+        }
+        metrics.add(Count.FAILED);
+        if (call.request().expires()) {
+            fail(from, call, String.valueOf(result.cause().getMessage()));
+        }
+    }
+
+    /** A gateway is told that nothing was done. A leader asks again by itself, and is told only to free its rows. */
+    private void rejectOverloaded(MessageBatch.Sender from, RequestMessage call) {
+        if (call.request() instanceof RpcRequest.Execute) {
+            OperationResponse overloaded = new OperationResponse(Rejected.because(Reason.OVERLOADED), 0);
+            endpoint.respond(from, new ResponseMessage(call.correlationId(), new RpcResponse.Executed(overloaded)));
+        } else if (call.request().expires() || call.request().retainedBytes() > 0) {
+            fail(from, call, "overloaded");
+        }
+    }
+
+    private void fail(MessageBatch.Sender from, RequestMessage call, String reason) {
+        endpoint.respond(from, new ResponseMessage(call.correlationId(), new RpcResponse.Failed(reason)));
+    }
+}

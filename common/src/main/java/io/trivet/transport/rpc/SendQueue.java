@@ -1,0 +1,149 @@
+package io.trivet.transport.rpc;
+
+import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.memory.MemoryBudget.Priority;
+import io.trivet.transport.rpc.RpcMetrics.Count;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * Holds the bytes that one desk has for one address, within the memory budget. Small parcels go to the event bus at
+ * once. Large parcels wait here and go in {@link BatchChunk}s, as fast as the connection takes them.
+ */
+final class SendQueue {
+    /** A large parcel is dropped after this many milliseconds. By then its content has been sent again or given up. */
+    static final long LARGE_BATCH_TIMEOUT_MILLIS = 5_000;
+
+    /** Items up to this size pass a full budget: they are the acknowledgements and refusals that empty it. */
+    static final int TINY_BYTES = 1 << 10;
+
+    /** One address gets this part of the budget, so that a frozen node leaves room for the others. */
+    private static final int BUDGET_DIVISOR = 6;
+
+    private static final int MAX_CHUNKS_IN_FLIGHT = 16;
+
+    private final RpcEndpoint endpoint;
+    private final String address;
+    private final ArrayDeque<LargeBatch> waiting = new ArrayDeque<>();
+    private long reservedBytes;
+    private int chunksInFlight;
+    private boolean closed;
+
+    SendQueue(RpcEndpoint endpoint, String address) {
+        this.endpoint = endpoint;
+        this.address = address;
+    }
+
+    /** The item that crosses the limit of the address is still taken, so that no legal item is too large for ever. */
+    boolean tryReserve(long bytes) {
+        MemoryBudget memory = endpoint.memory();
+        long limit = memory.limit() / BUDGET_DIVISOR;
+        boolean fits = bytes <= TINY_BYTES
+                ? reservedBytes < 2 * limit
+                : reservedBytes < limit
+                        && memory.hasRoom(bytes, bytes > BatchChunk.SIZE ? Priority.TRANSFER : Priority.SMALL);
+        if (fits) {
+            reserve(bytes);
+        }
+        return fits;
+    }
+
+    void release(long bytes) {
+        reserve(-bytes);
+    }
+
+    private void reserve(long bytes) {
+        if (!closed) {
+            reservedBytes += bytes;
+            endpoint.memory().reserve(bytes);
+        }
+    }
+
+    boolean isEmpty() {
+        return reservedBytes == 0;
+    }
+
+    /** Returns false if nothing has left this node, and nothing will. */
+    boolean send(String from, Buffer batch) {
+        if (batch.length() <= BatchChunk.SIZE) {
+            return write(batch, () -> {});
+        }
+        reserve(batch.length());
+        waiting.add(new LargeBatch(from, batch));
+        sendChunks();
+        return true;
+    }
+
+    private void sendChunks() {
+        while (chunksInFlight < MAX_CHUNKS_IN_FLIGHT && !waiting.isEmpty()) {
+            waiting.peek().sendChunk();
+        }
+    }
+
+    private void onChunkWritten() {
+        chunksInFlight--;
+        sendChunks();
+    }
+
+    private boolean write(Buffer message, Runnable then) {
+        int bytes = message.length();
+        boolean sent = endpoint.transport()
+                .send(
+                        address,
+                        message,
+                        () -> endpoint.loop().execute(() -> {
+                            release(bytes);
+                            then.run();
+                        }));
+        if (sent) {
+            reserve(bytes);
+            endpoint.metrics().add(Count.PARCELS_SENT);
+            endpoint.metrics().add(Count.BYTES_SENT, bytes);
+        }
+        return sent;
+    }
+
+    /** Releases everything now: the event bus of a session that is over may never report its writes. */
+    void close() {
+        List.copyOf(waiting).forEach(LargeBatch::remove);
+        release(reservedBytes);
+        closed = true;
+    }
+
+    private final class LargeBatch {
+        private final String from;
+        private final Buffer bytes;
+        private final long id = endpoint.nextId();
+        private final Cancellable expiry = endpoint.scheduler().schedule(LARGE_BATCH_TIMEOUT_MILLIS, this::drop);
+        private int next;
+
+        LargeBatch(String from, Buffer bytes) {
+            this.from = from;
+            this.bytes = bytes;
+        }
+
+        void sendChunk() {
+            if (!write(BatchChunk.of(from, id, bytes, next).encode(), SendQueue.this::onChunkWritten)) {
+                drop();
+                return;
+            }
+            chunksInFlight++;
+            if (++next == BatchChunk.count(bytes.length())) {
+                remove();
+            }
+        }
+
+        void drop() {
+            endpoint.metrics().add(Count.DROPPED);
+            remove();
+        }
+
+        void remove() {
+            expiry.cancel();
+            waiting.remove(this);
+            release(bytes.length());
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.trivet.core.codec;
+
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Rows and what they are made of, drawn at random, with the extremes among them. */
+public class RowSamples {
+    protected final Random random;
+
+    public RowSamples(long seed) {
+        this.random = new Random(seed);
+    }
+
+    public <T> T oneOf(List<Supplier<? extends T>> kinds) {
+        return kinds.get(random.nextInt(kinds.size())).get();
+    }
+
+    public <T> Optional<T> optional(Supplier<T> value) {
+        return random.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
+    }
+
+    public <T> List<T> listOf(int maxSize, Supplier<T> value) {
+        return Stream.generate(value).limit(random.nextInt(maxSize + 1)).toList();
+    }
+
+    /** Any number at all, the small ones as often as the large. */
+    public long number() {
+        return switch (random.nextInt(8)) {
+            case 0 -> 0;
+            case 1 -> Long.MAX_VALUE;
+            case 2 -> random.nextLong();
+            default -> random.nextLong() >>> 1 + random.nextInt(63);
+        };
+    }
+
+    public int natural() {
+        return random.nextInt() >>> 1 + random.nextInt(31);
+    }
+
+    public int partition() {
+        return random.nextInt(300) - 1;
+    }
+
+    public Bytes bytes() {
+        byte[] bytes = new byte[random.nextInt(20)];
+        random.nextBytes(bytes);
+        return Bytes.of(bytes);
+    }
+
+    public String text() {
+        return random.nextBoolean()
+                ? List.of("", "text/plain", "application/json").get(random.nextInt(3))
+                : "zo\u00eb \u6f22 " + new String(Character.toChars(0x1F600 + random.nextInt(40)));
+    }
+
+    public UUID uuid() {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    public OperationId id() {
+        return random.nextInt(4) == 0 ? OperationId.NONE : new OperationId(random.nextLong(), random.nextLong());
+    }
+
+    public Ballot ballot() {
+        return switch (random.nextInt(4)) {
+            case 0 -> Ballot.NONE;
+            case 1 -> Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER);
+            default -> Ballot.of(random.nextInt(5), random.nextInt(5), random.nextInt(5));
+        };
+    }
+
+    public Stamp stamp() {
+        return new Stamp(ballot(), number());
+    }
+
+    public DatabaseLineage lineage() {
+        return new DatabaseLineage(uuid(), number(), random.nextLong(), number(), number());
+    }
+
+    public PartitionConfig config() {
+        return new PartitionConfig(random.nextInt(PartitionConfig.MAX_EPOCH + 1), workers(1), workers(0));
+    }
+
+    private WorkerSet workers(int minSize) {
+        return WorkerSet.of(IntStream.range(0, minSize + random.nextInt(4))
+                .map(i -> random.nextInt(WorkerSet.CONTROLLER_BIT))
+                .toArray());
+    }
+
+    public WriteReply reply() {
+        WriteReply.Kind[] kinds = WriteReply.Kind.values();
+        return new WriteReply(
+                kinds[random.nextInt(kinds.length)], stamp(), number(), random.nextInt(3) == 0 ? number() : 0);
+    }
+
+    public RecentOperations recent() {
+        return new RecentOperations(listOf(random.nextInt(10), this::recorded), id());
+    }
+
+    private RecentOperations.Entry recorded() {
+        return new RecentOperations.Entry(id(), random.nextInt(), random.nextInt(3), reply());
+    }
+
+    public VectorClock clock() {
+        return switch (random.nextInt(5)) {
+            case 0 -> VectorClock.NONE;
+            case 1 -> new VectorClock(Map.of("elsewhere", number()));
+            case 2 ->
+                new VectorClock(
+                        new TreeMap<>(Map.of(VectorClock.LOCAL, number(), "a", number(), "zo\u00eb", number())));
+            default -> new VectorClock(Map.of(VectorClock.LOCAL, number()));
+        };
+    }
+
+    public KeyState.Content content() {
+        return random.nextInt(4) == 0 ? KeyState.Content.TOMBSTONE : new KeyState.Content.Value(bytes(), text());
+    }
+
+    public Row row() {
+        Stamp stamp = stamp();
+        Stamp etag = random.nextBoolean() ? stamp : stamp();
+        return new Row(stamp, new KeyState(content(), etag, number(), number(), number(), clock(), recent()));
+    }
+
+    public Row.Entry entry() {
+        return new Row.Entry(bytes(), row());
+    }
+
+    public List<Supplier<? extends Operation.Action>> actions() {
+        return List.of(
+                Operation.Action.Get::new,
+                () -> new Operation.Action.Put(bytes(), text(), number()),
+                Operation.Action.Delete::new,
+                () -> new Operation.Action.Increment(number()),
+                () -> new Operation.Action.Touch(number()));
+    }
+
+    public List<Supplier<? extends Match>> matches() {
+        return List.of(() -> Match.NOT_GIVEN, () -> Match.ANY, () -> new Match.Tags(listOf(3, this::stamp)));
+    }
+
+    public Precondition condition() {
+        return random.nextBoolean()
+                ? Precondition.NONE
+                : new Precondition(oneOf(matches()), oneOf(matches()), random.nextInt(3) == 0 ? number() : 0);
+    }
+
+    public Operation operation() {
+        return new Operation(id(), bytes(), oneOf(actions()), condition(), random.nextInt(), random.nextInt(), id());
+    }
+}

@@ -1,0 +1,200 @@
+package io.trivet.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.Node;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.HeartbeatCodec;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class NodeListTest implements NodeList.Listener {
+    private static final String A1 = "aaaaaaaaaaaa-1";
+    private static final String A2 = "aaaaaaaaaaaa-2";
+    private static final String A10 = "aaaaaaaaaaaa-10";
+    private static final String B1 = "bbbbbbbbbbbb-1";
+    private static final String C1 = "cccccccccccc-1";
+    private static final String D1 = "dddddddddddd-1";
+
+    private long now = 1_000_000;
+    private final List<String> told = new ArrayList<>();
+    private final NodeList nodeList = new NodeList(() -> now, 2_000, this);
+
+    @Override
+    public void onNodeJoined(NodeInfo peer) {
+        told.add("+" + peer.session());
+    }
+
+    @Override
+    public void onNodeLeft(NodeInfo peer) {
+        told.add("-" + peer.session());
+    }
+
+    private static Heartbeat worker(String name, String session, int number, Optional<DatabaseLineage> life) {
+        Node node = new Node(Role.WORKER, name, session, OptionalInt.of(number), 2, "http://w", "zone", "1");
+        return new Heartbeat(node, Optional.empty(), life, 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
+    }
+
+    private static Heartbeat worker(String name, String session, int number) {
+        return worker(name, session, number, Optional.empty());
+    }
+
+    private static Heartbeat controller(String name, String session) {
+        Node node = new Node(Role.CONTROLLER, name, session, OptionalInt.empty(), 0, "http://c", "zone", "1");
+        return new Heartbeat(node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
+    }
+
+    private static Optional<DatabaseLineage> life(long incarnation) {
+        return Optional.of(new DatabaseLineage(new UUID(1, 1), incarnation, 7, 1, 0));
+    }
+
+    @Test
+    void whoeverWasHeardLatelyIsReachable() {
+        assertTrue(nodeList.isWorkerSilent(3), "never heard");
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        now += 2_000;
+        assertFalse(nodeList.isWorkerSilent(3));
+        assertEquals(
+                "trivet.w3." + A1 + ".lane1",
+                nodeList.liveWorker(3).orElseThrow().addressForPartition(7));
+        now += 1;
+        assertTrue(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.snapshot().worker(3).isPresent(), "silent, but not forgotten");
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        assertFalse(nodeList.isWorkerSilent(3));
+        assertEquals(List.of("+" + A1), told);
+    }
+
+    @Test
+    void whoHasEndedIsSilentAtOnceUnlessItIsHeardAgain() {
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        nodeList.markExited(B1);
+        assertFalse(nodeList.isWorkerSilent(3));
+        nodeList.markExited(A1);
+        nodeList.markExited(A1);
+        assertTrue(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.snapshot().worker(3).isPresent(), "as if it had been silent");
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        assertFalse(nodeList.isWorkerSilent(3));
+        assertEquals(List.of("+" + A1, "-" + A1), told);
+    }
+
+    @Test
+    void aNewSessionReplacesTheOldOne() {
+        nodeList.onHeartbeat(worker("w3", A2, 3));
+        nodeList.onHeartbeat(worker("w3", A10, 3));
+        assertEquals(List.of("+" + A2, "+" + A10, "-" + A2), told);
+        assertEquals(A10, nodeList.liveWorker(3).orElseThrow().session());
+        assertEquals(1, nodeList.snapshot().nodes().size());
+    }
+
+    @Test
+    void whatALateHeartbeatSaysOfAnOldSessionIsPassedOver() {
+        nodeList.onHeartbeat(worker("w3", A2, 3));
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        assertEquals(List.of("+" + A2), told);
+        assertEquals(A2, nodeList.liveWorker(3).orElseThrow().session());
+    }
+
+    @Test
+    void aProcessThatWasStartedAnewReplacesTheSilentOneOfItsName() {
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        now += 2_001;
+        nodeList.onHeartbeat(worker("w3", B1, 3));
+        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), told);
+        assertEquals(1, nodeList.snapshot().nodes().size());
+    }
+
+    @Test
+    void theLaterStartOfADatabaseReplacesTheEarlierOneAtOnce() {
+        nodeList.onHeartbeat(worker("w3", B1, 3, life(4)));
+        nodeList.onHeartbeat(worker("w3", A1, 3, life(5)));
+        assertEquals(List.of("+" + B1, "-" + B1, "+" + A1), told);
+        nodeList.onHeartbeat(worker("w3", B1, 3, life(4)));
+        assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session(), "the earlier one is still not it");
+    }
+
+    @Test
+    void aNameThatTwoBearIsNobodysOwn() {
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        nodeList.onHeartbeat(worker("w3", B1, 4));
+        assertEquals(List.of("+" + A1, "+" + B1), told);
+        assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session());
+        assertEquals(B1, nodeList.liveWorker(4).orElseThrow().session());
+    }
+
+    @Test
+    void theSilentAreForgottenAfterALongTime() {
+        nodeList.onHeartbeat(controller("c1", A1));
+        now += 600_001;
+        nodeList.onHeartbeat(worker("w4", B1, 4));
+        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), told);
+    }
+
+    /** That it left, for instance, is asked for when all others do. */
+    @Test
+    void aWorkerOfTheMapIsNot() {
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        now += 600_001;
+        nodeList.onHeartbeat(worker("w4", B1, 4));
+        assertTrue(nodeList.snapshot().worker(3).isPresent());
+    }
+
+    @Test
+    void theyAreForgottenAlsoWhileNobodyNewComes() {
+        nodeList.onHeartbeat(controller("c1", A1));
+        nodeList.onHeartbeat(worker("w4", B1, 4));
+        now += 600_001;
+        nodeList.onHeartbeat(worker("w4", B1, 4));
+        assertEquals(List.of("+" + A1, "+" + B1, "-" + A1), told);
+        assertEquals(1, nodeList.snapshot().nodes().size());
+    }
+
+    /** With three of them the one in the middle is the root of a tree. */
+    @Test
+    void whoIsDroppedIsToldToBeGoneAndNobodyElse() {
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        nodeList.onHeartbeat(worker("w4", B1, 4));
+        nodeList.onHeartbeat(worker("w5", C1, 5));
+        now += 2_001;
+        told.clear();
+        nodeList.onHeartbeat(worker("w4", D1, 4));
+        assertEquals(List.of("-" + B1, "+" + D1), told);
+    }
+
+    @Test
+    void aSnapshotStaysAsItIs() {
+        nodeList.onHeartbeat(worker("w3", A1, 3));
+        NodeList.Snapshot before = nodeList.snapshot();
+        nodeList.onHeartbeat(worker("w4", B1, 4));
+        assertEquals(1, before.nodes().size());
+        assertEquals(2, nodeList.snapshot().nodes().size());
+        assertEquals(A1, nodeList.snapshot().byName("w3").orElseThrow().session());
+        assertEquals(Optional.empty(), nodeList.snapshot().byName("w5"));
+    }
+
+    @Test
+    void whatIsNoHeartbeatIsDropped() {
+        nodeList.receive(Buffer.buffer("garbage"));
+        nodeList.receive(HeartbeatCodec.encode(worker("w3", A1, 3)));
+        assertEquals(1, nodeList.snapshot().nodes().size());
+    }
+
+    @Test
+    void aSessionOfAStrangeFormIsAProcessOfItsOwn() {
+        nodeList.onHeartbeat(worker("w3", "strange", 3));
+        nodeList.onHeartbeat(worker("w4", "stranger", 4));
+        assertEquals(2, nodeList.snapshot().nodes().size());
+    }
+}

@@ -1,0 +1,266 @@
+package io.trivet.transport.cluster;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.read.ListAppender;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.multimap.MultiMap;
+import io.trivet.settings.HostPort;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
+
+/** Two processes' links in one: what they carry, and what becomes of it when a session is replaced. */
+@Timeout(60)
+final class ClusterConnectionTest {
+    private static final Buffer HELLO = Buffer.buffer("hello");
+
+    private final List<ClusterConnection> links = new ArrayList<>();
+    private final List<HostPort> members = new ArrayList<>();
+    private Vertx local;
+
+    /** What happened to one of the links. */
+    private static final class Story implements ClusterConnection.Listener {
+        private final BlockingQueue<String> joined = new LinkedBlockingQueue<>();
+        private final BlockingQueue<String> lost = new LinkedBlockingQueue<>();
+        private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
+
+        @Override
+        public void onSessionStarted(String session) {
+            joined.add(session);
+        }
+
+        @Override
+        public void onSessionEnded(String session) {
+            lost.add(session);
+        }
+
+        @Override
+        public void onNodeExited(String session) {
+            ended.add(session);
+        }
+
+        @Override
+        public void onRejoinFailed(String reason) {
+            joined.add("hopeless: " + reason);
+        }
+    }
+
+    @BeforeEach
+    void choosePorts() throws IOException {
+        local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        members.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
+        members.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
+    }
+
+    @AfterEach
+    void stopAll() throws Exception {
+        await(Future.join(
+                links.stream().map(connection -> connection.stop(local)).toList()));
+        await(local.close());
+    }
+
+    private static <T> T await(Future<T> future) throws Exception {
+        return future.toCompletionStage().toCompletableFuture().get(30, SECONDS);
+    }
+
+    private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+        T next = queue.poll(30, SECONDS);
+        assertTrue(next != null, "nothing came");
+        return next;
+    }
+
+    private ClusterConnection connection(int number, ClusterConnection.Listener listener) {
+        return connection(number, ClusterTimeouts.forEviction(Duration.ofSeconds(5)), listener);
+    }
+
+    private ClusterConnection connection(int number, ClusterTimeouts timeouts, ClusterConnection.Listener listener) {
+        ClusterSettings settings =
+                new ClusterSettings("test", "127.0.0.1", members.get(number).port(), members, 0, Duration.ofSeconds(5));
+        ClusterConnection connection = new ClusterConnection("n" + number, settings, timeouts, listener);
+        links.add(connection);
+        return connection;
+    }
+
+    private BlockingQueue<Buffer> listen(ClusterConnection connection, String endpoint) {
+        BlockingQueue<Buffer> arrived = new LinkedBlockingQueue<>();
+        connection.listen(endpoint, local.getOrCreateContext(), arrived::add);
+        return arrived;
+    }
+
+    private BlockingQueue<Buffer> subscribe(ClusterConnection connection, String topic) {
+        BlockingQueue<Buffer> arrived = new LinkedBlockingQueue<>();
+        connection.subscribe(topic, local.getOrCreateContext(), arrived::add);
+        return arrived;
+    }
+
+    @Test
+    void whatIsSentToASessionThatWasAnnouncedArrives() throws Exception {
+        ClusterConnection sender = connection(0, new Story());
+        await(sender.start(local));
+        Story story = new Story();
+        ClusterConnection receiver = connection(1, story);
+        BlockingQueue<Buffer> endpoint = listen(receiver, "desk");
+        receiver.start(local);
+
+        String session = next(story.joined);
+        assertEquals("trivet.n1." + session + ".desk", receiver.address("desk").orElseThrow());
+        sender.warmUpRoute("trivet.n1." + session + ".desk");
+        assertTrue(sender.send("trivet.n1." + session + ".desk", HELLO));
+        assertEquals(HELLO, next(endpoint), "the knock itself is not handed over");
+    }
+
+    @Test
+    void whatIsPublishedReachesEverySubscriberOfEveryProcess() throws Exception {
+        ClusterConnection one = connection(0, new Story());
+        ClusterConnection two = connection(1, new Story());
+        List<BlockingQueue<Buffer>> subscribers =
+                List.of(subscribe(one, "news"), subscribe(two, "news"), subscribe(two, "news"));
+        await(one.start(local));
+        await(two.start(local));
+        one.publish("news", HELLO);
+        for (BlockingQueue<Buffer> subscriber : subscribers) {
+            assertEquals(HELLO, next(subscriber));
+        }
+    }
+
+    /** As when Hazelcast has lost the news that somebody listens: who publishes asks nobody again. */
+    @Test
+    void whoIsNotKnownToListenSaysSoAgain() throws Exception {
+        ClusterConnection one = connection(0, new Story());
+        ClusterConnection two =
+                connection(1, new ClusterTimeouts(3_500, 600_000, 200, 600_000, 5_000, 30_000, 60_000), new Story());
+        BlockingQueue<Buffer> news = subscribe(two, "news");
+        await(one.start(local));
+        await(two.start(local));
+        one.publish("news", HELLO);
+        assertEquals(HELLO, next(news));
+
+        MultiMap<String, Object> listeners =
+                Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
+        // Again and again: who publishes remembers for a while, and the other may just be saying that it listens.
+        do {
+            listeners.remove("news");
+            one.publish("news", HELLO);
+        } while (news.poll(500, MILLISECONDS) != null);
+
+        do {
+            one.publish("news", HELLO);
+        } while (news.poll(50, MILLISECONDS) == null);
+    }
+
+    @Test
+    void aSessionThatIsOverIsReplacedWithTheSameInboxes() throws Exception {
+        ClusterConnection sender = connection(0, new Story());
+        await(sender.start(local));
+        Story story = new Story();
+        ClusterConnection receiver = connection(1, story);
+        BlockingQueue<Buffer> endpoint = listen(receiver, "desk");
+        await(receiver.start(local));
+        String first = next(story.joined);
+
+        receiver.endSession("a test wants it");
+        assertEquals(first, next(story.lost));
+        String second = next(story.joined);
+        assertNotEquals(first, second);
+        assertEquals(second, receiver.session().orElseThrow());
+        sender.send("trivet.n1." + first + ".desk", Buffer.buffer("too late"));
+        sender.send("trivet.n1." + second + ".desk", HELLO);
+        assertEquals(HELLO, next(endpoint), "what was sent to the session before does not arrive");
+        assertEquals(2, receiver.counters().sessions());
+    }
+
+    @Test
+    void withoutASessionNothingLeavesTheProcess() throws Exception {
+        ClusterConnection connection = connection(0, new Story());
+        assertFalse(connection.send("anywhere", HELLO));
+        await(connection.start(local));
+        assertTrue(connection.send("anywhere", HELLO));
+        await(connection.stop(local));
+        assertFalse(connection.send("anywhere", HELLO));
+        assertTrue(connection.session().isEmpty());
+        assertTrue(connection.address("desk").isEmpty());
+    }
+
+    @Test
+    void othersAreToldAtOnceOfASessionThatHasEnded() throws Exception {
+        Story story = new Story();
+        ClusterConnection watching = connection(0, story);
+        await(watching.start(local));
+        ClusterConnection other = connection(1, new Story());
+        await(other.start(local));
+        String session = other.session().orElseThrow();
+        await(other.stop(local));
+        assertEquals(session, next(story.ended));
+    }
+
+    @Test
+    void aPortThatIsTakenFailsTheStart() throws Exception {
+        try (ServerSocket taken = new ServerSocket(members.get(0).port(), 1, InetAddress.getByName("127.0.0.1"))) {
+            ClusterConnection connection = connection(0, new Story());
+            ExecutionException failed = assertThrows(ExecutionException.class, () -> await(connection.start(local)));
+            assertTrue(failed.getCause().getMessage().contains("" + taken.getLocalPort()), failed::getMessage);
+        }
+    }
+
+    @Test
+    void inboxesAreToBeKnownBeforeTheStart() throws Exception {
+        ClusterConnection connection = connection(0, new Story());
+        await(connection.start(local));
+        assertThrows(IllegalStateException.class, () -> listen(connection, "late"));
+        assertThrows(IllegalStateException.class, () -> subscribe(connection, "late"));
+        assertThrows(IllegalStateException.class, () -> connection.start(local));
+    }
+
+    /** The receiver closes the connection in the middle of a write, as a killed node does. */
+    @Test
+    void failedWritesAreNotLoggedAsPromiseAlreadyCompleted() throws Exception {
+        ClusterConnection sender = connection(0, new Story());
+        ClusterConnection receiver = connection(1, new Story());
+        BlockingQueue<Buffer> endpoint = listen(receiver, "desk");
+        await(sender.start(local));
+        await(receiver.start(local));
+        String address = receiver.address("desk").orElseThrow();
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        log.start();
+        root.addAppender(log);
+        try {
+            sender.send(address, Buffer.buffer(new byte[4 * BusFrameDecoder.MAX_FRAME_BYTES]));
+            do {
+                sender.send(address, HELLO);
+            } while (endpoint.poll(50, MILLISECONDS) == null);
+        } finally {
+            root.detachAppender(log);
+        }
+
+        for (ILoggingEvent event : List.copyOf(log.list)) {
+            String entry = event + ThrowableProxyUtil.asString(event.getThrowableProxy());
+            assertFalse(entry.contains("already complete"), entry);
+        }
+    }
+}

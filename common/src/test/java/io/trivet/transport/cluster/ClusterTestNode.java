@@ -1,0 +1,180 @@
+package io.trivet.transport.cluster;
+
+import io.trivet.membership.NodeInfo;
+import io.trivet.membership.NodeList;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Heartbeat.PartitionReport;
+import io.trivet.transport.message.Heartbeat.Role;
+import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.HeartbeatCodec;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A process as the product has them, with nothing to do: it publishes heartbeats, keeps a roster, and asks everybody
+ * who is not silent a question ten times a second. It tells what happens, one line each.
+ */
+final class ClusterTestNode implements ClusterConnection.Listener, NodeList.Listener {
+    private static final long HEARTBEAT_MILLIS = 500;
+    private static final int HEARTBEATS_PER_EVENT = 5;
+    private static final long REQUEST_INTERVAL_MILLIS = 100;
+    private static final long SILENT_AFTER_MILLIS = 2_000;
+
+    private final String name;
+    private final Consumer<String> events;
+    private final ClusterConnection connection;
+    private final Context loop;
+    private final Vertx local;
+    private final NodeList nodeList = new NodeList(ClusterTestNode::now, SILENT_AFTER_MILLIS, this);
+    private final Map<String, Conversation> conversations = new TreeMap<>();
+    private final Set<String> reported = new TreeSet<>();
+    private Set<String> silent = Set.of();
+    private boolean asking = true;
+    private int members;
+    private int beats;
+
+    /** What was said between one session of ours and one of somebody else's. */
+    private static final class Conversation {
+        private int asked;
+        private int answered;
+    }
+
+    ClusterTestNode(String name, ClusterSettings settings, Vertx local, Consumer<String> events) {
+        this.name = name;
+        this.events = events;
+        this.local = local;
+        this.connection = new ClusterConnection(name, settings, this);
+        this.loop = local.getOrCreateContext();
+        connection.listen(EventBusAddresses.MAIN_ENDPOINT, loop, this::arrived);
+        connection.subscribe(EventBusAddresses.HEARTBEATS, loop, nodeList::receive);
+    }
+
+    Future<Void> start() {
+        loop.runOnContext(turn -> {
+            local.setPeriodic(HEARTBEAT_MILLIS, timer -> beat());
+            local.setPeriodic(REQUEST_INTERVAL_MILLIS, timer -> ask());
+        });
+        return connection.start(local);
+    }
+
+    void ask(boolean enabled) {
+        loop.runOnContext(turn -> asking = enabled);
+    }
+
+    private static long now() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    // ---------------------------------------------------------------- heartbeats
+
+    private void beat() {
+        beats++;
+        if (beats % HEARTBEATS_PER_EVENT == 0) {
+            events.accept("beats " + beats);
+        }
+        if (members != connection.memberCount()) {
+            members = connection.memberCount();
+            events.accept("members " + members);
+        }
+        connection
+                .session()
+                .ifPresent(session ->
+                        connection.publish(EventBusAddresses.HEARTBEATS, HeartbeatCodec.encode(heartbeat(session))));
+        Set<String> silentNow = new TreeSet<>();
+        nodeList.snapshot().nodes().stream()
+                .filter(nodeList::isSilent)
+                .forEach(other -> silentNow.add(other.name() + " " + other.session()));
+        silentNow.stream().filter(other -> !silent.contains(other)).forEach(other -> events.accept("silent " + other));
+        silent = silentNow;
+    }
+
+    private Heartbeat heartbeat(String session) {
+        Heartbeat.Node node =
+                new Heartbeat.Node(Role.CONTROLLER, name, session, OptionalInt.empty(), 0, "http://x", "zone", "0");
+        return new Heartbeat(
+                node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, now());
+    }
+
+    // ---------------------------------------------------------------- questions
+
+    private void ask() {
+        for (NodeInfo other : asking ? nodeList.snapshot().nodes() : List.<NodeInfo>of()) {
+            Optional<String> from = connection.address(EventBusAddresses.MAIN_ENDPOINT);
+            if (from.isPresent() && !nodeList.isSilent(other) && !other.name().equals(name)) {
+                String between = other.name() + " " + connection.session().orElse("none") + " " + other.session();
+                Conversation conversation = conversations.computeIfAbsent(between, first -> new Conversation());
+                if (connection.send(
+                        other.address(EventBusAddresses.MAIN_ENDPOINT),
+                        Buffer.buffer("?;" + from.get() + ";" + between))) {
+                    conversation.asked++;
+                }
+            }
+        }
+    }
+
+    private void arrived(Buffer body) {
+        String[] fields = body.toString().split(";");
+        if (fields[0].equals("?")) {
+            connection.send(fields[1], Buffer.buffer("!;" + connection.session().orElse("none") + ";" + fields[2]));
+        } else {
+            conversations.get(fields[2]).answered++;
+            reportOnce("answered " + fields[2]);
+        }
+    }
+
+    /** How many questions have no answer, between each two sessions. */
+    void report() {
+        loop.runOnContext(turn -> conversations.forEach((between, conversation) ->
+                events.accept("open " + between + " " + (conversation.asked - conversation.answered))));
+    }
+
+    // ---------------------------------------------------------------- events
+
+    @Override
+    public void onSessionStarted(String session) {
+        events.accept("joined " + session);
+    }
+
+    @Override
+    public void onSessionEnded(String session) {
+        events.accept("lost " + session);
+    }
+
+    @Override
+    public void onNodeExited(String session) {
+        events.accept("ended " + session);
+    }
+
+    @Override
+    public void onRejoinFailed(String reason) {
+        events.accept("hopeless " + reason);
+    }
+
+    @Override
+    public void onNodeJoined(NodeInfo other) {
+        connection.warmUpRoute(other.address(EventBusAddresses.MAIN_ENDPOINT));
+    }
+
+    @Override
+    public void onNodeLeft(NodeInfo other) {
+        events.accept("gone " + other.name() + " " + other.session());
+    }
+
+    private void reportOnce(String line) {
+        if (reported.add(line)) {
+            events.accept(line);
+        }
+    }
+}

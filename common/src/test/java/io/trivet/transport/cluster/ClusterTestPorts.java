@@ -1,0 +1,16 @@
+package io.trivet.transport.cluster;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+
+/** A port that nobody uses at the moment. */
+final class ClusterTestPorts {
+    private ClusterTestPorts() {}
+
+    static int choose() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}

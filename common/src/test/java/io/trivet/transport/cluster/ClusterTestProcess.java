@@ -1,0 +1,142 @@
+package io.trivet.transport.cluster;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** A {@link ClusterTestMain} as its parent sees it: what it told, and what can be done to it. */
+final class ClusterTestProcess implements AutoCloseable {
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final String name;
+    private final Process process;
+    private final OutputStream input;
+    private final List<String> events = new ArrayList<>();
+    private final List<String> output = new ArrayList<>();
+
+    private ClusterTestProcess(String name, Process process) {
+        this.name = name;
+        this.process = process;
+        this.input = process.getOutputStream();
+    }
+
+    /** Listens on this machine's own address; the others are at these ports. */
+    static ClusterTestProcess start(String name, int port, String ports) throws IOException {
+        String members =
+                Arrays.stream(ports.split(",")).map(each -> "127.0.0.1:" + each).collect(joining(","));
+        return start(name, "127.0.0.1:" + port, members, List.of());
+    }
+
+    static ClusterTestProcess start(String name, String self, String members, List<String> options) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        List<String> command = new ArrayList<>(List.of(java, "-Xmx64m", "-XX:+UseSerialGC"));
+        command.addAll(options);
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, ClusterTestMain.class.getName()));
+        command.addAll(List.of(name, self, members));
+        ClusterTestProcess child = new ClusterTestProcess(
+                name, new ProcessBuilder(command).redirectErrorStream(true).start());
+        new Thread(child::read, "output of " + name).start();
+        return child;
+    }
+
+    private void read() {
+        try (BufferedReader lines =
+                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                onLine(line);
+            }
+        } catch (IOException e) {
+            onLine("the output ended: " + e.getMessage());
+        }
+    }
+
+    private synchronized void onLine(String line) {
+        output.add(line);
+        if (line.startsWith(ClusterTestMain.EVENT_PREFIX)) {
+            events.add(line.substring(ClusterTestMain.EVENT_PREFIX.length()));
+        }
+        notifyAll();
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** How much it has told until now. */
+    synchronized int mark() {
+        return events.size();
+    }
+
+    synchronized boolean hasReported(String prefix, int since) {
+        return events.stream().skip(since).anyMatch(line -> line.startsWith(prefix));
+    }
+
+    /** What follows these words in the first line that begins with them. */
+    String await(String prefix, int since) throws InterruptedException {
+        return awaitLine(line -> line.startsWith(prefix), prefix, since)
+                .substring(prefix.length())
+                .trim();
+    }
+
+    private synchronized String awaitLine(Predicate<String> wanted, String what, int since)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        int next = since;
+        while (true) {
+            for (; next < events.size(); next++) {
+                if (wanted.test(events.get(next))) {
+                    return events.get(next);
+                }
+            }
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (left <= 0) {
+                throw new AssertionError("Never told: " + what + "\n" + output());
+            }
+            wait(left);
+        }
+    }
+
+    /** For whoever wonders why it did not tell something. */
+    synchronized String output() {
+        return "Of " + name + ":\n" + String.join("\n", output);
+    }
+
+    void send(String command) throws IOException {
+        input.write((command + "\n").getBytes(StandardCharsets.UTF_8));
+        input.flush();
+    }
+
+    void freeze() throws IOException, InterruptedException {
+        signal("-STOP");
+    }
+
+    void thaw() throws IOException, InterruptedException {
+        signal("-CONT");
+    }
+
+    private void signal(String which) throws IOException, InterruptedException {
+        int result =
+                new ProcessBuilder("kill", which, "" + process.pid()).start().waitFor();
+        if (result != 0) {
+            throw new AssertionError("kill " + which + " " + name + ": " + result);
+        }
+    }
+
+    /** With SIGKILL, which a frozen process obeys as well. */
+    @Override
+    public void close() {
+        process.destroyForcibly();
+        process.onExit().orTimeout(10, TimeUnit.SECONDS).join();
+    }
+}

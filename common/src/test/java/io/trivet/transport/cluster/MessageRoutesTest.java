@@ -1,0 +1,63 @@
+package io.trivet.transport.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.memory.MemoryBudget;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(VertxExtension.class)
+final class MessageRoutesTest {
+    private static final Buffer LARGE = Buffer.buffer(new byte[1 << 20]);
+
+    @Test
+    void handsOverInOrderOnTheContextItIsFor(Vertx vertx, VertxTestContext test) {
+        StringBuilder arrived = new StringBuilder();
+        MessageRoutes.Inbox inbox = new MessageRoutes.Inbox(
+                vertx.getOrCreateContext(),
+                body -> {
+                    arrived.append(body);
+                    if (body.toString().equals("3")) {
+                        test.verify(() -> assertEquals("123", arrived.toString()));
+                        test.verify(() -> assertTrue(Vertx.currentContext().isEventLoopContext()));
+                        test.completeNow();
+                    }
+                },
+                new MemoryBudget(3));
+        for (int i = 1; i <= 3; i++) {
+            assertTrue(inbox.offer(Buffer.buffer("" + i)));
+        }
+    }
+
+    @Test
+    void takesNoMoreThanAnEventLoopThatStandsStillMayOwe(Vertx vertx, VertxTestContext test) {
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
+        CountDownLatch handled = new CountDownLatch(1);
+        MessageRoutes.Inbox inbox = new MessageRoutes.Inbox(
+                vertx.getOrCreateContext(),
+                body -> {
+                    begun.countDown();
+                    test.verify(release::await);
+                    handled.countDown();
+                },
+                new MemoryBudget(4L << 20));
+        assertTrue(inbox.offer(LARGE));
+        test.verify(begun::await);
+        // The first has left the queue: the event loop stands still in it.
+        int taken = 0;
+        while (inbox.offer(LARGE)) {
+            taken++;
+        }
+        assertEquals(4, taken);
+        release.countDown();
+        test.verify(handled::await);
+        test.completeNow();
+    }
+}

@@ -1,0 +1,68 @@
+package io.trivet.transport.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import io.trivet.settings.HostPort;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Three members of Hazelcast, the first of which watches the others. */
+@Timeout(60)
+final class ProcessExitDetectorTest {
+    private final List<HostPort> endpoints = new ArrayList<>();
+    private final List<HazelcastInstance> members = new ArrayList<>();
+    private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
+    private Vertx vertx;
+
+    @BeforeEach
+    void startThree() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            endpoints.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
+        }
+        for (int i = 0; i < 3; i++) {
+            members.add(start(i));
+        }
+        vertx = Vertx.vertx();
+        ProcessExitDetector.watch(members.get(0), vertx, ended::add);
+    }
+
+    private HazelcastInstance start(int number) throws Exception {
+        ClusterSettings settings = new ClusterSettings(
+                "test", "127.0.0.1", endpoints.get(number).port(), endpoints, 0, Duration.ofSeconds(5));
+        return Hazelcast.newHazelcastInstance(HazelcastConfigFactory.create(
+                settings, AdvertisedAddress.resolve("127.0.0.1"), "session-" + number, JoinAttempt.FIRST, event -> {}));
+    }
+
+    @AfterEach
+    void stopAll() {
+        members.forEach(member -> member.getLifecycleService().terminate());
+        vertx.close();
+    }
+
+    /** The connection is lost before the end: it would have been told first. */
+    @Test
+    void anEndIsToldAndAConnectionThatIsLostIsNone() throws Exception {
+        ProcessExitDetector.server(members.get(0)).getConnections().stream()
+                .filter(connection -> id(1).equals(connection.getRemoteUuid()))
+                .toList()
+                .forEach(connection -> connection.close("a test wants it", null));
+        members.get(2).getLifecycleService().terminate();
+        assertEquals("session-2", ended.poll(30, TimeUnit.SECONDS));
+    }
+
+    private UUID id(int number) {
+        return members.get(number).getCluster().getLocalMember().getUuid();
+    }
+}

@@ -1,0 +1,76 @@
+package io.trivet.transport.message;
+
+import io.trivet.core.codec.RowSamples;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The protocol's messages, drawn at random. */
+public class ProtocolSamples extends RowSamples {
+    public ProtocolSamples(long seed) {
+        super(seed);
+    }
+
+    public List<Supplier<? extends ReplicaRequest>> replicaRequests() {
+        return List.of(
+                () -> new ReplicaRequest.Prepare(partition(), ballot(), random.nextLong(), config()),
+                () -> new ReplicaRequest.Accept(partition(), ballot(), listOf(4, this::entry)),
+                () -> new ReplicaRequest.Read(partition(), ballot(), listOf(4, this::bytes)),
+                () -> new ReplicaRequest.Confirm(Stream.concat(Stream.of(held()), listOf(3, this::held).stream())
+                        .toList()),
+                () -> new ReplicaRequest.Purge(partition(), ballot(), bytes(), stamp()),
+                () -> new ReplicaRequest.Digest(partition(), ballot()),
+                () -> new ReplicaRequest.ListKeys(partition(), ballot(), random.nextInt(257) - 1, bytes(), natural()),
+                () -> new ReplicaRequest.ProbeLeader(partition(), random.nextBoolean()));
+    }
+
+    public List<Supplier<? extends ReplicaResponse>> replicaResponses() {
+        return List.of(
+                () -> new ReplicaResponse.Promised(ballot()),
+                () -> new ReplicaResponse.Refused(ballot()),
+                () -> new ReplicaResponse.WrongEpoch(optional(this::config)),
+                () -> new ReplicaResponse.Accepted(listOf(4, random::nextBoolean)),
+                () -> new ReplicaResponse.Rows(listOf(4, () -> optional(this::row))),
+                () -> new ReplicaResponse.Confirmed(listOf(3, this::held)),
+                ReplicaResponse.Purged::new,
+                () -> new ReplicaResponse.Digests(listOf(20, random::nextLong)),
+                () -> new ReplicaResponse.KeyPage(listOf(4, this::stamped), random.nextBoolean()),
+                () -> new ReplicaResponse.Leading(ballot()),
+                ReplicaResponse.NotLeading::new);
+    }
+
+    private ReplicaRequest.PartitionBallot held() {
+        return new ReplicaRequest.PartitionBallot(partition(), ballot());
+    }
+
+    private RowSummary stamped() {
+        return new RowSummary(bytes(), stamp(), random.nextBoolean(), number(), number(), natural());
+    }
+
+    /** Without a deadline, which does not travel. */
+    public OperationRequest operationRequest() {
+        return new OperationRequest(partition(), operation(), random.nextBoolean(), random.nextBoolean(), 0, number());
+    }
+
+    public List<Supplier<? extends OperationOutcome>> outcomes() {
+        Reason[] reasons = Reason.values();
+        return List.of(
+                () -> new OperationOutcome.Done(reply()),
+                () -> new OperationOutcome.Found(optional(this::row)),
+                () -> new Rejected(reasons[random.nextInt(reasons.length)], random.nextInt(300) - 1, id()),
+                () -> new OperationOutcome.TooLarge(1 << 20),
+                OperationOutcome.Unknown::new);
+    }
+
+    public OperationResponse operationOutcome() {
+        return new OperationResponse(oneOf(outcomes()), number());
+    }
+}

@@ -1,0 +1,144 @@
+package io.trivet.transport.rpc;
+
+import io.trivet.core.data.Stamp;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.WatchPosition;
+import io.trivet.transport.message.ProtocolSamples;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.message.RpcResponse.CommandResult.Status;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Questions, responses and parcels, drawn at random. */
+public final class MessageBatchSamples extends ProtocolSamples {
+    public MessageBatchSamples(long seed) {
+        super(seed);
+    }
+
+    List<Supplier<? extends RpcRequest>> rpcRequests() {
+        return List.of(
+                () -> new RpcRequest.ToReplica(oneOf(replicaRequests())),
+                () -> new RpcRequest.Execute(operationRequest()),
+                RpcRequest.GetMap::new,
+                () -> new RpcRequest.GetLineage(uuid()),
+                () -> new RpcRequest.DeclareLost(uuid(), listOf(3, this::uuid)),
+                () -> new RpcRequest.TakeLeadership(partition()),
+                () -> new RpcRequest.TransferLeadership(partition(), natural()),
+                () -> new RpcRequest.ListKeys(
+                        listOf(5, this::partition), bytes(), bytes(), natural(), random.nextBoolean()),
+                () -> new RpcRequest.GetStoredRow(partition(), bytes()),
+                () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
+                () -> new RpcRequest.PollChanges(poll()),
+                RpcRequest.Ping::new,
+                () -> new RpcRequest.RunCommand(command()));
+    }
+
+    List<Supplier<? extends RpcResponse>> rpcResponses() {
+        return List.of(
+                () -> new RpcResponse.FromReplica(oneOf(replicaResponses())),
+                () -> new RpcResponse.Executed(operationOutcome()),
+                () -> new RpcResponse.NewestMap(optional(this::map)),
+                () -> new RpcResponse.Lineage(optional(this::lineage)),
+                RpcResponse.Ok::new,
+                () -> new RpcResponse.KeyPage(listOf(4, this::item), random.nextBoolean(), listOf(4, this::partition)),
+                () -> new RpcResponse.StoredRow(optional(this::row)),
+                () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
+                () -> new RpcResponse.PolledChanges(changes()),
+                () -> new RpcResponse.Failed(text()));
+    }
+
+    private ChangePoll poll() {
+        return new ChangePoll(
+                listOf(4, () -> new ChangePoll.PartitionPosition(partition(), position())),
+                random.nextBoolean(),
+                natural());
+    }
+
+    private ChangeBatch changes() {
+        return new ChangeBatch(listOf(3, this::part), listOf(4, this::partition));
+    }
+
+    private ChangeBatch.PartitionChanges part() {
+        return new ChangeBatch.PartitionChanges(
+                partition(), position(), position(), random.nextBoolean(), listOf(3, this::change));
+    }
+
+    private WatchPosition position() {
+        Stamp stamp = stamp();
+        return new WatchPosition(stamp.ballot(), stamp.step());
+    }
+
+    private Change change() {
+        Change.Kind kind = Change.Kind.values()[random.nextInt(3)];
+        Change.Metadata facts = new Change.Metadata(stamp(), number(), number(), number(), text(), natural());
+        return new Change(bytes(), stamp(), kind, facts, optional(this::bytes));
+    }
+
+    private AdminCommand command() {
+        return oneOf(List.of(
+                () -> new AdminCommand.Drain(worker()),
+                () -> new AdminCommand.Undrain(worker()),
+                () -> new AdminCommand.Remove(worker()),
+                AdminCommand.Rebalance::new,
+                () -> new AdminCommand.Recover(WorkerSet.of(worker(), worker()))));
+    }
+
+    private int worker() {
+        return natural() & WorkerSet.MAX_NUMBER;
+    }
+
+    private static List<Supplier<? extends Status>> statuses() {
+        return Stream.of(Status.values())
+                .<Supplier<? extends Status>>map(status -> () -> status)
+                .toList();
+    }
+
+    private RpcResponse.ListedKey item() {
+        return new RpcResponse.ListedKey(
+                bytes(), stamp(), number(), number(), number(), text(), natural(), optional(this::bytes));
+    }
+
+    public ClusterMap map() {
+        WorkerInfo worker =
+                new WorkerInfo(3, uuid(), text(), natural(), natural(), WorkerInfo.State.ACTIVE, text(), text());
+        PartitionConfig config = PartitionConfig.of(natural() >>> 12, WorkerSet.of(3));
+        return ClusterMap.initial(uuid(), 3, List.of(worker), List.of(new ClusterMap.Assignment(config, 3)), config);
+    }
+
+    MessageBatch.Message message() {
+        long correlationId = number();
+        if (random.nextBoolean()) {
+            return new MessageBatch.ResponseMessage(correlationId, oneOf(rpcResponses()));
+        }
+        RpcRequest request = oneOf(rpcRequests());
+        return new MessageBatch.RequestMessage(correlationId, request.expires() ? natural() : 0, request);
+    }
+
+    MessageBatch batch(int maxMessages) {
+        MessageBatch.Sender from =
+                new MessageBatch.Sender(text(), new MessageBatch.SenderState(optional(this::lineage), number()));
+        return new MessageBatch(from, number(), listOf(maxMessages, this::message));
+    }
+
+    /** One of every kind of everything. */
+    Stream<MessageBatch> oneOfEachType() {
+        Stream<MessageBatch.Message> call = Stream.concat(
+                        rpcRequests().stream().map(Supplier::get),
+                        replicaRequests().stream().map(request -> new RpcRequest.ToReplica(request.get())))
+                .map(request -> new MessageBatch.RequestMessage(1, 0, request));
+        Stream<MessageBatch.Message> reply = Stream.concat(
+                        rpcResponses().stream().map(Supplier::get),
+                        replicaResponses().stream().map(answer -> new RpcResponse.FromReplica(answer.get())))
+                .map(response -> new MessageBatch.ResponseMessage(1, response));
+        return Stream.concat(call, reply).map(item -> new MessageBatch(batch(0).from(), 1, List.of(item)));
+    }
+}

@@ -1,0 +1,189 @@
+package io.trivet.transport.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.memory.MemoryBudget;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
+import io.trivet.simulation.world.VirtualTime;
+import io.trivet.transport.message.EventBusAddresses;
+import io.vertx.core.buffer.Buffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Four nodes in virtual time. Each message takes a millisecond unless its direction is cut. */
+class RelayTransportTest {
+    private final VirtualTime time = new VirtualTime();
+    private final Map<String, TestNode> nodes = new TreeMap<>();
+    private final Set<List<TestNode>> cuts = new HashSet<>();
+    private final TestNode w1 = new TestNode("w1");
+    private final TestNode w2 = new TestNode("w2");
+    private final TestNode w3 = new TestNode("w3");
+    private final TestNode w4 = new TestNode("w4");
+
+    private final class TestNode implements ClusterTransport, RelayTransport.Nodes {
+        private final String prefix;
+        private final MemoryBudget memory = new MemoryBudget(1 << 20);
+        private final RelayTransport relays =
+                new RelayTransport(this, this, new SimScheduler(time, 0, SimWallClock.exact()), memory);
+        private final Map<String, Long> heardAt = new TreeMap<>();
+        private int received;
+
+        TestNode(String name) {
+            prefix = EventBusAddresses.sessionPrefix(name, "s1");
+            nodes.put(prefix, this);
+            time.schedule(1, this::beat);
+            time.schedule(100, relays::start);
+        }
+
+        private void beat() {
+            time.schedule(500, this::beat);
+            nodes.keySet().forEach(node -> send(node + EventBusAddresses.HEARTBEAT_ENDPOINT, Buffer.buffer(prefix)));
+            heartbeatAges()
+                    .keySet()
+                    .forEach(node -> relays.send(node + EventBusAddresses.HEARTBEAT_ENDPOINT, Buffer.buffer(prefix)));
+        }
+
+        @Override
+        public boolean send(String address, Buffer body) {
+            TestNode to = nodes.get(EventBusAddresses.sessionPrefixOf(address));
+            if (to != this && !cuts.contains(List.of(this, to))) {
+                time.schedule(1, () -> to.receive(address, body));
+            }
+            return true;
+        }
+
+        private void receive(String address, Buffer body) {
+            if (address.endsWith(EventBusAddresses.RELAY_ENDPOINT)) {
+                relays.receive(body);
+            } else if (address.endsWith(EventBusAddresses.HEARTBEAT_ENDPOINT)) {
+                onHeartbeat(body);
+            } else {
+                received++;
+            }
+        }
+
+        @Override
+        public void publish(String topic, Buffer body) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<String> self() {
+            return Optional.of(prefix);
+        }
+
+        @Override
+        public Optional<Buffer> ownHeartbeat() {
+            return self().map(Buffer::buffer);
+        }
+
+        @Override
+        public Map<String, Long> heartbeatAges() {
+            Map<String, Long> silences = new TreeMap<>(heardAt);
+            silences.replaceAll((node, at) -> time.now() - at);
+            silences.values().removeIf(silence -> silence > 2_000);
+            return silences;
+        }
+
+        @Override
+        public void onHeartbeat(Buffer heartbeat) {
+            heardAt.put(heartbeat.toString(), time.now());
+        }
+    }
+
+    private void pass(long millis) {
+        time.runUntil(time.now() + millis);
+    }
+
+    private void cut(TestNode one, TestNode other) {
+        cuts.add(List.of(one, other));
+        cuts.add(List.of(other, one));
+    }
+
+    private void assertEachMessageArrivesOnce() {
+        w1.received = 0;
+        w2.received = 0;
+        w1.relays.send(w2.prefix + EventBusAddresses.MAIN_ENDPOINT, Buffer.buffer("question"));
+        w2.relays.send(w1.prefix + EventBusAddresses.MAIN_ENDPOINT, Buffer.buffer("answer"));
+        pass(10);
+        assertEquals(List.of(1, 1), List.of(w1.received, w2.received));
+        assertEquals(0, w3.memory.used() + w4.memory.used());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"out", "back", "out and back"})
+    void relaysRightAfterTheFirstFailure(String broken) {
+        pass(2_000);
+        if (broken.contains("out")) {
+            cuts.add(List.of(w1, w2));
+        }
+        if (broken.contains("back")) {
+            cuts.add(List.of(w2, w1));
+        }
+        w1.relays.suspect(w2.prefix + EventBusAddresses.MAIN_ENDPOINT);
+        pass(15);
+        assertEachMessageArrivesOnce();
+    }
+
+    @Test
+    void anIdleNodeNeverTakesTheOtherForDown() {
+        pass(2_000);
+        cut(w1, w2);
+        for (int i = 0; i < 200; i++) {
+            pass(50);
+            assertTrue(w1.heartbeatAges().containsKey(w2.prefix));
+        }
+        assertEachMessageArrivesOnce();
+    }
+
+    @Test
+    void nodesThatNeverHeardEachOtherFindEachOther() {
+        cut(w1, w2);
+        pass(3_000);
+        assertEachMessageArrivesOnce();
+    }
+
+    @Test
+    void takesAnotherRelayWhenTheFirstFails() {
+        cut(w1, w2);
+        cut(w1, w4);
+        pass(4_000);
+        cuts.clear();
+        cut(w1, w2);
+        cut(w1, w3);
+        pass(2_000);
+        assertEachMessageArrivesOnce();
+    }
+
+    @Test
+    void sendsDirectlyAgainAfterTheRepair() {
+        cut(w1, w2);
+        pass(3_000);
+        assertEquals(1, w1.relays.relayedNodes());
+        cuts.clear();
+        pass(1_000);
+        assertEquals(0, w1.relays.relayedNodes() + w2.relays.relayedNodes());
+        assertTrue(w1.relays.wasRecentlyRelayed(w2.prefix));
+        pass(130_000);
+        assertFalse(w1.relays.wasRecentlyRelayed(w2.prefix));
+    }
+
+    @Test
+    void aDeadNodeIsNotRelayed() {
+        pass(2_000);
+        nodes.values().forEach(node -> cut(node, w2));
+        pass(3_000);
+        assertEquals(0, w1.relays.relayedNodes());
+        assertFalse(w1.heartbeatAges().containsKey(w2.prefix));
+    }
+}

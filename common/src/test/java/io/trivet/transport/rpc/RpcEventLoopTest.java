@@ -1,0 +1,124 @@
+package io.trivet.transport.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import io.trivet.core.Scheduler;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** On real event loops, each desk is only ever touched by its own. */
+class RpcEventLoopTest {
+    private static final int LOOPS = 3;
+    private static final int QUESTIONS = 1_000;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final RpcEndpointRegistry registry =
+            new RpcEndpointRegistry(new Nowhere(), RpcLimits.DEFAULT, MemoryBudget.ofHeap());
+
+    @AfterEach
+    void close() throws Exception {
+        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void everyQuestionIsPutAndEveryAnswerHandedOverOnTheEventLoopOfItsDesk() throws Exception {
+        List<Loop> loops = IntStream.range(0, LOOPS).mapToObj(Loop::new).toList();
+        Future<?> talk = Future.all(loops.stream().map(vertx::deployVerticle).toList())
+                .compose(deployed -> Future.all(loops.stream().map(Loop::askAll).toList()));
+
+        talk.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    }
+
+    /** A desk, its event loop, and somebody there who insists on it. */
+    private final class Loop extends VerticleBase {
+        private final int number;
+        private RpcEndpoint endpoint;
+
+        Loop(int number) {
+            this.number = number;
+        }
+
+        @Override
+        public Future<?> start() {
+            endpoint = registry.open(
+                    EventBusAddresses.laneEndpoint(number),
+                    new LoopTiming(vertx, context),
+                    task -> context.runOnContext(turn -> task.run()),
+                    () -> MessageBatch.SenderState.NONE,
+                    this::answer);
+            return Future.succeededFuture();
+        }
+
+        private Future<RpcResponse> answer(MessageBatch.Sender from, RpcRequest request) {
+            assertSame(context, Vertx.currentContext());
+            return RpcFixtures.respondAtOnce(from, request);
+        }
+
+        Future<Void> askAll() {
+            Promise<Void> done = Promise.promise();
+            context.runOnContext(turn -> {
+                List<Future<Void>> answers = IntStream.range(0, QUESTIONS)
+                        .mapToObj(
+                                i -> ask(EventBusAddresses.local(EventBusAddresses.laneEndpoint(i % LOOPS)), "key" + i))
+                        .toList();
+                Future.all(answers).<Void>mapEmpty().onComplete(done);
+            });
+            return done.future();
+        }
+
+        private Future<Void> ask(String address, String key) {
+            return endpoint.send(address, RpcFixtures.stored(key), 20_000).map(found -> {
+                assertSame(context, Vertx.currentContext());
+                assertEquals(RpcFixtures.found(key), found);
+                return null;
+            });
+        }
+    }
+
+    private record LoopTiming(Vertx vertx, Context context) implements Scheduler {
+        @Override
+        public long nowMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        }
+
+        @Override
+        public long wallClockMillis() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
+        public Cancellable schedule(long millis, Runnable task) {
+            long timer = vertx.setTimer(Math.max(1, millis), fired -> task.run());
+            return () -> vertx.cancelTimer(timer);
+        }
+
+        @Override
+        public void runAtEndOfTurn(Runnable task) {
+            context.runOnContext(turn -> task.run());
+        }
+    }
+
+    private static final class Nowhere implements ClusterTransport {
+        @Override
+        public boolean send(String address, Buffer batch) {
+            return false;
+        }
+
+        @Override
+        public void publish(String topic, Buffer body) {}
+    }
+}

@@ -1,0 +1,81 @@
+package io.trivet.transport.rpc;
+
+import io.trivet.memory.MemoryBudget;
+import io.trivet.simulation.world.SimScheduler;
+import io.trivet.simulation.world.SimWallClock;
+import io.trivet.transport.message.EventBusAddresses;
+import io.vertx.core.buffer.Buffer;
+
+/** One process of a town: its session and its desks, each on an event loop of its own. */
+final class RpcTestNode implements ClusterTransport {
+    final RpcEndpointRegistry registry;
+    final MemoryBudget memory;
+
+    /** While this is set, the connections take nothing. */
+    boolean blocked;
+
+    private final RpcTestNetwork network;
+    private final String node;
+    private final int clock;
+    private boolean connected;
+    private String session = "";
+
+    RpcTestNode(RpcTestNetwork network, String node, RpcLimits limits, long budget, int clock) {
+        this.memory = new MemoryBudget(budget);
+        this.network = network;
+        this.node = node;
+        this.clock = clock;
+        this.registry = new RpcEndpointRegistry(this, limits, memory);
+        join("s1");
+    }
+
+    void join(String newSession) {
+        session = newSession;
+        connected = true;
+        registry.onSessionStarted(node, session);
+    }
+
+    void leave() {
+        connected = false;
+        registry.onSessionEnded();
+    }
+
+    /** The process has not noticed yet that there is no session. */
+    void disconnect() {
+        connected = false;
+    }
+
+    RpcTestEndpoint openEndpoint(String name, RpcHandler handler) {
+        SimScheduler time = new SimScheduler(network.time, clock, SimWallClock.exact());
+        RpcTestEndpoint opened = new RpcTestEndpoint(network, this, name, time, handler);
+        network.open(
+                address(name), bytes -> time.deliver(() -> opened.endpoint().receive(bytes)));
+        return opened;
+    }
+
+    String address(String endpoint) {
+        return EventBusAddresses.remote(node, session, endpoint);
+    }
+
+    String session() {
+        return session;
+    }
+
+    @Override
+    public boolean send(String address, Buffer batch) {
+        if (connected) {
+            network.send(address, batch);
+        }
+        return connected;
+    }
+
+    @Override
+    public boolean send(String address, Buffer batch, Runnable written) {
+        return blocked || ClusterTransport.super.send(address, batch, written);
+    }
+
+    @Override
+    public void publish(String topic, Buffer body) {
+        network.send(topic, body);
+    }
+}
