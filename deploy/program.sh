@@ -139,7 +139,7 @@ build() {
 rehearsal() {
   unset $(compgen -A export TRIVET_)
   exec "$java" -XX:ArchiveClassesAtExit="$archive" -Xlog:cds*=off -XX:+UseSerialGC -cp "$jar" \
-    io.vertx.launcher.application.VertxApplication io.trivet.deploy.RehearsalVerticle
+    io.vertx.launcher.application.VertxApplication io.trivet.deploy.local.WarmUpVerticle
 }
 
 # Half of a node's start is loading classes. Java keeps those of a rehearsal in an archive, which spares most of that.

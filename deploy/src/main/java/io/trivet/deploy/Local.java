@@ -1,8 +1,8 @@
 package io.trivet.deploy;
 
-import io.trivet.deploy.local.Commands;
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Terminal;
+import io.trivet.deploy.local.LocalCli;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.Terminal;
 import java.util.List;
 
 /** The program behind deploy/local. */
@@ -10,14 +10,14 @@ public final class Local {
     private Local() {}
 
     public static void main(String[] arguments) {
-        Interruption interruption = Interruption.ofThisProcess();
+        Cancellation interruption = Cancellation.onShutdown();
         String program = System.getProperty("trivet.command", "deploy/local");
         int exitCode;
         try {
-            exitCode = Commands.of(program, Terminal.standard(), interruption).run(List.of(arguments));
+            exitCode = LocalCli.of(program, Terminal.standard(), interruption).run(List.of(arguments));
         } finally {
             // Also when this program is at fault itself: nobody is to wait for it then.
-            interruption.clearedUp();
+            interruption.cleanupFinished();
         }
         System.exit(exitCode);
     }

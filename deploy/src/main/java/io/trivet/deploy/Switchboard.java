@@ -1,7 +1,6 @@
 package io.trivet.deploy;
 
-import io.trivet.deploy.switchboard.SwitchboardServer;
-import io.trivet.deploy.switchboard.SwitchboardSettings;
+import io.trivet.deploy.faults.FaultServer;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -10,6 +9,6 @@ public final class Switchboard {
     private Switchboard() {}
 
     public static void main(String[] arguments) throws IOException {
-        new SwitchboardServer(SwitchboardSettings.read(Path.of(arguments[0]))).start();
+        new FaultServer(FaultServer.Settings.read(Path.of(arguments[0]))).start();
     }
 }

@@ -3,6 +3,7 @@ package io.trivet.deploy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.deploy.local.SingleWorkerCluster;
 import io.trivet.postgres.PostgresServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class VertxRunTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Process> processes = new ArrayList<>();
-    private final SmallestCluster cluster = SmallestCluster.onFreePorts();
+    private final SingleWorkerCluster cluster = SingleWorkerCluster.onFreePorts();
     private PostgresServer postgres;
 
     @BeforeEach
@@ -85,7 +86,7 @@ class VertxRunTest {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m", "-Dvertx.hazelcast.config=classpath:alone.xml"));
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.trivet.deploy.VertxCommand"));
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.trivet.deploy.local.VertxCommand"));
         words.addAll(List.of("run", verticle, "-conf", file.toString()));
         words.addAll(List.of(options));
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);

@@ -1,7 +1,7 @@
 package io.trivet.benchmark;
 
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Terminal;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -10,7 +10,7 @@ public final class Bench {
     private Bench() {}
 
     public static void main(String[] arguments) {
-        Interruption interruption = Interruption.ofThisProcess();
+        Cancellation interruption = Cancellation.onShutdown();
         String program = System.getProperty("trivet.command", "deploy/bench");
         Path root = Path.of(System.getProperty("trivet.root", "."));
         int exitCode = 1;
@@ -19,7 +19,7 @@ public final class Bench {
             exitCode = new BenchCommand(program, root, screen, interruption).run(List.of(arguments));
         } finally {
             // Also when this program is at fault itself: nobody is to wait for it then.
-            interruption.clearedUp();
+            interruption.cleanupFinished();
         }
         System.exit(exitCode);
     }

@@ -17,8 +17,8 @@ import io.trivet.benchmark.stage.Setting;
 import io.trivet.benchmark.stage.Stands;
 import io.trivet.benchmark.stage.Trivet;
 import io.trivet.benchmark.watch.Sql;
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.PostgresException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ import java.util.Set;
  * @param program as it was typed
  * @param root the top of the source tree
  */
-record BenchCommand(String program, Path root, Screen screen, Interruption end) {
+record BenchCommand(String program, Path root, Screen screen, Cancellation end) {
     int run(List<String> arguments) {
         try {
             Options options = Options.parse(arguments);
@@ -42,7 +42,7 @@ record BenchCommand(String program, Path root, Screen screen, Interruption end) 
                 return 0;
             }
             return measure(options);
-        } catch (Refusal e) {
+        } catch (UserError e) {
             screen.terminal().err().println(e.getMessage());
             return e.exitCode();
         } catch (PostgresException e) {
@@ -54,7 +54,7 @@ record BenchCommand(String program, Path root, Screen screen, Interruption end) 
     private int measure(Options options) {
         Plan plan = options.plan();
         if (plan.groups().isEmpty() && !options.heals()) {
-            throw Refusal.misuse("That leaves nothing to measure.");
+            throw UserError.usage("That leaves nothing to measure.");
         }
         Findings findings = new Findings();
         try {
@@ -161,7 +161,7 @@ record BenchCommand(String program, Path root, Screen screen, Interruption end) 
             Files.writeString(file, text);
             screen.say("Written: " + file);
         } catch (IOException e) {
-            throw new Refusal(file + " cannot be written (" + e + ").");
+            throw new UserError(file + " cannot be written (" + e + ").");
         }
     }
 }

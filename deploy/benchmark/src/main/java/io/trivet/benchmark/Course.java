@@ -12,7 +12,7 @@ import io.trivet.benchmark.stage.Stands;
 import io.trivet.benchmark.watch.Kind;
 import io.trivet.benchmark.watch.Processes;
 import io.trivet.benchmark.watch.Sql;
-import io.trivet.deploy.local.Interruption;
+import io.trivet.deploy.tools.Cancellation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -39,10 +39,10 @@ final class Course {
     private final Stands stands;
     private final Sql sql;
     private final Screen screen;
-    private final Interruption end;
+    private final Cancellation end;
     private final Map<Cell, List<Measured>> found = new LinkedHashMap<>();
 
-    Course(Stands stands, Sql sql, Screen screen, Interruption end) {
+    Course(Stands stands, Sql sql, Screen screen, Cancellation end) {
         this.stands = stands;
         this.sql = sql;
         this.screen = screen;
@@ -60,13 +60,13 @@ final class Course {
     Map<Kind, Double> idle() {
         Map<Kind, Double> shares = new EnumMap<>(Kind.class);
         screen.progress("Looking what it takes to do nothing");
-        end.within(CALM);
+        end.await(CALM);
         List<Processes> all = stands.all().stream()
                 .map(stand -> new Processes(stand.processes()))
                 .toList();
         List<Map<Kind, Double>> before = all.stream().map(Processes::cpu).toList();
-        end.within(IDLE);
-        end.check();
+        end.await(IDLE);
+        end.throwIfCancelled();
         for (int i = 0; i < all.size(); i++) {
             Processes.difference(all.get(i).cpu(), before.get(i))
                     .forEach((kind, seconds) -> shares.merge(kind, seconds / IDLE.toSeconds(), Double::sum));
@@ -81,7 +81,7 @@ final class Course {
         for (Cell cell : group.hardest()) {
             screen.progress("Warming up: " + cell);
             stands.of(cell.subject()).load(cell, 0).run(cell.subject().isJava() ? time : WARM_UP);
-            end.check();
+            end.throwIfCancelled();
         }
     }
 
@@ -131,11 +131,11 @@ final class Course {
         stand.settle();
         Load load = stand.load(cell, round);
         load.run(WARM_UP);
-        end.check();
+        end.throwIfCancelled();
         long written = written(stand);
         Map<Kind, Double> before = cpu(new Processes(stand.processes()));
         Sample sample = load.run(time);
-        end.check();
+        end.throwIfCancelled();
         // Not the same as before: each connection to a PostgreSQL is a process of its own.
         Processes processes = new Processes(stand.processes());
         Map<Kind, Double> after = cpu(processes);

@@ -3,8 +3,8 @@ package io.trivet.benchmark;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Extent;
 import io.trivet.benchmark.plan.Plan;
-import io.trivet.deploy.local.OptionValue;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.CliSupport;
+import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,11 +55,11 @@ public record Options(Map<String, String> given, Set<String> flags) {
             String next = left.removeFirst();
             String name = next.replaceFirst("=.*", "");
             if (WITH_VALUE.contains(name)) {
-                given.put(name, OptionValue.of(next, name, left));
+                given.put(name, CliSupport.optionValue(next, name, left));
             } else if (WITHOUT.contains(next)) {
                 flags.add(next);
             } else {
-                throw Refusal.misuse("There is no option " + next + ".");
+                throw UserError.usage("There is no option " + next + ".");
             }
         }
         Options options = new Options(Map.copyOf(given), Set.copyOf(flags));
@@ -69,7 +69,7 @@ public record Options(Map<String, String> given, Set<String> flags) {
 
     private void check() {
         if (flags.containsAll(Set.of("--quick", "--full"))) {
-            throw Refusal.misuse("--quick and --full do not go together.");
+            throw UserError.usage("--quick and --full do not go together.");
         }
         Stream.<Runnable>of(
                         this::plan, this::healed, this::seconds, this::warmUp, this::rounds, this::port, this::workers)
@@ -108,7 +108,7 @@ public record Options(Map<String, String> given, Set<String> flags) {
 
     private static int number(String name, String text, int least, int most) {
         if (!text.matches("\\d{1,7}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
-            throw Refusal.misuse(name + " needs a number from " + least + " to " + most + ", not '" + text + "'.");
+            throw UserError.usage(name + " needs a number from " + least + " to " + most + ", not '" + text + "'.");
         }
         return Integer.parseInt(text);
     }
@@ -133,7 +133,7 @@ public record Options(Map<String, String> given, Set<String> flags) {
                         Stream.of(text.split(",")).map(String::strip).distinct().toList()))
                 .orElse(GROUPS);
         if (!GROUPS.containsAll(groups)) {
-            throw Refusal.misuse(
+            throw UserError.usage(
                     "--only needs some of put,get,mix,hot,floor,ceiling,heal, not '" + given.get("--only") + "'.");
         }
         return groups;

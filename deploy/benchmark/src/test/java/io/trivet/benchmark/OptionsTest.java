@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Subject;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,8 +56,8 @@ class OptionsTest {
     void threeWorkersCannotLoseOne() {
         assertEquals(4, parse("").workers());
         assertEquals(3, parse("--only put,get --workers 3").workers());
-        assertThrows(Refusal.class, () -> parse("--workers 3"));
-        assertThrows(Refusal.class, () -> parse("--only put --workers 2"));
+        assertThrows(UserError.class, () -> parse("--workers 3"));
+        assertThrows(UserError.class, () -> parse("--only put --workers 2"));
     }
 
     @Test
@@ -92,6 +92,7 @@ class OptionsTest {
             })
     void whatMakesNoSenseIsRefused(String text) {
         assertEquals(
-                Refusal.MISUSE, assertThrows(Refusal.class, () -> parse(text)).exitCode());
+                UserError.EXIT_USAGE,
+                assertThrows(UserError.class, () -> parse(text)).exitCode());
     }
 }

@@ -3,8 +3,8 @@ package io.trivet.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.data.OperationId;
-import io.trivet.deploy.local.Ports;
-import io.trivet.postgres.Trees;
+import io.trivet.deploy.tools.LocalPorts;
+import io.trivet.postgres.FileTrees;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -89,7 +89,7 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
             int port = ThreadLocalRandom.current().nextInt(9_000, 12_000);
             boolean free = IntStream.of(0, 10_000, 20_000)
                     .flatMap(part -> IntStream.rangeClosed(port + part, port + part + 6))
-                    .allMatch(Ports::isFree);
+                    .allMatch(LocalPorts::isFree);
             if (free) {
                 return port;
             }
@@ -100,6 +100,6 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
     @Override
     public void close() throws IOException {
         run("down");
-        Trees.delete(data);
+        FileTrees.delete(data);
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.browser;
 
-import io.trivet.deploy.strip.DiskWatcher;
+import io.trivet.deploy.availability.DiskWatcher;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

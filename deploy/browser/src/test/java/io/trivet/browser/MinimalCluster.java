@@ -3,9 +3,9 @@ package io.trivet.browser;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.deploy.SmallestCluster;
+import io.trivet.deploy.local.SingleWorkerCluster;
+import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.PostgresServer;
-import io.trivet.postgres.Trees;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -25,7 +25,7 @@ final class MinimalCluster implements AutoCloseable {
 
     private final PostgresServer postgres = PostgresServer.temporary();
     private final List<Process> processes = new ArrayList<>();
-    private final SmallestCluster cluster = SmallestCluster.onFreePorts();
+    private final SingleWorkerCluster cluster = SingleWorkerCluster.onFreePorts();
     private final Path directory;
 
     /** @param settings of both nodes */
@@ -80,6 +80,6 @@ final class MinimalCluster implements AutoCloseable {
     public void close() throws IOException {
         processes.forEach(Process::destroyForcibly);
         postgres.close();
-        Trees.delete(directory);
+        FileTrees.delete(directory);
     }
 }

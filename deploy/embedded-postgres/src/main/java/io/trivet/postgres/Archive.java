@@ -19,7 +19,7 @@ final class Archive {
 
     /** Where PostgreSQL is, which has been unpacked unless that had been done before. */
     static synchronized Path unpacked() {
-        String archive = Platform.current().archive();
+        String archive = PostgresBinaries.Platform.current().archiveName();
         URL packed = Optional.ofNullable(Archive.class.getClassLoader().getResource(archive))
                 .orElseThrow(() -> new PostgresException("PostgreSQL is not on the class path: the Maven artifact of"
                         + " io.zonky.test.postgres that holds " + archive + " is missing."));
@@ -43,14 +43,14 @@ final class Archive {
                 return home;
             }
             Path half = cache.resolve("half");
-            Trees.delete(half);
+            FileTrees.delete(half);
             Files.createDirectory(half);
             open(half);
             try (InputStream tar = new XZInputStream(packed.openStream())) {
-                Command.of("tar", "-x", "-f", "-", "-C", half.toString()).run(failure, tar);
+                SystemCommand.of("tar", "-x", "-f", "-", "-C", half.toString()).run(failure, tar);
             } catch (PostgresException e) {
                 // Half of it on a full disk would help nobody.
-                Trees.delete(half);
+                FileTrees.delete(half);
                 throw e;
             }
             return Files.move(half, home, StandardCopyOption.ATOMIC_MOVE);
@@ -73,7 +73,7 @@ final class Archive {
     /** Root's own cache lies where nobody but root can look, so root's is that of the machine. */
     private static Path cache() {
         Path home = Path.of(System.getProperty("user.home"));
-        Path usual = Account.current().lent().isPresent() ? Path.of("/var/cache") : home.resolve(".cache");
+        Path usual = PostgresOsUser.current().name().isPresent() ? Path.of("/var/cache") : home.resolve(".cache");
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(set -> !set.isBlank())
                 .map(Path::of)

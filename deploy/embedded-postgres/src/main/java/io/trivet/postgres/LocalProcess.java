@@ -18,19 +18,19 @@ import java.util.function.BooleanSupplier;
 /**
  * A process of this machine that somebody may have started long ago, with all the processes that it started.
  *
- * @param mark what its command line holds and no other's does: a number alone may be a stranger's by now
+ * @param marker what its command line holds and no other's does: a number alone may be a stranger's by now
  */
-public record LocalProcess(long pid, String mark) {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
-    private static final Duration PAUSE_LIMIT = Duration.ofSeconds(10);
-    private static final Duration CHANGE_LIMIT = Duration.ofSeconds(1);
+public record LocalProcess(long pid, String marker) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration EXEC_TIMEOUT = Duration.ofSeconds(1);
     /** Its place among the fields of stat, counted from that of the state. */
-    private static final int THREADS = 17;
+    private static final int THREAD_COUNT_FIELD = 17;
 
     /** Also false of one that has ended and that nobody has asked for its exit code: its command line is gone. */
     public boolean isAlive() {
         return handle().flatMap(LocalProcess::commandLine)
-                .filter(line -> line.contains(mark))
+                .filter(line -> line.contains(marker))
                 .isPresent();
     }
 
@@ -42,9 +42,9 @@ public record LocalProcess(long pid, String mark) {
         AtomicReference<Optional<String>> line = new AtomicReference<>();
         BooleanSupplier isKnown = () -> {
             line.set(handle.info().commandLine());
-            return line.get().isPresent() || !isMoving(handle.pid());
+            return line.get().isPresent() || !isActive(handle.pid());
         };
-        await(handle.pid(), isKnown, CHANGE_LIMIT);
+        await(handle.pid(), isKnown, EXEC_TIMEOUT);
         return line.get();
     }
 
@@ -52,15 +52,15 @@ public record LocalProcess(long pid, String mark) {
     public void pause() {
         Set<Long> stopped = new HashSet<>();
         // A parent that is stopped has no more children, so the second look is usually the last.
-        for (List<Long> rest = family(); !rest.isEmpty(); rest = unseen(stopped)) {
+        for (List<Long> rest = processTree(); !rest.isEmpty(); rest = notYetStopped(stopped)) {
             signal("STOP", rest);
-            rest.forEach(each -> await(each, () -> !isMoving(each), PAUSE_LIMIT));
+            rest.forEach(each -> await(each, () -> !isActive(each), PAUSE_TIMEOUT));
             stopped.addAll(rest);
         }
     }
 
     public void unpause() {
-        signal("CONT", family());
+        signal("CONT", processTree());
     }
 
     public boolean isPaused() {
@@ -68,21 +68,21 @@ public record LocalProcess(long pid, String mark) {
     }
 
     /** Ends it and all it started, without a chance to say anything (SIGKILL); returns when they are gone. */
-    public void kill(Duration limit) {
+    public void kill(Duration timeout) {
         pause();
-        signal("KILL", family());
-        if (!awaitEnd(limit)) {
+        signal("KILL", processTree());
+        if (!awaitExit(timeout)) {
             throw new PostgresException(
-                    "Process " + pid + " is still there " + limit.toSeconds() + " s after SIGKILL.");
+                    "Process " + pid + " is still there " + timeout.toSeconds() + " s after SIGKILL.");
         }
     }
 
     /** Asks it to end, and ends it if it has not by the limit; what is frozen goes on first, or it could not hear. */
-    public void end(Duration limit) {
+    public void stop(Duration timeout) {
         unpause();
         terminate();
-        if (!awaitEnd(limit)) {
-            kill(limit);
+        if (!awaitExit(timeout)) {
+            kill(timeout);
         }
     }
 
@@ -92,31 +92,31 @@ public record LocalProcess(long pid, String mark) {
     }
 
     /** Whether it has ended when this returns, which is at its end or at the limit. */
-    public boolean awaitEnd(Duration limit) {
-        return await(pid, () -> !isAlive() && !isVanishing(), limit);
+    public boolean awaitExit(Duration timeout) {
+        return await(pid, () -> !isAlive() && !isExiting(), timeout);
     }
 
     /** What it ran is gone, and its ports may not be free yet: the first of its threads may end before the others. */
-    private boolean isVanishing() {
+    private boolean isExiting() {
         return handle().filter(handle -> handle.info().commandLine().isEmpty()).isPresent()
-                && (isMoving(pid) || threads(pid) > 1);
+                && (isActive(pid) || threadCount(pid) > 1);
     }
 
     /** Nobody tells us about a process that is not our child, so we look again and again. */
-    private static boolean await(long pid, BooleanSupplier condition, Duration limit) {
-        long begun = System.nanoTime();
+    private static boolean await(long pid, BooleanSupplier condition, Duration timeout) {
+        long startNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begun > limit.toNanos()) {
+            if (System.nanoTime() - startNanos > timeout.toNanos()) {
                 return false;
             }
-            ProcessHandle.of(pid).ifPresent(LocalProcess::look);
+            ProcessHandle.of(pid).ifPresent(LocalProcess::waitOneInterval);
         }
         return true;
     }
 
-    private static void look(ProcessHandle handle) {
+    private static void waitOneInterval(ProcessHandle handle) {
         try {
-            handle.onExit().get(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+            handle.onExit().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException again) {
             Thread.onSpinWait();
         } catch (InterruptedException e) {
@@ -130,7 +130,7 @@ public record LocalProcess(long pid, String mark) {
     }
 
     /** The process itself first. */
-    public List<Long> family() {
+    public List<Long> processTree() {
         List<Long> pids = new ArrayList<>();
         if (isAlive()) {
             pids.add(pid);
@@ -140,8 +140,8 @@ public record LocalProcess(long pid, String mark) {
         return pids;
     }
 
-    private List<Long> unseen(Set<Long> stopped) {
-        return family().stream().filter(each -> !stopped.contains(each)).toList();
+    private List<Long> notYetStopped(Set<Long> stopped) {
+        return processTree().stream().filter(each -> !stopped.contains(each)).toList();
     }
 
     /** By the shell, whose own kill is everywhere. One that has ended meanwhile is no failure. */
@@ -151,18 +151,19 @@ public record LocalProcess(long pid, String mark) {
         }
         List<String> words = new ArrayList<>(List.of("sh", "-c", "kill -s \"$@\" || :", "sh", name));
         pids.forEach(each -> words.add(Long.toString(each)));
-        new Command(words, Command.LIMIT).runDeaf("No signal can be sent to process " + pids.get(0));
+        new SystemCommand(words, SystemCommand.DEFAULT_TIMEOUT)
+                .runIgnoringSignals("No signal can be sent to process " + pids.get(0));
     }
 
     /** Neither stopped, nor ended with nobody having asked for its exit code. */
-    private static boolean isMoving(long pid) {
+    private static boolean isActive(long pid) {
         String state = state(pid);
         return !state.isEmpty() && !state.startsWith("T") && !state.startsWith("Z");
     }
 
-    private static int threads(long pid) {
+    private static int threadCount(long pid) {
         String[] fields = state(pid).split(" ");
-        return fields.length > THREADS ? Integer.parseInt(fields[THREADS]) : 0;
+        return fields.length > THREAD_COUNT_FIELD ? Integer.parseInt(fields[THREAD_COUNT_FIELD]) : 0;
     }
 
     /** And what the system says of it after that, where it says more. */
@@ -173,8 +174,8 @@ public record LocalProcess(long pid, String mark) {
                 String line = Files.readString(stat);
                 return line.substring(line.lastIndexOf(')') + 1).strip();
             }
-            return Command.of("ps", "-o", "state=", "-p", Long.toString(pid))
-                    .runDeaf("ps does not know it")
+            return SystemCommand.of("ps", "-o", "state=", "-p", Long.toString(pid))
+                    .runIgnoringSignals("ps does not know it")
                     .strip();
         } catch (IOException | PostgresException ended) {
             return "";

@@ -15,11 +15,11 @@ import java.util.Optional;
  * <p>All methods wait for what they do. What fails, fails with a {@link PostgresException}.
  */
 public final class PostgresServer implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     /** After a crash it recovers first; if it is broken off it begins anew the next time. */
-    private static final Duration START_LIMIT = Duration.ofMinutes(15);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
 
-    private static final int ATTEMPTS_AT_A_FREE_PORT = 5;
+    private static final int MAX_PORT_ATTEMPTS = 5;
 
     private final DataDirectory directory;
     private final Map<String, String> settings;
@@ -38,7 +38,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** The same with settings as in postgresql.conf, which hold from its next start on. */
     public static PostgresServer in(Path directory, Map<String, String> settings) {
-        return new PostgresServer(real(directory), settings, false);
+        return new PostgresServer(canonicalDirectory(directory), settings, false);
     }
 
     /** One that is new and runs, and of which {@link #close} leaves nothing. */
@@ -48,7 +48,7 @@ public final class PostgresServer implements AutoCloseable {
 
     public static PostgresServer temporary(Map<String, String> settings) {
         Path home = Attempt.at("There is no place for a server", () -> Files.createTempDirectory("trivet-postgres"));
-        PostgresServer server = new PostgresServer(real(home), settings, true);
+        PostgresServer server = new PostgresServer(canonicalDirectory(home), settings, true);
         // For a process that ends before it has closed it.
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));
         server.start();
@@ -67,44 +67,44 @@ public final class PostgresServer implements AutoCloseable {
         process().ifPresent(running -> {
             throw new PostgresException("A PostgreSQL runs in " + home() + " already (process " + running.pid() + ").");
         });
-        Binaries binaries = attempt(directory::binaries);
-        attempt(() -> {
-            directory.create(binaries, Account.current(), !temporary);
-            directory.forgetStranger();
+        PostgresBinaries binaries = accessFiles(directory::binaries);
+        accessFiles(() -> {
+            directory.create(binaries, PostgresOsUser.current(), !temporary);
+            directory.removePidFileIfPidReused();
             return home();
         });
         if (port == 0) {
-            startAnywhere(binaries);
+            startOnFreePort(binaries);
         } else {
             startOn(port, binaries);
         }
     }
 
     /** A port that is free now may be somebody's a moment later. */
-    private void startAnywhere(Binaries binaries) {
+    private void startOnFreePort(PostgresBinaries binaries) {
         for (int attempt = 1; ; attempt++) {
             try {
                 startOn(freePort(), binaries);
                 return;
             } catch (PostgresException e) {
-                if (!e.isPortInUse() || attempt == ATTEMPTS_AT_A_FREE_PORT) {
+                if (!e.isPortInUse() || attempt == MAX_PORT_ATTEMPTS) {
                     throw e;
                 }
             }
         }
     }
 
-    private void startOn(int port, Binaries binaries) {
-        long logged = attempt(() -> {
-            directory.settings().write(settings, port, Account.current());
-            return directory.logged();
+    private void startOn(int port, PostgresBinaries binaries) {
+        long logOffset = accessFiles(() -> {
+            directory.settings().write(settings, port, PostgresOsUser.current());
+            return directory.logSize();
         });
         try {
-            control(binaries, START_LIMIT, "start", "-l", directory.log().toString())
+            pgCtl(binaries, START_TIMEOUT, "start", "-l", directory.log().toString())
                     .run("PostgreSQL in " + home() + " does not start");
         } catch (PostgresException e) {
             // What pg_ctl says is that the log says why.
-            String log = attempt(() -> directory.loggedSince(logged));
+            String log = accessFiles(() -> directory.readLogFrom(logOffset));
             throw log.isEmpty()
                     ? e
                     : PostgresException.of("PostgreSQL does not start in " + home() + " on port " + port, log);
@@ -124,8 +124,8 @@ public final class PostgresServer implements AutoCloseable {
     private void stop(String mode) {
         process().ifPresent(process -> {
             process.unpause();
-            control(Binaries.current(), LIMIT, "stop", "-m", mode)
-                    .runDeaf("PostgreSQL in " + home() + " does not stop");
+            pgCtl(PostgresBinaries.current(), STOP_TIMEOUT, "stop", "-m", mode)
+                    .runIgnoringSignals("PostgreSQL in " + home() + " does not stop");
         });
     }
 
@@ -136,7 +136,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** SIGKILL to all its processes, as when the machine loses its power. */
     public void kill() {
-        process().ifPresent(process -> process.kill(LIMIT));
+        process().ifPresent(process -> process.kill(STOP_TIMEOUT));
     }
 
     /** SIGSTOP to all its processes: it hangs, and so does whoever waits for it. */
@@ -158,12 +158,12 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** It waits for that long, and then says so itself. */
-    private Command control(Binaries binaries, Duration limit, String what, String... more) {
-        return Account.current()
-                .command(binaries.tool("pg_ctl"), what, "-D", directory.data().toString())
-                .with("-w", "-t", Long.toString(limit.toSeconds()))
+    private SystemCommand pgCtl(PostgresBinaries binaries, Duration timeout, String action, String... more) {
+        return PostgresOsUser.current()
+                .command(binaries.tool("pg_ctl"), action, "-D", directory.data().toString())
+                .with("-w", "-t", Long.toString(timeout.toSeconds()))
                 .with(more)
-                .within(limit.plus(LIMIT));
+                .withTimeout(timeout.plus(STOP_TIMEOUT));
     }
 
     // ---------------------------------------------------------------- facts
@@ -187,42 +187,42 @@ public final class PostgresServer implements AutoCloseable {
 
     /** The server's process, whose children serve the connections. */
     public Optional<LocalProcess> process() {
-        return attempt(directory::process);
+        return accessFiles(directory::process);
     }
 
     /** The port it listens on, or did when it last ran. */
     public Optional<Integer> port() {
-        return attempt(directory.settings()::port);
+        return accessFiles(directory.settings()::port);
     }
 
     /** How to connect. Only the port may change from one start to the next, when another is asked for. */
-    public Access access() {
+    public PostgresAccess access() {
         int port =
                 port().orElseThrow(() -> new PostgresException("There has never been a PostgreSQL in " + home() + "."));
-        return Access.of(port, attempt(directory::password));
+        return PostgresAccess.of(port, accessFiles(directory::password));
     }
 
     // ---------------------------------------------------------------- copies
 
     /** Copies all of it, as a backup. The place must be new or empty; {@link #in} makes a server of it. */
-    public void copyTo(Path place) {
-        mustBeStopped();
-        attempt(() -> {
-            directory.copyTo(place);
-            return place;
+    public void copyTo(Path target) {
+        checkStopped();
+        accessFiles(() -> {
+            directory.copyTo(target);
+            return target;
         });
     }
 
     /** Removes all of it. */
     public void delete() {
-        mustBeStopped();
-        attempt(() -> {
-            Trees.delete(home());
+        checkStopped();
+        accessFiles(() -> {
+            FileTrees.delete(home());
             return home();
         });
     }
 
-    private void mustBeStopped() {
+    private void checkStopped() {
         if (isRunning()) {
             throw new PostgresException("The PostgreSQL in " + home() + " runs; this is done to a stopped one only.");
         }
@@ -232,14 +232,14 @@ public final class PostgresServer implements AutoCloseable {
 
     private static int freePort() {
         return Attempt.at("There is no free port", () -> {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(Access.HOST))) {
+            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(PostgresAccess.HOST))) {
                 return socket.getLocalPort();
             }
         });
     }
 
     /** The one way to write a directory's name: processes are found again by it. */
-    private static Path real(Path directory) {
+    private static Path canonicalDirectory(Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();
         if (absolute.toString().matches("(?s).*[\"'`$\\\\\n].*")) {
             throw new PostgresException("PostgreSQL's tools cannot cope with the directory's name " + absolute
@@ -250,7 +250,7 @@ public final class PostgresServer implements AutoCloseable {
                 () -> Files.createDirectories(absolute).toRealPath());
     }
 
-    private <T> T attempt(Attempt<T> attempt) {
+    private <T> T accessFiles(Attempt<T> attempt) {
         return Attempt.at("The files of the PostgreSQL in " + home() + " cannot be used", attempt);
     }
 }

@@ -15,7 +15,7 @@ record SettingsFile(Path data) {
 
     /** Small, for four servers on a laptop beside five Java processes. Nothing here makes a commit less durable. */
     private static final Map<String, String> SMALL = Map.of(
-            "listen_addresses", Access.HOST,
+            "listen_addresses", PostgresAccess.HOST,
             "unix_socket_directories", "",
             "shared_buffers", "128MB",
             "max_connections", "50",
@@ -32,9 +32,9 @@ record SettingsFile(Path data) {
                 data.resolve("postgresql.conf"), "include_if_exists '" + NAME + "'\n", StandardOpenOption.APPEND);
     }
 
-    void write(Map<String, String> settings, int port, Account account) throws IOException {
+    void write(Map<String, String> settings, int port, PostgresOsUser account) throws IOException {
         Map<String, String> all = new TreeMap<>(SMALL);
-        if (Platform.current().syncsFileSystems()) {
+        if (PostgresBinaries.Platform.current().supportsSyncfs()) {
             all.put("recovery_init_sync_method", "syncfs");
         }
         all.putAll(settings);
@@ -43,7 +43,7 @@ record SettingsFile(Path data) {
         all.forEach((name, value) -> text.append(
                 "%s = '%s'%n".formatted(name, value.replace("\\", "\\\\").replace("'", "''"))));
         Files.writeString(file(), text);
-        account.own(file());
+        account.takeOwnership(file());
     }
 
     /** The port of the last start. */

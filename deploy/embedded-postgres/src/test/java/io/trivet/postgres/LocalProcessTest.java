@@ -47,7 +47,7 @@ class LocalProcessTest {
         process.pause();
         process.kill(LIMIT);
         assertEquals(128 + 9, parent.waitFor());
-        assertTrue(child.awaitEnd(LIMIT));
+        assertTrue(child.awaitExit(LIMIT));
         process.kill(LIMIT);
     }
 
@@ -55,9 +55,9 @@ class LocalProcessTest {
     void isAskedToEndAndDoesSoWhenItCan() {
         process.pause();
         process.terminate();
-        assertFalse(process.awaitEnd(Duration.ZERO), "a frozen one hears nothing");
+        assertFalse(process.awaitExit(Duration.ZERO), "a frozen one hears nothing");
         process.unpause();
-        assertTrue(process.awaitEnd(LIMIT));
+        assertTrue(process.awaitExit(LIMIT));
     }
 
     @Test

@@ -96,33 +96,34 @@ class PostgresFailureTest {
 
     @Test
     void aPlatformThatThereIsNothingFor() {
-        assertSays("Windows 11 on amd64", new Platform("Windows 11", "amd64")::archive);
-        assertSays("Linux on s390x", new Platform("Linux", "s390x")::archive);
-        assertEquals("postgres-darwin-arm_64.txz", new Platform("Mac OS X", "aarch64").archive());
+        assertSays("Windows 11 on amd64", new PostgresBinaries.Platform("Windows 11", "amd64")::archiveName);
+        assertSays("Linux on s390x", new PostgresBinaries.Platform("Linux", "s390x")::archiveName);
+        assertEquals("postgres-darwin-arm_64.txz", new PostgresBinaries.Platform("Mac OS X", "aarch64").archiveName());
     }
 
     @Test
     void anInstalledPostgresThatIsNone() {
         assertSays(
                 "there is no " + server.home() + "/bin/initdb",
-                () -> Binaries.installed(server.home().toString()));
-        assertSays("begins with '/'", () -> Binaries.installed("postgres"));
+                () -> PostgresBinaries.installed(server.home().toString()));
+        assertSays("begins with '/'", () -> PostgresBinaries.installed("postgres"));
     }
 
     @Test
     void aFullDiskInTheWordsOfEveryTool() {
-        Command full = Command.of("sh", "-c", "echo 'tar: write error: No space left on device' >&2; exit 2");
+        SystemCommand full =
+                SystemCommand.of("sh", "-c", "echo 'tar: write error: No space left on device' >&2; exit 2");
         assertSays("It fails: there is no space left on the device. It said:\ntar", () -> full.run("It fails"));
     }
 
     @Test
     void aCommandThatDoesNotEnd() {
-        Command endless = new Command(List.of("sleep", "1000"), Duration.ofMillis(50));
+        SystemCommand endless = new SystemCommand(List.of("sleep", "1000"), Duration.ofMillis(50));
         assertSays("did not end within 0 s", () -> endless.run("It fails"));
     }
 
     @Test
     void aCommandThatIsNotThere() {
-        assertSays("It fails: ", () -> Command.of("no-such-command").run("It fails"));
+        assertSays("It fails: ", () -> SystemCommand.of("no-such-command").run("It fails"));
     }
 }

@@ -19,7 +19,7 @@ class PostgresServerTest {
     @BeforeEach
     void start() {
         server = PostgresServer.temporary();
-        Client.get(server, "create table fruit as select 'plum' as name");
+        PostgresTestClient.get(server, "create table fruit as select 'plum' as name");
     }
 
     @AfterEach
@@ -28,23 +28,23 @@ class PostgresServerTest {
     }
 
     private String fruit() {
-        return Client.get(server, "select name from fruit");
+        return PostgresTestClient.get(server, "select name from fruit");
     }
 
     @Test
     void isOfAVersionThatIsSupportedAndKeepsWhatIsCommitted() {
-        int version = Integer.parseInt(Client.get(server, "show server_version_num")) / 10_000;
+        int version = Integer.parseInt(PostgresTestClient.get(server, "show server_version_num")) / 10_000;
         assertTrue(version >= 14 && version <= 18, "version " + version);
-        assertEquals(Binaries.current().version(), version);
-        assertEquals("on", Client.get(server, "show fsync"));
-        assertEquals("on", Client.get(server, "show full_page_writes"));
-        assertEquals("on", Client.get(server, "show synchronous_commit"));
-        assertEquals("on", Client.get(server, "show data_checksums"));
+        assertEquals(PostgresBinaries.current().version(), version);
+        assertEquals("on", PostgresTestClient.get(server, "show fsync"));
+        assertEquals("on", PostgresTestClient.get(server, "show full_page_writes"));
+        assertEquals("on", PostgresTestClient.get(server, "show synchronous_commit"));
+        assertEquals("on", PostgresTestClient.get(server, "show data_checksums"));
     }
 
     @Test
     void isTheSameAfterEveryEndAndStart() {
-        Access access = server.access();
+        PostgresAccess access = server.access();
         server.restart();
         assertEquals("plum", fruit());
         server.stopImmediately();
@@ -70,14 +70,14 @@ class PostgresServerTest {
 
     @Test
     void answersNothingWhilePausedAndEverythingAfterwards() {
-        try (Client client = new Client(server.access())) {
+        try (PostgresTestClient client = new PostgresTestClient(server.access())) {
             server.pause();
             assertTrue(server.isPaused());
-            Future<String> answer = client.ask("select name from fruit");
+            Future<String> answer = client.query("select name from fruit");
             assertFalse(answer.isComplete());
             server.unpause();
             assertFalse(server.isPaused());
-            assertEquals("plum", Client.result(answer));
+            assertEquals("plum", PostgresTestClient.result(answer));
         }
     }
 
@@ -110,7 +110,7 @@ class PostgresServerTest {
         server.stop();
         PostgresServer changed = PostgresServer.in(server.home(), Map.of("log_line_prefix", "it's \\ me"));
         changed.start();
-        assertEquals("it's \\ me", Client.get(server, "show log_line_prefix"));
+        assertEquals("it's \\ me", PostgresTestClient.get(server, "show log_line_prefix"));
     }
 
     @Test
@@ -120,9 +120,9 @@ class PostgresServerTest {
             server.stop();
             server.copyTo(copy.home());
             server.start();
-            Client.get(server, "update fruit set name = 'pear'");
+            PostgresTestClient.get(server, "update fruit set name = 'pear'");
             copy.start(0);
-            assertEquals("plum", Client.get(copy, "select name from fruit"));
+            assertEquals("plum", PostgresTestClient.get(copy, "select name from fruit"));
             assertEquals("pear", fruit());
         } finally {
             copy.stopImmediately();

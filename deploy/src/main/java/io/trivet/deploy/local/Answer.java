@@ -1,5 +1,6 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.UserError;
 import io.vertx.core.json.JsonObject;
 import java.net.HttpURLConnection;
 
@@ -28,8 +29,8 @@ record Answer(int code, JsonObject json) {
     }
 
     /** The server's own words. */
-    Refusal refusal() {
-        return new Refusal(json.getString("detail", "A node answered " + code + ", which is not understood here."));
+    UserError refusal() {
+        return new UserError(json.getString("detail", "A node answered " + code + ", which is not understood here."));
     }
 
     Answer mustBeAccepted() {

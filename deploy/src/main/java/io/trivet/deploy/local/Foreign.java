@@ -1,6 +1,8 @@
 package io.trivet.deploy.local;
 
-import io.trivet.postgres.Access;
+import io.trivet.deploy.tools.Terminal;
+import io.trivet.deploy.tools.UserError;
+import io.trivet.postgres.PostgresAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,16 +23,16 @@ final class Foreign {
         try {
             return run(words, Map.of());
         } catch (IOException e) {
-            throw new Refusal("tail is not installed here; the log is " + log + ".");
+            throw new UserError("tail is not installed here; the log is " + log + ".");
         }
     }
 
     /** psql, if there is one here; else a prompt that is good for simple questions. */
-    static int psql(PostgresPart postgres, List<String> nameAndOptions, Terminal terminal) {
-        if (!postgres.runs()) {
-            throw new Refusal(postgres.name() + " does not run.");
+    static int psql(PostgresProcess postgres, List<String> nameAndOptions, Terminal terminal) {
+        if (!postgres.isRunning()) {
+            throw new UserError(postgres.name() + " does not run.");
         }
-        Access access = postgres.access();
+        PostgresAccess access = postgres.access();
         List<String> options = nameAndOptions.subList(1, nameAndOptions.size());
         List<String> words = new ArrayList<>(List.of("psql", "-h", access.host(), "-p", access.port() + ""));
         words.addAll(List.of("-U", access.user(), "-d", access.database()));
@@ -51,7 +53,7 @@ final class Foreign {
             return builder.start().waitFor();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal("Interrupted.", 130);
+            throw new UserError("Interrupted.", 130);
         }
     }
 }

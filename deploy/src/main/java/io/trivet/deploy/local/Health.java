@@ -14,7 +14,7 @@ final class Health {
 
     private Health() {}
 
-    static Part.Condition of(Member member) {
+    static ManagedProcess.Status of(NodeSpec member) {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create(member.url() + "/health/ready").toURL().openConnection();
@@ -22,10 +22,10 @@ final class Health {
             connection.setReadTimeout(LIMIT_MILLIS);
             int code = connection.getResponseCode();
             return code == HttpURLConnection.HTTP_OK
-                    ? Part.Condition.READY
-                    : Part.Condition.notReady("answers " + code + ": " + why(connection));
+                    ? ManagedProcess.Status.READY
+                    : ManagedProcess.Status.notReady("answers " + code + ": " + why(connection));
         } catch (IOException e) {
-            return Part.Condition.notReady("does not answer on " + member.url() + " (" + e.getMessage() + ")");
+            return ManagedProcess.Status.notReady("does not answer on " + member.url() + " (" + e.getMessage() + ")");
         }
     }
 

@@ -46,10 +46,10 @@ final class Help {
                 """.replace("@", program).replace("%s", usual.toString());
     }
 
-    static String ready(Plan plan, String again, boolean background) {
+    static String ready(ClusterSpec plan, String again, boolean background) {
         StringBuilder text = new StringBuilder("\n\nThe cluster serves.\n");
-        List<Member> members = plan.present().members();
-        for (Member member : members) {
+        List<NodeSpec> members = plan.withoutRemoved().nodes();
+        for (NodeSpec member : members) {
             text.append("  %-4s %s  %s%n"
                     .formatted(
                             member.name(),
@@ -59,8 +59,8 @@ final class Help {
                                     : "controller"));
         }
         text.append(leftOut(plan, again));
-        Member first = members.get(0);
-        Member last = members.get(members.size() - 1);
+        NodeSpec first = members.get(0);
+        NodeSpec last = members.get(members.size() - 1);
         text.append("""
 
                 Look at it, and break it, in a browser: %s
@@ -76,8 +76,8 @@ final class Help {
     }
 
     /** What to do about workers that are not started any more; nothing where there are none. */
-    static String leftOut(Plan plan, String again) {
-        String names = Work.names(plan.removed(), " ");
+    static String leftOut(ClusterSpec plan, String again) {
+        String names = CommandContext.names(plan.removedWorkers(), " ");
         return names.isEmpty()
                 ? ""
                 : "Removed from the cluster, and so left out: " + names + ". '" + again + " remove " + names

@@ -1,7 +1,8 @@
 package io.trivet.deploy.local;
 
-import io.trivet.postgres.Access;
+import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,34 +13,34 @@ import java.util.stream.Stream;
 
 /** The parts of a cluster, by name. */
 final class LocalCluster {
-    private final Plan plan;
-    private final SwitchboardPart switchboard;
+    private final ClusterSpec plan;
+    private final FaultServerProcess switchboard;
     private final String command;
-    private final List<Part> nodes = new ArrayList<>();
-    private final Map<String, PostgresPart> postgres = new HashMap<>();
+    private final List<ManagedProcess> nodes = new ArrayList<>();
+    private final Map<String, PostgresProcess> postgres = new HashMap<>();
 
-    LocalCluster(Home home, Plan plan, NodeCommand command) {
+    LocalCluster(ClusterDirectory home, ClusterSpec plan, NodeCommandLine command) {
         this.plan = plan;
-        this.switchboard = new SwitchboardPart(home, plan);
+        this.switchboard = new FaultServerProcess(home, plan);
         this.command = System.getProperty("trivet.command", "deploy/local") + home.option();
-        for (Member member : plan.members()) {
+        for (NodeSpec member : plan.nodes()) {
             if (member.isWorker()) {
-                postgres.put(member.name(), PostgresPart.of(home, member));
+                postgres.put(member.name(), PostgresProcess.of(home, member));
             }
-            nodes.add(new NodePart(member, home.of(member.name()), () -> settings(member), command));
+            nodes.add(new NodeProcess(member, home.of(member.name()), () -> settings(member), command));
         }
     }
 
-    private JsonObject settings(Member member) {
+    private JsonObject settings(NodeSpec member) {
         JsonObject settings = plan.settings(member);
         if (!member.isWorker()) {
             settings.mergeIn(switchboard.settings()).put("CONSOLE_COMMAND", command);
         }
-        postgresOf(member.name()).map(PostgresPart::access).ifPresent(access -> put(settings, access));
+        postgresOf(member.name()).map(PostgresProcess::access).ifPresent(access -> put(settings, access));
         return settings;
     }
 
-    private static void put(JsonObject settings, Access access) {
+    private static void put(JsonObject settings, PostgresAccess access) {
         settings.put("POSTGRES_HOST", access.host())
                 .put("POSTGRES_PORT", access.port())
                 .put("POSTGRES_DATABASE", access.database())
@@ -48,42 +49,44 @@ final class LocalCluster {
     }
 
     /** Controllers and workers. */
-    List<Part> nodes() {
+    List<ManagedProcess> nodes() {
         return List.copyOf(nodes);
     }
 
-    Optional<PostgresPart> postgresOf(String worker) {
+    Optional<PostgresProcess> postgresOf(String worker) {
         return Optional.ofNullable(postgres.get(worker));
     }
 
     /** Each worker's PostgreSQL right after it. */
-    List<Part> parts() {
-        List<Part> parts = new ArrayList<>();
-        for (Part node : nodes) {
+    List<ManagedProcess> processes() {
+        List<ManagedProcess> parts = new ArrayList<>();
+        for (ManagedProcess node : nodes) {
             parts.add(node);
             postgresOf(node.name()).ifPresent(parts::add);
         }
         return parts;
     }
 
-    Part part(String name) {
-        return parts().stream()
+    ManagedProcess process(String name) {
+        return processes().stream()
                 .filter(part -> part.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> Refusal.misuse("There is no '" + name + "' in this cluster, but "
-                        + String.join(", ", parts().stream().map(Part::name).toList()) + "."));
+                .orElseThrow(() -> UserError.usage("There is no '" + name + "' in this cluster, but "
+                        + String.join(
+                                ", ",
+                                processes().stream().map(ManagedProcess::name).toList()) + "."));
     }
 
-    boolean runs() {
-        return parts().stream().anyMatch(Part::runs);
+    boolean isAnyRunning() {
+        return processes().stream().anyMatch(ManagedProcess::isRunning);
     }
 
     // ---------------------------------------------------------------- start and stop
 
     /** Begins a part and what it needs, unless they run. */
-    void start(Part part, Progress progress) {
+    void start(ManagedProcess part, Progress progress) {
         postgresOf(part.name()).ifPresent(needed -> start(needed, progress));
-        if (!part.runs()) {
+        if (!part.isRunning()) {
             progress.start(part);
         }
     }
@@ -105,7 +108,7 @@ final class LocalCluster {
     void stopAll() {
         switchboard.stop();
         // Those that are frozen would keep the others waiting for an answer.
-        parts().forEach(part -> part.process().ifPresent(LocalProcess::unpause));
+        processes().forEach(part -> part.osProcess().ifPresent(LocalProcess::unpause));
         try {
             Together.all(nodes.stream().map(node -> node::stop));
         } finally {
@@ -115,15 +118,15 @@ final class LocalCluster {
 
     /** One worker and its PostgreSQL, which then are no more needed. */
     void end(String worker) {
-        Optional<PostgresPart> server = postgresOf(worker);
+        Optional<PostgresProcess> server = postgresOf(worker);
         // A worker whose database is frozen would wait for it.
-        server.flatMap(Part::process).ifPresent(LocalProcess::unpause);
-        part(worker).stop();
-        server.ifPresent(Part::stop);
+        server.flatMap(ManagedProcess::osProcess).ifPresent(LocalProcess::unpause);
+        process(worker).stop();
+        server.ifPresent(ManagedProcess::stop);
     }
 
     /** Who starts each part and tells of it, and may put an end to it by an exception. */
     interface Progress {
-        void start(Part part);
+        void start(ManagedProcess part);
     }
 }

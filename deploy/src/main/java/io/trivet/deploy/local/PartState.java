@@ -1,5 +1,6 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.PostgresException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,19 +10,19 @@ import java.util.stream.Stream;
 public record PartState(String name, boolean runs, boolean paused) {
     /** The parts of the cluster in a directory: each worker's PostgreSQL right after it. */
     public static List<PartState> all(Path data) {
-        Home home = Home.at(data);
-        Plan plan = home.knownPlan().present();
-        return new LocalCluster(home, plan, NodeCommand.ofThisProcess())
-                .parts().parallelStream().flatMap(PartState::of).toList();
+        ClusterDirectory home = ClusterDirectory.at(data);
+        ClusterSpec plan = home.readSpec().withoutRemoved();
+        return new LocalCluster(home, plan, NodeCommandLine.ofThisProcess())
+                .processes().parallelStream().flatMap(PartState::of).toList();
     }
 
     /** Nothing of one that just comes or goes. */
-    private static Stream<PartState> of(Part part) {
+    private static Stream<PartState> of(ManagedProcess part) {
         try {
-            return Stream.of(part.process()
+            return Stream.of(part.osProcess()
                     .map(process -> new PartState(part.name(), true, process.isPaused()))
                     .orElseGet(() -> new PartState(part.name(), false, false)));
-        } catch (Refusal | PostgresException unreadable) {
+        } catch (UserError | PostgresException unreadable) {
             return Stream.empty();
         }
     }

@@ -1,6 +1,8 @@
 package io.trivet.deploy.local;
 
-import io.trivet.postgres.Access;
+import io.trivet.deploy.tools.Terminal;
+import io.trivet.deploy.tools.UserError;
+import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -24,7 +26,7 @@ import java.util.stream.IntStream;
 
 /** A little of psql, where there is none: statements that end with a semicolon, and their rows. */
 final class SqlPrompt {
-    private static final int LIMIT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final PgConnection connection;
     private final Terminal terminal;
@@ -35,24 +37,24 @@ final class SqlPrompt {
     }
 
     /** Of psql's options it knows {@code -c STATEMENT}. */
-    static int run(Access access, List<String> options, Terminal terminal) {
+    static int run(PostgresAccess access, List<String> options, Terminal terminal) {
         boolean isStatement = options.size() == 2 && options.get(0).equals("-c");
         if (!isStatement && !options.isEmpty()) {
-            throw new Refusal("psql is not installed here. Without it only -c STATEMENT is understood. Connect to "
+            throw new UserError("psql is not installed here. Without it only -c STATEMENT is understood. Connect to "
                     + access + " from elsewhere.");
         }
         Vertx vertx = Vertx.vertx();
         try {
-            SqlPrompt prompt = new SqlPrompt(result(PgConnection.connect(vertx, options(access))), terminal);
-            return isStatement ? prompt.say(options.get(1)) : prompt.converse();
+            SqlPrompt prompt = new SqlPrompt(await(PgConnection.connect(vertx, options(access))), terminal);
+            return isStatement ? prompt.say(options.get(1)) : prompt.readAndExecute();
         } catch (CompletionException e) {
-            throw new Refusal("There is no connection to " + access + " (" + e.getCause() + ").");
+            throw new UserError("There is no connection to " + access + " (" + e.getCause() + ").");
         } finally {
             vertx.close();
         }
     }
 
-    private static PgConnectOptions options(Access access) {
+    private static PgConnectOptions options(PostgresAccess access) {
         return new PgConnectOptions()
                 .setHost(access.host())
                 .setPort(access.port())
@@ -61,7 +63,7 @@ final class SqlPrompt {
                 .setPassword(access.password());
     }
 
-    private int converse() {
+    private int readAndExecute() {
         terminal.refuse(
                 "psql is not installed here; this is a simple prompt. Statements end with ';', Ctrl-D ends it.");
         StringBuilder statement = new StringBuilder();
@@ -83,7 +85,7 @@ final class SqlPrompt {
 
     private int say(String statement) {
         try {
-            for (RowSet<Row> rows = result(connection.query(statement).execute()); rows != null; rows = rows.next()) {
+            for (RowSet<Row> rows = await(connection.query(statement).execute()); rows != null; rows = rows.next()) {
                 say(rows);
             }
             return 0;
@@ -96,12 +98,12 @@ final class SqlPrompt {
     private void say(RowSet<Row> rows) {
         if (rows.columnsNames() != null) {
             terminal.say("%s", String.join(" | ", rows.columnsNames()));
-            rows.forEach(row -> terminal.say("%s", text(row)));
+            rows.forEach(row -> terminal.say("%s", format(row)));
         }
         terminal.say("(%d rows)", rows.rowCount());
     }
 
-    private static String text(Row row) {
+    private static String format(Row row) {
         return IntStream.range(0, row.size())
                 .mapToObj(row::getValue)
                 .map(value ->
@@ -109,10 +111,10 @@ final class SqlPrompt {
                 .collect(Collectors.joining(" | "));
     }
 
-    private static <T> T result(Future<T> future) {
+    private static <T> T await(Future<T> future) {
         return future.toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,27 +25,27 @@ class FailingStartTest {
     private static final Path LAST_WORDS =
             Path.of("..", "worker-verticle", "src", "main", "java", "io", "trivet", "worker", "Ending.java");
 
-    private static void assertSaid(Shell shell, String words) {
-        String said = shell.said();
+    private static void assertSaid(LocalCliFixture shell, String words) {
+        String said = shell.takeOutput();
         assertTrue(said.contains(words), said);
     }
 
     @Test
     void ofANodeThatEnds() throws IOException {
-        try (Shell shell = new Shell(StandIn.Broken.class, 1)) {
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.Broken.class, 1)) {
             assertEquals(1, shell.up("-d"));
             assertSaid(shell, "This stand-in is broken.");
-            assertFalse(shell.cluster().runs());
+            assertFalse(shell.cluster().isAnyRunning());
         }
     }
 
     /** It would end each time, and can be deleted only while the others run. */
     @Test
     void butNotForWantOfAWorkerThatTheClusterHasRemoved() throws IOException {
-        assertTrue(Files.readString(LAST_WORDS).contains(Launch.REMOVED), "what a real one says");
-        try (Shell shell = new Shell(StandIn.Removed.class, 2)) {
+        assertTrue(Files.readString(LAST_WORDS).contains(ClusterStarter.REMOVED_MESSAGE), "what a real one says");
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.Removed.class, 2)) {
             shell.assertSays(0, "remove w2' deletes the data", shell.up("-d"));
-            assertFalse(shell.cluster().part("pg2").runs());
+            assertFalse(shell.cluster().process("pg2").isRunning());
             shell.assertSays(0, "so left out: w2", shell.run("status"));
             shell.assertSays(2, "There is no 'w2'", shell.run("start", "w2"));
             shell.assertSays(0, "Ended.", shell.run("down"));
@@ -52,54 +54,54 @@ class FailingStartTest {
 
     @Test
     void onAPortThatIsInUse() throws IOException {
-        try (Shell shell = new Shell(StandIn.class, 1)) {
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
             try (ServerSocket taken = new ServerSocket(shell.port + 20_001, 1, InetAddress.getByName("127.0.0.1"))) {
                 assertEquals(1, shell.up("-d"));
                 assertSaid(shell, "Port " + taken.getLocalPort() + ", which w1 needs, is in use");
-                assertThrows(Refusal.class, shell::cluster, "nothing has been made yet");
+                assertThrows(UserError.class, shell::cluster, "nothing has been made yet");
             }
-            assertEquals(0, shell.up("-d"), shell.said());
+            assertEquals(0, shell.up("-d"), shell.takeOutput());
         }
     }
 
     @Test
     void thatIsInterruptedHalfWay() throws IOException {
-        try (Shell shell = new Shell(StandIn.Unready.class, 1)) {
-            Interruption interruption = new Interruption();
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.Unready.class, 1)) {
+            Cancellation interruption = new Cancellation();
             CompletableFuture<Integer> up = shell.upMeanwhile(interruption);
             while (!shell.hasSaid(" pg1")) {
-                assertFalse(interruption.within(Duration.ofMillis(10)) || up.isDone(), "it waits for the nodes");
+                assertFalse(interruption.await(Duration.ofMillis(10)) || up.isDone(), "it waits for the nodes");
             }
-            CompletableFuture<Void> ctrlC = Shell.meanwhile(interruption::interrupt);
+            CompletableFuture<Void> ctrlC = LocalCliFixture.meanwhile(interruption::cancel);
             assertEquals(INTERRUPTED, up.orTimeout(60, TimeUnit.SECONDS).join());
-            assertFalse(shell.cluster().runs());
-            interruption.clearedUp();
+            assertFalse(shell.cluster().isAnyRunning());
+            interruption.cleanupFinished();
             ctrlC.join();
         }
     }
 
     @Test
     void andARunInTheForegroundIsEndedByCtrlC() throws IOException {
-        try (Shell shell = new Shell(StandIn.class, 1)) {
-            Interruption interruption = new Interruption();
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            Cancellation interruption = new Cancellation();
             CompletableFuture<Integer> up = shell.upMeanwhile(interruption);
             while (!shell.hasSaid("Ctrl-C ends it.")) {
-                assertFalse(interruption.within(Duration.ofMillis(10)) || up.isDone(), "it stays");
+                assertFalse(interruption.await(Duration.ofMillis(10)) || up.isDone(), "it stays");
             }
-            CompletableFuture<Void> ctrlC = Shell.meanwhile(interruption::interrupt);
+            CompletableFuture<Void> ctrlC = LocalCliFixture.meanwhile(interruption::cancel);
             assertEquals(0, up.orTimeout(60, TimeUnit.SECONDS).join());
-            assertFalse(shell.cluster().runs());
-            interruption.clearedUp();
+            assertFalse(shell.cluster().isAnyRunning());
+            interruption.cleanupFinished();
             ctrlC.join();
         }
     }
 
     @Test
     void andARunInTheForegroundEndsWhenTheClusterIsEndedElsewhere() throws IOException {
-        try (Shell shell = new Shell(StandIn.class, 1)) {
-            CompletableFuture<Integer> up = shell.upMeanwhile(new Interruption());
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            CompletableFuture<Integer> up = shell.upMeanwhile(new Cancellation());
             while (!shell.hasSaid("Ctrl-C ends it.")) {
-                assertFalse(new Interruption().within(Duration.ofMillis(10)) || up.isDone(), "it stays");
+                assertFalse(new Cancellation().await(Duration.ofMillis(10)) || up.isDone(), "it stays");
             }
             assertEquals(0, shell.run("down"));
             assertEquals(0, up.orTimeout(60, TimeUnit.SECONDS).join());
@@ -108,7 +110,7 @@ class FailingStartTest {
 
     @Test
     void inADirectoryThatIsNotOne() throws IOException {
-        try (Shell shell = new Shell(StandIn.class, 1)) {
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
             Path file = Files.writeString(shell.data.resolve("thesis.txt"), "years of work");
             assertEquals(1, shell.up("-d"));
             assertSaid(shell, "holds something, but no cluster");
@@ -123,7 +125,7 @@ class FailingStartTest {
 
     @Test
     void whileAnotherCommandIsAtWork() throws IOException {
-        try (Shell shell = new Shell(StandIn.class, 1);
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1);
                 FileChannel other = FileChannel.open(
                         shell.data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             other.lock();
@@ -134,9 +136,10 @@ class FailingStartTest {
 
     @Test
     void onAFullDisk() throws IOException {
-        try (Shell shell = new Shell(StandIn.class, 1)) {
+        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
             String sentence = assertThrows(
-                            Refusal.class, () -> Home.at(shell.data).mustHaveRoom(Long.MAX_VALUE))
+                            UserError.class,
+                            () -> ClusterDirectory.at(shell.data).checkFreeSpace(Long.MAX_VALUE))
                     .getMessage();
             assertTrue(sentence.contains("MB are needed. Make room"), sentence);
         }

@@ -3,7 +3,9 @@ package io.trivet.deploy.local;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.postgres.Access;
+import io.trivet.deploy.tools.Terminal;
+import io.trivet.deploy.tools.UserError;
+import io.trivet.postgres.PostgresAccess;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +14,9 @@ class SqlPromptTest {
 
     @Test
     void saysThatNobodyAnswers() {
-        Access access = new Access("127.0.0.1", NOBODYS_PORT, "trivet", "trivet", "secret");
+        PostgresAccess access = new PostgresAccess("127.0.0.1", NOBODYS_PORT, "trivet", "trivet", "secret");
         String sentence = assertThrows(
-                        Refusal.class, () -> SqlPrompt.run(access, List.of("-c", "select 1"), Terminal.standard()))
+                        UserError.class, () -> SqlPrompt.run(access, List.of("-c", "select 1"), Terminal.standard()))
                 .getMessage();
         assertTrue(sentence.contains("Connection refused"), sentence);
     }

@@ -1,7 +1,7 @@
 package io.trivet.deploy.walk;
 
 import io.trivet.deploy.walk.HostShell.Said;
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,8 +83,8 @@ final class ComposeSite implements Site {
     }
 
     @Override
-    public Access postgresOf(String worker) {
-        return new Access(addressOf(Site.databaseOf(worker)), POSTGRES_PORT, POSTGRES, POSTGRES, POSTGRES);
+    public PostgresAccess postgresOf(String worker) {
+        return new PostgresAccess(addressOf(Site.databaseOf(worker)), POSTGRES_PORT, POSTGRES, POSTGRES, POSTGRES);
     }
 
     /** It may be another one after every start. */

@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -135,7 +135,7 @@ final class Copies {
         }
     }
 
-    private <T> Future<T> on(Access access, Function<PgConnection, Future<T>> action) {
+    private <T> Future<T> on(PostgresAccess access, Function<PgConnection, Future<T>> action) {
         PgConnectOptions options = new PgConnectOptions()
                 .setHost(access.host())
                 .setPort(access.port())

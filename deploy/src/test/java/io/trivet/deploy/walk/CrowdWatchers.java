@@ -2,7 +2,7 @@ package io.trivet.deploy.walk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.deploy.strip.Connections;
+import io.trivet.deploy.availability.Connections;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.local.Ports;
+import io.trivet.deploy.tools.LocalPorts;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ final class FreePorts {
                     .flatMapToInt(part -> IntStream.range(0, controllers)
                             .map(each -> port + part + each * BETWEEN_CONTROLLERS)
                             .flatMap(from -> IntStream.rangeClosed(from, from + MOST_WORKERS)))
-                    .allMatch(Ports::isFree)) {
+                    .allMatch(LocalPorts::isFree)) {
                 return port;
             }
         }

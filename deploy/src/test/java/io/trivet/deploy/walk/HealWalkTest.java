@@ -1,7 +1,7 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.strip.DiskWatcher;
-import io.trivet.deploy.strip.Watcher;
+import io.trivet.deploy.availability.DiskWatcher;
+import io.trivet.deploy.availability.StallMonitor;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class HealWalkTest {
     private Walk walk;
     private Load load;
     private RealCluster cluster;
-    private Watcher watcher;
+    private StallMonitor watcher;
     private final List<String> slowDisk = new CopyOnWriteArrayList<>();
     private DiskWatcher disk;
     private long begun;
@@ -43,7 +43,7 @@ class HealWalkTest {
         walk = new Walk(2, 4, Path.of("target", "heal-logs"));
         load = walk.load();
         cluster = walk.cluster();
-        watcher = new Watcher(load.seconds()::stalled);
+        watcher = new StallMonitor(load.seconds()::stalled);
         disk = new DiskWatcher(this::slowDisk);
     }
 

@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.strip.Connections;
+import io.trivet.deploy.availability.Connections;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -45,7 +45,7 @@ final class LocalParts {
      * What it starts has the same limit.
      */
     static void setFull(Path directory, boolean full) {
-        process(directory).ifPresent(process -> process.family().forEach(pid -> limit(pid, full)));
+        process(directory).ifPresent(process -> process.processTree().forEach(pid -> limit(pid, full)));
     }
 
     private static void limit(long pid, boolean full) {

@@ -46,7 +46,7 @@ final class LocalPartsTest {
     void aDiskIsReallyFullUntilItIsNotAnyMore() throws IOException {
         try (PostgresServer server = PostgresServer.temporary(Map.of("wal_level", "minimal"))) {
             Path its = Files.createSymbolicLink(directory.resolve("pg1"), server.home());
-            List<Long> pids = LocalParts.process(its).orElseThrow().family();
+            List<Long> pids = LocalParts.process(its).orElseThrow().processTree();
             assertFalse(pids.isEmpty());
             LocalParts.setFull(its, true);
             assertEquals(Set.of("8192"), limits(pids));

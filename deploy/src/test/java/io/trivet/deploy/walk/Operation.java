@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.strip.Connections;
+import io.trivet.deploy.availability.Connections;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Http.Request;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.strip.Watcher;
+import io.trivet.deploy.availability.StallMonitor;
 import io.trivet.deploy.walk.Http.Request;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -25,12 +25,12 @@ class PauseWalkTest {
     private static final int TIMES = 5;
 
     private Walk walk;
-    private Watcher watcher;
+    private StallMonitor watcher;
 
     @BeforeEach
     void open() throws IOException {
         walk = new Walk(1, 4, Path.of("target", "pause-logs"));
-        watcher = new Watcher(walk.load().seconds()::stalled);
+        watcher = new StallMonitor(walk.load().seconds()::stalled);
     }
 
     @AfterEach

@@ -1,8 +1,8 @@
 package io.trivet.deploy.walk;
 
 import io.trivet.deploy.walk.HostShell.Said;
-import io.trivet.postgres.Access;
 import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,7 +100,7 @@ final class RealCluster implements Site {
     }
 
     @Override
-    public Access postgresOf(String worker) {
+    public PostgresAccess postgresOf(String worker) {
         return PostgresServer.in(postgres(worker)).access();
     }
 

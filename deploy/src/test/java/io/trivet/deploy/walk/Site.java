@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +23,7 @@ interface Site extends AutoCloseable {
     /** The workers whose databases can be asked. */
     List<String> stores();
 
-    Access postgresOf(String worker);
+    PostgresAccess postgresOf(String worker);
 
     void pause(List<String> parts);
 

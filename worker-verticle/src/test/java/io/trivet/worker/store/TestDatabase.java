@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnectOptions;
@@ -35,7 +35,7 @@ final class TestDatabase implements AutoCloseable {
     }
 
     PgConnectOptions options() {
-        Access context = server.access();
+        PostgresAccess context = server.access();
         return new PgConnectOptions()
                 .setHost(context.host())
                 .setPort(context.port())

@@ -10,7 +10,7 @@ import io.trivet.benchmark.plan.Work;
 import io.trivet.benchmark.stage.Setting;
 import io.trivet.benchmark.stage.Trivet;
 import io.trivet.benchmark.watch.Sql;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
@@ -60,7 +60,7 @@ public final class Healing {
         most.run(warmUp);
         setting.said().accept("Looking for the most that it can do");
         double maximum = most.run(time).rate();
-        setting.end().check();
+        setting.end().throwIfCancelled();
         return run(maximum, time);
     }
 
@@ -104,8 +104,8 @@ public final class Healing {
     }
 
     private void pass(Duration time) {
-        setting.end().within(time);
-        setting.end().check();
+        setting.end().await(time);
+        setting.end().throwIfCancelled();
     }
 
     /** When it was first seen so. */
@@ -114,7 +114,7 @@ public final class Healing {
         Optional<Glance> seen = look();
         while (seen.filter(wanted).isEmpty()) {
             if (System.nanoTime() - begun > MOST.toNanos()) {
-                throw new Refusal(failure + " within " + MOST.toSeconds() + " s: "
+                throw new UserError(failure + " within " + MOST.toSeconds() + " s: "
                         + seen.map(Glance::toString).orElse("no view"));
             }
             pass(BETWEEN_LOOKS);
@@ -141,7 +141,7 @@ public final class Healing {
         long found = rows();
         while (found != wanted) {
             if (System.nanoTime() - begun > MOST.toNanos()) {
-                throw new Refusal(
+                throw new UserError(
                         "All copies are said to be there, and the workers that are left have %,d rows, not %,d."
                                 .formatted(found, wanted));
             }

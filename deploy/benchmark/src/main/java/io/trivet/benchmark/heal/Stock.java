@@ -1,7 +1,7 @@
 package io.trivet.benchmark.heal;
 
 import io.trivet.benchmark.watch.Sql;
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * @param databases by number, from the first worker's on
  * @param lost the number of the worker that is set against all others
  */
-record Stock(Sql sql, List<Access> databases, int lost) {
+record Stock(Sql sql, List<PostgresAccess> databases, int lost) {
     /** Rows of a partition's former life at a worker are dead, and those of partition -1 are the cluster's map. */
     private static final String LIVING =
             "select count(*) from rows join partitions using (partition, fill) where partition >= 0";
@@ -29,7 +29,7 @@ record Stock(Sql sql, List<Access> databases, int lost) {
                 .map(all -> all.<Long>list().stream().mapToLong(Long::longValue).sum());
     }
 
-    private Future<Long> rows(Access database) {
+    private Future<Long> rows(PostgresAccess database) {
         return sql.run(database, LIVING).map(found -> found.iterator().next().getLong(0));
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.load;
 
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Clients of which each does its next operation when its last one has ended. */
-public record ClosedLoop(List<Client> clients, Interruption end) {
+public record ClosedLoop(List<Client> clients, Cancellation end) {
     private static final Duration GRACE = Duration.ofSeconds(60);
     private static final long BETWEEN_LOOKS = 50;
 
@@ -50,9 +50,9 @@ public record ClosedLoop(List<Client> clients, Interruption end) {
         long begun = System.nanoTime();
         CompletableFuture<?> last = CompletableFuture.allOf(all);
         while (!isOver(last)) {
-            end.check();
+            end.throwIfCancelled();
             if (System.nanoTime() - begun > limit.toNanos()) {
-                throw new Refusal("Clients did not come to an end within " + limit.toSeconds() + " s.");
+                throw new UserError("Clients did not come to an end within " + limit.toSeconds() + " s.");
             }
         }
     }
@@ -62,12 +62,12 @@ public record ClosedLoop(List<Client> clients, Interruption end) {
             last.get(BETWEEN_LOOKS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException e) {
-            throw new Refusal("A client broke: " + e.getCause());
+            throw new UserError("A client broke: " + e.getCause());
         } catch (TimeoutException e) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal("Interrupted.");
+            throw new UserError("Interrupted.");
         }
     }
 

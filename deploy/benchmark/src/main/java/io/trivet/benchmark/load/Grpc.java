@@ -5,7 +5,7 @@ import io.etcd.jetcd.KV;
 import io.trivet.benchmark.load.ClosedLoop.Client;
 import io.trivet.benchmark.load.ClosedLoop.Verdict;
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.deploy.local.Interruption;
+import io.trivet.deploy.tools.Cancellation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param reads of 100 requests
  * @param first the node that is asked when there are fewer loops than nodes
  */
-public record Grpc(List<KV> nodes, DataSet data, int connections, int reads, int first, Interruption end)
+public record Grpc(List<KV> nodes, DataSet data, int connections, int reads, int first, Cancellation end)
         implements Load {
     @Override
     public Sample run(Duration time) {

@@ -1,8 +1,8 @@
 package io.trivet.benchmark.load;
 
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Refusal;
-import io.trivet.postgres.Access;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
+import io.trivet.postgres.PostgresAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param words of its options, but for how long and against what
  */
-public record Pgbench(Access access, List<String> words, Interruption end) implements Load {
+public record Pgbench(PostgresAccess access, List<String> words, Cancellation end) implements Load {
     private static final Duration GRACE = Duration.ofSeconds(30);
     private static final Pattern DONE = Pattern.compile("number of transactions actually processed: (\\d+)");
     private static final Pattern FAILED = Pattern.compile("number of failed transactions: (\\d+)");
@@ -42,7 +42,7 @@ public record Pgbench(Access access, List<String> words, Interruption end) imple
     private static double number(Pattern pattern, String text) {
         Matcher found = pattern.matcher(text);
         if (!found.find()) {
-            throw new Refusal("pgbench said nothing that can be counted:\n" + text.strip());
+            throw new UserError("pgbench said nothing that can be counted:\n" + text.strip());
         }
         return Double.parseDouble(found.group(1));
     }

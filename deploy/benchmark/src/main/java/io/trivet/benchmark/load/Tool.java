@@ -1,7 +1,7 @@
 package io.trivet.benchmark.load;
 
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,11 +33,11 @@ public final class Tool implements AutoCloseable {
         try {
             return new Tool(words, builder.start());
         } catch (IOException e) {
-            throw Refusal.misuse(words.get(0) + " cannot be run (" + e.getMessage() + ").");
+            throw UserError.usage(words.get(0) + " cannot be run (" + e.getMessage() + ").");
         }
     }
 
-    public static String run(Interruption interruption, Duration limit, List<String> words) {
+    public static String run(Cancellation interruption, Duration limit, List<String> words) {
         try (Tool tool = start(words)) {
             return tool.await(interruption, limit);
         }
@@ -51,21 +51,21 @@ public final class Tool implements AutoCloseable {
     }
 
     /** What it said, once it has ended well. */
-    public String await(Interruption interruption, Duration limit) {
+    public String await(Cancellation interruption, Duration limit) {
         long begun = System.nanoTime();
         try {
             while (!process.waitFor(BETWEEN_LOOKS, TimeUnit.MILLISECONDS)) {
-                interruption.check();
+                interruption.throwIfCancelled();
                 if (System.nanoTime() - begun > limit.toNanos()) {
-                    throw new Refusal(words.get(0) + " did not end within " + limit.toSeconds() + " s.");
+                    throw new UserError(words.get(0) + " did not end within " + limit.toSeconds() + " s.");
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal("Interrupted.");
+            throw new UserError("Interrupted.");
         }
         if (process.exitValue() != 0) {
-            throw new Refusal(
+            throw new UserError(
                     String.join(" ", words) + " failed:\n" + said.join().strip());
         }
         return said.join();

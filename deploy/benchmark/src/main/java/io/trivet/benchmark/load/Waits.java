@@ -1,6 +1,6 @@
 package io.trivet.benchmark.load;
 
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -15,12 +15,12 @@ public final class Waits {
         try {
             return future.toCompletionStage().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new Refusal(what + ": " + e.getCause().getMessage());
+            throw new UserError(what + ": " + e.getCause().getMessage());
         } catch (TimeoutException e) {
-            throw new Refusal(what + ": not done within " + limit.toSeconds() + " s.");
+            throw new UserError(what + ": not done within " + limit.toSeconds() + " s.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal(what + ": interrupted.");
+            throw new UserError(what + ": interrupted.");
         }
     }
 }

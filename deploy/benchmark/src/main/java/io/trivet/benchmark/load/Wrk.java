@@ -1,6 +1,6 @@
 package io.trivet.benchmark.load;
 
-import io.trivet.deploy.local.Interruption;
+import io.trivet.deploy.tools.Cancellation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param words what the script is told, but for the seed
  * @param first the node that gets a connection when there are fewer of them than nodes
  */
-public record Wrk(Path script, List<Integer> ports, int connections, List<String> words, int first, Interruption end)
+public record Wrk(Path script, List<Integer> ports, int connections, List<String> words, int first, Cancellation end)
         implements Load {
     private static final String TIMEOUT = "5s";
     private static final Duration GRACE = Duration.ofSeconds(30);

@@ -1,6 +1,6 @@
 package io.trivet.benchmark.load;
 
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -22,7 +22,7 @@ final class WrkOutput {
     static Sample parse(String text) {
         Matcher summary = SUMMARY.matcher(text);
         if (!summary.find()) {
-            throw new Refusal("wrk said nothing that can be counted:\n" + text.strip());
+            throw new UserError("wrk said nothing that can be counted:\n" + text.strip());
         }
         long answered = Long.parseLong(summary.group(1));
         long wrongStatus = Long.parseLong(summary.group(7));

@@ -12,7 +12,7 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Subject;
 import io.trivet.benchmark.plan.Work;
 import io.trivet.benchmark.watch.Kind;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -75,9 +75,9 @@ public final class Etcd implements Stand {
     private void awaitHealth() {
         long begun = System.nanoTime();
         while (!ports.stream().allMatch(this::isHealthy)) {
-            if (setting.end().within(BETWEEN_LOOKS) || System.nanoTime() - begun > LIMIT.toNanos()) {
-                setting.end().check();
-                throw new Refusal("etcd does not get ready within " + LIMIT.toSeconds() + " s:\n"
+            if (setting.end().await(BETWEEN_LOOKS) || System.nanoTime() - begun > LIMIT.toNanos()) {
+                setting.end().throwIfCancelled();
+                throw new UserError("etcd does not get ready within " + LIMIT.toSeconds() + " s:\n"
                         + nodes.get(0).lastWords());
             }
         }

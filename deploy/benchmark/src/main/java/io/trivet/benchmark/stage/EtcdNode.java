@@ -1,6 +1,6 @@
 package io.trivet.benchmark.stage;
 
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ record EtcdNode(Process process, Path log) implements AutoCloseable {
         try {
             return new EtcdNode(builder.start(), log);
         } catch (IOException e) {
-            throw Refusal.misuse("etcd cannot be started (" + e.getMessage() + ").");
+            throw UserError.usage("etcd cannot be started (" + e.getMessage() + ").");
         }
     }
 

@@ -8,8 +8,8 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Work;
 import io.trivet.benchmark.watch.Kind;
 import io.trivet.benchmark.watch.Sql;
-import io.trivet.postgres.Access;
 import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,11 +77,12 @@ public final class Floor implements Stand {
 
     @Override
     public Map<Kind, List<Long>> processes() {
-        return Map.of(Kind.POSTGRES, server.process().map(LocalProcess::family).orElse(List.of()));
+        return Map.of(
+                Kind.POSTGRES, server.process().map(LocalProcess::processTree).orElse(List.of()));
     }
 
     @Override
-    public List<Access> databases() {
+    public List<PostgresAccess> databases() {
         return List.of(server.access());
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.stage;
 
 import io.trivet.benchmark.load.Tool;
-import io.trivet.postgres.Binaries;
+import io.trivet.postgres.PostgresBinaries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class Machine {
         facts.put("load before", read("/proc/loadavg").strip());
         facts.put("disk", "a sync of 4 kB takes %.2f ms (median)".formatted(Disk.syncMillis(place)));
         facts.put("Java", System.getProperty("java.runtime.version"));
-        facts.put("PostgreSQL", Integer.toString(Binaries.current().version()));
+        facts.put("PostgreSQL", Integer.toString(PostgresBinaries.current().version()));
         return facts;
     }
 

@@ -1,8 +1,8 @@
 package io.trivet.benchmark.stage;
 
-import io.trivet.deploy.local.Ports;
-import io.trivet.deploy.local.Refusal;
-import io.trivet.postgres.Trees;
+import io.trivet.deploy.tools.LocalPorts;
+import io.trivet.deploy.tools.UserError;
+import io.trivet.postgres.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,10 +22,10 @@ public record Place(Path path) implements AutoCloseable {
         try {
             Path real = (Files.exists(parent) ? parent : Files.createDirectories(parent)).toRealPath();
             if (IN_MEMORY.contains(Files.getFileStore(real).type())) {
-                throw Refusal.misuse(real + " is in memory, where nothing is ever synced. Choose a disk by --data.");
+                throw UserError.usage(real + " is in memory, where nothing is ever synced. Choose a disk by --data.");
             }
             if (Files.getFileStore(real).getUsableSpace() >> 30 < GIGABYTES) {
-                throw new Refusal("The disk of " + real + " has less than " + GIGABYTES
+                throw new UserError("The disk of " + real + " has less than " + GIGABYTES
                         + " GB left. Make room, or choose another by --data.");
             }
             Path made = Files.createTempDirectory(real, "trivet-benchmark");
@@ -33,7 +33,7 @@ public record Place(Path path) implements AutoCloseable {
             Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rwxr-xr-x"));
             return new Place(made);
         } catch (IOException e) {
-            throw Refusal.misuse("There is no place for data in " + parent + " (" + e + ").");
+            throw UserError.usage("There is no place for data in " + parent + " (" + e + ").");
         }
     }
 
@@ -54,7 +54,7 @@ public record Place(Path path) implements AutoCloseable {
 
     static List<Integer> freePorts(int lowest, int count) {
         return IntStream.range(lowest, lowest + 1_000)
-                .filter(Ports::isFree)
+                .filter(LocalPorts::isFree)
                 .limit(count)
                 .boxed()
                 .toList();
@@ -63,9 +63,9 @@ public record Place(Path path) implements AutoCloseable {
     @Override
     public void close() {
         try {
-            Trees.delete(path);
+            FileTrees.delete(path);
         } catch (IOException e) {
-            throw new Refusal("Not all of " + path + " can be deleted (" + e + ").");
+            throw new UserError("Not all of " + path + " can be deleted (" + e + ").");
         }
     }
 }

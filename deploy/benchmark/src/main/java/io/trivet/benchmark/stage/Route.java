@@ -5,7 +5,7 @@ import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.Waits;
 import io.trivet.benchmark.plan.Cell;
 import io.trivet.benchmark.watch.Kind;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,17 +47,17 @@ public final class Route implements Stand {
             route.awaitStart();
             return route;
         } catch (IOException e) {
-            throw new Refusal("The empty route cannot be started (" + e.getMessage() + ").");
+            throw new UserError("The empty route cannot be started (" + e.getMessage() + ").");
         }
     }
 
     private void awaitStart() {
         long begun = System.nanoTime();
         while (!ports.stream().allMatch(this::answers)) {
-            if (setting.end().within(BETWEEN_LOOKS) || System.nanoTime() - begun > LIMIT.toNanos()) {
+            if (setting.end().await(BETWEEN_LOOKS) || System.nanoTime() - begun > LIMIT.toNanos()) {
                 close();
-                setting.end().check();
-                throw new Refusal("The empty route does not answer within " + LIMIT.toSeconds() + " s.");
+                setting.end().throwIfCancelled();
+                throw new UserError("The empty route does not answer within " + LIMIT.toSeconds() + " s.");
             }
         }
     }

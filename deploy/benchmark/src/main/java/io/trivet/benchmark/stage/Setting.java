@@ -6,7 +6,7 @@ import io.trivet.benchmark.load.Waits;
 import io.trivet.benchmark.load.Wrk;
 import io.trivet.benchmark.plan.Cell;
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.deploy.local.Interruption;
+import io.trivet.deploy.tools.Cancellation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param script of wrk
  * @param said is told how far something is
  */
-public record Setting(Place place, Path script, Http http, Interruption end, Consumer<String> said) {
+public record Setting(Place place, Path script, Http http, Cancellation end, Consumer<String> said) {
     private static final Duration LOADING = Duration.ofMinutes(30);
 
     public Load wrk(Cell cell, String dialect, List<Integer> ports, int round) {

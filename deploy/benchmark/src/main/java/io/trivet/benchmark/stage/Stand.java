@@ -4,7 +4,7 @@ import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.plan.Cell;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.watch.Kind;
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +21,7 @@ public interface Stand extends AutoCloseable {
 
     Map<Kind, List<Long>> processes();
 
-    default List<Access> databases() {
+    default List<PostgresAccess> databases() {
         return List.of();
     }
 

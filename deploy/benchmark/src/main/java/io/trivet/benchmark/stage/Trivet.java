@@ -9,10 +9,10 @@ import io.trivet.benchmark.plan.Cell;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Work;
 import io.trivet.benchmark.watch.Kind;
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Refusal;
-import io.trivet.postgres.Access;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -63,7 +63,7 @@ public final class Trivet implements Stand {
         }
     }
 
-    private void local(Interruption end, String... words) {
+    private void local(Cancellation end, String... words) {
         Tool.run(
                 end,
                 LIMIT,
@@ -141,7 +141,7 @@ public final class Trivet implements Stand {
                         servers()
                                 .map(PostgresServer::process)
                                 .flatMap(Optional::stream)
-                                .map(LocalProcess::family)
+                                .map(LocalProcess::processTree)
                                 .flatMap(List::stream)
                                 .toList());
     }
@@ -151,7 +151,7 @@ public final class Trivet implements Stand {
             return Long.parseLong(
                     Files.readString(data.resolve(name).resolve("pid")).strip());
         } catch (IOException e) {
-            throw new Refusal("There is no " + name + " of Trivet any more (" + e + ").");
+            throw new UserError("There is no " + name + " of Trivet any more (" + e + ").");
         }
     }
 
@@ -162,7 +162,7 @@ public final class Trivet implements Stand {
     }
 
     @Override
-    public List<Access> databases() {
+    public List<PostgresAccess> databases() {
         return servers().map(PostgresServer::access).toList();
     }
 
@@ -186,7 +186,7 @@ public final class Trivet implements Stand {
     public void close() {
         if (Files.exists(data)) {
             // Also when all of it is to end: nothing must be left behind.
-            local(new Interruption(), "down");
+            local(new Cancellation(), "down");
         }
     }
 }

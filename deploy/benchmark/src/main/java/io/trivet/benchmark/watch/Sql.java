@@ -1,6 +1,6 @@
 package io.trivet.benchmark.watch;
 
-import io.trivet.postgres.Access;
+import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
@@ -12,7 +12,7 @@ import java.util.List;
 /** Questions to databases, by connections that do not stay. */
 public record Sql(Vertx vertx) {
     /** Bytes of all that these have ever written to their logs of changes. */
-    public Future<Long> written(List<Access> databases) {
+    public Future<Long> written(List<PostgresAccess> databases) {
         String question = "select (pg_current_wal_lsn() - '0/0')::bigint";
         return Future.all(databases.stream()
                         .map(database -> run(database, question)
@@ -21,7 +21,7 @@ public record Sql(Vertx vertx) {
                 .map(all -> all.<Long>list().stream().mapToLong(Long::longValue).sum());
     }
 
-    public Future<RowSet<Row>> run(Access database, String text) {
+    public Future<RowSet<Row>> run(PostgresAccess database, String text) {
         PgConnectOptions options = new PgConnectOptions()
                 .setHost(database.host())
                 .setPort(database.port())

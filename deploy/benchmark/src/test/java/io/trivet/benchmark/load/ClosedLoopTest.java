@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.benchmark.load.ClosedLoop.Verdict;
-import io.trivet.deploy.local.Interruption;
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.UserError;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ class ClosedLoopTest {
                             unknown.incrementAndGet();
                             return later(Verdict.UNKNOWN);
                         }),
-                new Interruption());
+                new Cancellation());
         ClosedLoop.Outcome outcome = loop.run(SHORT);
         assertEquals(asked.get(), outcome.sample().operations());
         assertEquals(unknown.get(), outcome.unknown());
@@ -46,8 +46,9 @@ class ClosedLoopTest {
     @Test
     void aClientThatBreaksIsSaid() {
         ClosedLoop loop = new ClosedLoop(
-                List.of(() -> CompletableFuture.failedFuture(new IllegalStateException("broken"))), new Interruption());
-        assertTrue(
-                assertThrows(Refusal.class, () -> loop.run(SHORT)).getMessage().contains("broken"));
+                List.of(() -> CompletableFuture.failedFuture(new IllegalStateException("broken"))), new Cancellation());
+        assertTrue(assertThrows(UserError.class, () -> loop.run(SHORT))
+                .getMessage()
+                .contains("broken"));
     }
 }

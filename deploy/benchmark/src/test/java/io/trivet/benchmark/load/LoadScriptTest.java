@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.deploy.local.Interruption;
+import io.trivet.deploy.tools.Cancellation;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
@@ -44,7 +44,7 @@ class LoadScriptTest {
                     .toURI());
             List<String> words = List.of(dialect, Integer.toString(reads), DATA.prefix(), "1000", "10");
             List<Integer> ports = List.of(server.actualPort());
-            Sample sample = new Wrk(script, ports, 2, words, 0, new Interruption()).run(Duration.ofSeconds(1));
+            Sample sample = new Wrk(script, ports, 2, words, 0, new Cancellation()).run(Duration.ofSeconds(1));
             assertEquals(0, sample.errors());
             assertTrue(sample.operations() > 0);
             assertTrue(sample.latencies().percentile(50) > 0);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.deploy.local.Refusal;
+import io.trivet.deploy.tools.UserError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +44,8 @@ class WrkOutputTest {
 
     @Test
     void whatIsNoFigureIsRefusedWithItsWords() {
-        Refusal refusal = assertThrows(
-                Refusal.class, () -> WrkOutput.parse("unable to connect to 127.0.0.1:1 Connection refused"));
+        UserError refusal = assertThrows(
+                UserError.class, () -> WrkOutput.parse("unable to connect to 127.0.0.1:1 Connection refused"));
         assertTrue(refusal.getMessage().contains("unable to connect"));
     }
 }

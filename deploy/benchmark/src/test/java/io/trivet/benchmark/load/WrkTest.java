@@ -2,7 +2,7 @@ package io.trivet.benchmark.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.deploy.local.Interruption;
+import io.trivet.deploy.tools.Cancellation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class WrkTest {
     private static List<Integer> shares(int nodes, int connections, int first) {
         List<Integer> ports = IntStream.range(0, nodes).boxed().toList();
-        Wrk wrk = new Wrk(Path.of("load.lua"), ports, connections, List.of(), first, new Interruption());
+        Wrk wrk = new Wrk(Path.of("load.lua"), ports, connections, List.of(), first, new Cancellation());
         return ports.stream().map(wrk::share).toList();
     }
 

@@ -1,0 +1,110 @@
+package io.trivet.deploy.availability;
+
+import io.trivet.deploy.tools.UserError;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/** All of it for programs. Times are in milliseconds, but where the name says otherwise. */
+final class JsonReport {
+    private JsonReport() {}
+
+    static void write(Path file, FaultTarget target, AvailabilityOptions options, AvailabilityResult result) {
+        try {
+            Files.writeString(file, of(target, options, result).encodePrettily() + "\n");
+        } catch (IOException e) {
+            throw new UserError(file + " cannot be written (" + e + ").");
+        }
+    }
+
+    static JsonObject of(FaultTarget target, AvailabilityOptions options, AvailabilityResult result) {
+        AvailabilityOptions.Phases phases = options.phases();
+        return new JsonObject()
+                .put("store", target.title())
+                .put(
+                        "entry_points",
+                        array(
+                                target.entryPoints(),
+                                entryPoint -> new JsonObject()
+                                        .put("name", entryPoint.name())
+                                        .put("port", entryPoint.port())))
+                .put("clients_of_each", options.clients())
+                .put("keys_of_each_client", options.keys())
+                .put("pause", options.pause().toMillis())
+                .put("patience", options.timeout().toMillis())
+                .put("seconds_before", phases.before().toSeconds())
+                .put("seconds_broken", phases.during().toSeconds())
+                .put("seconds_after", phases.after().toSeconds())
+                .put("rounds", array(result.rounds(), JsonReport::round))
+                .put("sums", array(result.summaries(), JsonReport::summary))
+                .put("reads", result.reads())
+                .put("writes_acknowledged", result.acknowledgedWrites())
+                .put("writes_unknown", result.unknownWrites())
+                .put("keys", result.keys())
+                .put("keys_not_read_at_the_end", result.unreadableKeys())
+                .put("violations", array(result.violations(), CounterChecker.Violation::toString))
+                .put("well", result.passed());
+    }
+
+    private static <T> JsonArray array(List<T> all, Function<T, Object> json) {
+        JsonArray array = new JsonArray();
+        all.forEach(each -> array.add(json.apply(each)));
+        return array;
+    }
+
+    private static JsonObject round(FaultRound round) {
+        FaultRound.Times times = round.times();
+        return new JsonObject()
+                .put("fault", round.fault())
+                .put("kind", round.kind())
+                .put("void", round.faultWindow().isVoid())
+                .put("control_void", round.baseline().isVoid())
+                .put("seconds", times.seconds())
+                .put("broken_in_second", times.second(times.injected()))
+                .put("mended_in_second", times.second(times.repaired()))
+                .put("broken", stats(round.faultWindow().stats(), times))
+                .put("control", stats(round.baseline().stats(), times))
+                .put("disk_slow", array(round.slowDisk(), span -> slow(span, times)))
+                .put("clients", array(round.timelines(), timeline -> timeline(timeline, times)));
+    }
+
+    private static JsonObject slow(TimeSpan span, FaultRound.Times times) {
+        return new JsonObject()
+                .put("since", TextReport.millis(span.from() - times.origin()))
+                .put("millis", TextReport.millis(span.length()));
+    }
+
+    private static JsonObject timeline(ClientTimeline timeline, FaultRound.Times times) {
+        return new JsonObject()
+                .put("client", timeline.client())
+                .put("entry_point", timeline.entryPoint().name())
+                .put("strip", timeline.strip(times.seconds(), timeline.successRate(times.baseline())))
+                .put("away", timeline.isOffline(times.fault()))
+                .put("broken", stats(timeline.stats(times.fault()), times))
+                .put("control", stats(timeline.stats(times.baseline()), times));
+    }
+
+    private static JsonObject stats(ClientTimeline.Stats stats, FaultRound.Times times) {
+        JsonObject json = new JsonObject()
+                .put("client_seconds", stats.seconds())
+                .put("without", stats.failedSeconds())
+                .put("longest_gap", TextReport.millis(stats.longestGapNanos()));
+        stats.gap().ifPresent(gap -> json.put("longest_gap_since", TextReport.millis(gap.from() - times.origin())));
+        return json;
+    }
+
+    private static JsonObject summary(AvailabilityResult.Summary summary) {
+        return new JsonObject()
+                .put("kind", summary.kind())
+                .put("windows", summary.windows())
+                .put("void", summary.voidWindows())
+                .put("client_seconds", summary.seconds())
+                .put("without", summary.failedSeconds())
+                .put("longest_gap_median", TextReport.millis(summary.medianGapNanos()))
+                .put("longest_gap_worst", TextReport.millis(summary.worstGapNanos()));
+    }
+}

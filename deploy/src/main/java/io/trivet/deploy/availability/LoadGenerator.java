@@ -1,0 +1,148 @@
+package io.trivet.deploy.availability;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** All clients, each going round until it is told to stop. They live on one event loop. */
+final class LoadGenerator implements CounterClient.Listener {
+    private static final long RETRY_MILLIS = 100;
+    /** For all keys of a client: where its port stays away, none of them can be read. */
+    private static final long FINAL_CHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Vertx vertx;
+    private final Context context;
+    private final long pauseMillis;
+    private final Map<String, FaultTarget.EntryPoint> entryPoints = new LinkedHashMap<>();
+    private final List<CounterClient> clients = new ArrayList<>();
+    private final List<CounterChecker.Violation> violations = new CopyOnWriteArrayList<>();
+    private final List<Future<Void>> clientLoops = new ArrayList<>();
+    private volatile RoundRecorder recorder = new RoundRecorder(System.nanoTime(), Map.of());
+    private volatile boolean running = true;
+
+    /** @param pause of a client between two turns, so that the machine has something left for the store */
+    LoadGenerator(Vertx vertx, Duration pause) {
+        this.vertx = vertx;
+        this.context = vertx.getOrCreateContext();
+        this.pauseMillis = pause.toMillis();
+    }
+
+    /** Before the start. */
+    void addClient(String name, FaultTarget.EntryPoint entryPoint, List<String> keys, CounterStore store) {
+        entryPoints.put(name, entryPoint);
+        clients.add(new CounterClient(
+                name, entryPoint, keys.stream().map(CounterChecker::new).toList(), store, this));
+        startRecording();
+    }
+
+    /** Begins to note anew. */
+    RoundRecorder startRecording() {
+        recorder = new RoundRecorder(System.nanoTime(), entryPoints);
+        return recorder;
+    }
+
+    void start() {
+        clients.forEach(client -> {
+            Promise<Void> end = Promise.promise();
+            clientLoops.add(end.future());
+            context.runOnContext(go -> runLoop(client, end));
+        });
+    }
+
+    private void runLoop(CounterClient client, Promise<Void> end) {
+        if (!running) {
+            end.complete();
+            return;
+        }
+        client.readAndIncrement()
+                .onSuccess(done -> vertx.setTimer(pauseMillis, later -> runLoop(client, end)))
+                .onFailure(end::tryFail);
+    }
+
+    /** When nothing is under way any more; fails with what went wrong in this very program. */
+    Future<?> stop() {
+        running = false;
+        return Future.join(clientLoops);
+    }
+
+    /** Something that went wrong in this program, so far. */
+    boolean hasFailed() {
+        return clientLoops.stream().anyMatch(Future::failed);
+    }
+
+    // ---------------------------------------------------------------- the last look
+
+    /** Reads each key once more; how many could not be read. The load has stopped. */
+    Future<Integer> checkFinalValues() {
+        long until = System.nanoTime() + FINAL_CHECK_NANOS;
+        List<Future<Integer>> each =
+                clients.stream().map(client -> checkFinalValues(client, until)).toList();
+        return Future.all(each)
+                .map(all -> each.stream().mapToInt(Future::result).sum());
+    }
+
+    /** Its keys one after the other, whatever becomes of others' at ports that stay away. */
+    private Future<Integer> checkFinalValues(CounterClient client, long until) {
+        Future<Integer> all = Future.succeededFuture(0);
+        for (CounterChecker key : client.keys()) {
+            all = all.compose(missing -> checkFinalValues(client, key, until).map(read -> missing + (read ? 0 : 1)));
+        }
+        return all;
+    }
+
+    private Future<Boolean> checkFinalValues(CounterClient client, CounterChecker key, long until) {
+        return System.nanoTime() >= until
+                ? Future.succeededFuture(false)
+                : client.checkFinalValue(key)
+                        .map(true)
+                        .recover(failure ->
+                                vertx.timer(RETRY_MILLIS).compose(later -> checkFinalValues(client, key, until)));
+    }
+
+    List<CounterChecker.Violation> violations() {
+        return List.copyOf(violations);
+    }
+
+    int count(ToIntFunction<CounterChecker> counter) {
+        return keys().mapToInt(counter).sum();
+    }
+
+    int keyCount() {
+        return (int) keys().count();
+    }
+
+    private Stream<CounterChecker> keys() {
+        return clients.stream().flatMap(client -> client.keys().stream());
+    }
+
+    // ---------------------------------------------------------------- notes
+
+    void slowDisk(long from, long until) {
+        recorder.slowDisk(from, until);
+    }
+
+    void stalled(long from, long until) {
+        recorder.stalled(from, until);
+    }
+
+    @Override
+    public void succeeded(String client) {
+        recorder.succeeded(client, System.nanoTime());
+    }
+
+    @Override
+    public void violated(String client, CounterChecker.Violation violation) {
+        violations.add(violation);
+        recorder.violated(client, System.nanoTime());
+    }
+}

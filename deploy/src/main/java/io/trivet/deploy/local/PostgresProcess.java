@@ -1,0 +1,55 @@
+package io.trivet.deploy.local;
+
+import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.PostgresAccess;
+import io.trivet.postgres.PostgresServer;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The PostgreSQL of a worker. */
+record PostgresProcess(NodeSpec worker, PostgresServer server) implements ManagedProcess {
+    static PostgresProcess of(ClusterDirectory directory, NodeSpec worker) {
+        return new PostgresProcess(worker, PostgresServer.in(directory.of(worker.postgresName())));
+    }
+
+    @Override
+    public String name() {
+        return worker.postgresName();
+    }
+
+    @Override
+    public String address() {
+        return NodeSpec.HOST + ":" + worker.postgresPort();
+    }
+
+    @Override
+    public Path log() {
+        return server.log();
+    }
+
+    @Override
+    public Optional<LocalProcess> osProcess() {
+        return server.process();
+    }
+
+    @Override
+    public void start() {
+        server.start(worker.postgresPort());
+    }
+
+    @Override
+    public void stop() {
+        server.stop();
+    }
+
+    PostgresAccess access() {
+        return server.access();
+    }
+
+    @Override
+    public Status status() {
+        return osProcess()
+                .map(process -> process.isPaused() ? Status.PAUSED : Status.READY)
+                .orElse(Status.DOWN);
+    }
+}
