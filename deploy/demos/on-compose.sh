@@ -85,7 +85,7 @@ remove() {
   local worker=$1 node
   node=$(url "$(gateway)")/v1/workers/$worker
   # It may have been broken off the last time.
-  ask GET "$node" | grep -q '"plan":"removed"' || give_up "$worker" "$node"
+  ask GET "$node" | grep -q '"membership":"removed"' || give_up "$worker" "$node"
   docker rm -f "$(container "$worker")" "$(container "pg${worker#w}")" >/dev/null
   docker volume rm "${project}_pg${worker#w}" >/dev/null
 }

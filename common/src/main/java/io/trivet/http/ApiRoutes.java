@@ -161,9 +161,9 @@ final class ApiRoutes {
         view("/v1/workers", new WorkersView(cluster));
         view("/v1/workers/{id}", new WorkerView(cluster));
         view("/v1/partitions", new PartitionEndpoint(cluster), "state", "after", "limit");
-        view("/v1/mapping", new MappingView(cluster), "key");
-        view("/mapping", new MappingView(cluster), "key");
-        view("/map", new MappingView(cluster), "key");
+        view("/v1/mapping", new MappingView(cluster, "preferred_leader"), "key");
+        view("/mapping", new MappingView(cluster, "primary"), "key");
+        view("/map", new MappingView(cluster, "primary"), "key");
         view("/nodes", new JsonStatusEndpoints(cluster));
         view("/workers", new JsonStatusEndpoints(cluster));
         view("/status", new StatusView(cluster, ports.telemetry()));

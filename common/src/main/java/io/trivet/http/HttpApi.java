@@ -12,7 +12,7 @@ import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.Route;
 import io.trivet.http.server.RouteTable;
-import io.trivet.http.service.KnownMap;
+import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueThrottle;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.server.VertxScheduler;
@@ -85,8 +85,9 @@ public final class HttpApi {
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
-        return submission ->
-                cluster.map().isPresent() ? operations.submit(submission) : Future.failedFuture(KnownMap.missing());
+        return submission -> cluster.map().isPresent()
+                ? operations.submit(submission)
+                : Future.failedFuture(ClusterLookup.noClusterMap());
     }
 
     /** Has the admission see how long it takes until something is done. */

@@ -1,7 +1,5 @@
 package io.trivet.membership;
 
-import io.trivet.http.backend.NodeStatus.NodeHealth;
-
 /**
  * Tells who is up by how long it has been silent. A process that was frozen itself has heard nobody, which says nothing
  * about the others: after a gap in its own ticking everybody gets a full timeout.

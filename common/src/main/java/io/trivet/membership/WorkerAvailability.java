@@ -6,7 +6,6 @@ import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.Status;
 import java.util.HashMap;

@@ -133,7 +133,6 @@ public final class GatewayServer {
                 new ClusterKeyListing(
                         endpoint, timing, cluster, membership.directory(), new LeaderSearch(gateway::submit)),
                 stores,
-                stores,
                 cluster,
                 new RpcAdminClient(endpoint, membership.nodeList(), timing, this::leave, () -> leaving),
                 new NodeTelemetry(health, metrics),

@@ -6,7 +6,6 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.http.backend.Copies;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
 import io.trivet.http.backend.UnavailableException;
@@ -23,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What single workers store, asked of them over the bus. */
-final class RpcStorageClient implements WorkerStorageClient, Copies {
+final class RpcStorageClient implements WorkerStorageClient {
     private static final long POLL_INTERVAL_MILLIS = 20;
     /** One that does not answer by then is asked again together with those that had nothing yet. */
     private static final long POLL_TIMEOUT_MILLIS = 500;

@@ -6,19 +6,20 @@ info:
     name: Apache-2.0
     identifier: Apache-2.0
   description: |
-    A fault-tolerant key-value store. Every node, controller or worker, answers every call; a client may talk to any.
+    A fault-tolerant key-value store with linearizable keys. You can send any request to any node. Three APIs access the
+    same data:
 
-    * **Native** (`/v1`): raw bytes in, raw bytes out.
-    * **Envelope** (`/kv`, `/keys`): JSON in, JSON out.
-    * **Text** (`/api/kv`): sentences for people.
-    * **Views**: the cluster, its workers and partitions; probes and metrics.
+    * **Native** (`/v1`): values are raw bytes.
+    * **JSON** (`/kv`, `/keys`): values are wrapped in JSON.
+    * **Text** (`/api/kv`): values and responses are plain text.
 
-    Keys have 1 to 1,024 bytes of UTF-8 and may hold slashes: whatever follows `/v1/kv/` is the key, percent-decoded once
-    and not normalized. A plus is a plus there; in a query it is a space. An unknown query parameter is refused.
+    A key is 1 to 1,024 bytes of UTF-8 and may contain slashes. Everything after `/v1/kv/` is the key, percent-decoded
+    once and not normalized. A plus sign is literal in a path, but means a space in a query. Unknown query parameters
+    are rejected. A duration is an integer with a unit: `ms`, `s`, `m`, `h` or `d`.
 
-    Every key is linearizable. Whatever is not simply done is answered as `application/problem+json`, and each problem is
-    one of three: it was *not done* (4xx and 503), or *nobody knows* (504, and 500). A write that was answered 504 may be
-    sent again under the id in `Trivet-Operation`, as `Idempotency-Key`, within 30 s; it takes effect at most once.
+    Errors are returned as `application/problem+json`. After a 4xx or 503, the request has changed nothing. After a 500
+    or 504, the outcome is unknown. Retry a 504 within 30 s, with the value of `Trivet-Operation` as `Idempotency-Key`.
+    The write is then applied at most once.
 servers:
   - url: /
 security:
@@ -26,17 +27,17 @@ security:
   - token: []
 tags:
   - name: keys
-    description: The native face
-  - name: envelope
-    description: The envelope face
+    description: The native API
+  - name: json
+    description: The JSON API
   - name: text
-    description: The text face
+    description: The text API
   - name: cluster
-    description: What the nodes know of the cluster
-  - name: orders
-    description: What an operator tells the cluster to do
+    description: The state of the cluster, as this node sees it
+  - name: admin
+    description: Admin commands
   - name: node
-    description: This node
+    description: The health and metrics of this node
 paths:
   /v1/kv/{key}:
     parameters:
@@ -45,7 +46,7 @@ paths:
       tags: [keys]
       operationId: getKey
       summary: Read a value
-      description: HEAD answers the same without the value.
+      description: HEAD returns the same headers without the value.
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/Worker'
@@ -56,13 +57,13 @@ paths:
         - name: wait
           in: query
           description: |
-            How long the answer is held back while it would be 304, or 404 without `If-None-Match`: an integer with a
-            unit, from 100ms to 30s
+            Long poll for 100ms to 30s. With `If-None-Match` it waits for a change. Without that header it waits until
+            the key exists.
           schema: { type: string }
           example: 30s
       responses:
         '200':
-          description: The value as it was stored, with the type it was stored with
+          description: The value, with the content type it was stored with
           headers:
             ETag: { $ref: '#/components/headers/ETag' }
             Last-Modified: { $ref: '#/components/headers/LastModified' }
@@ -76,7 +77,7 @@ paths:
             '*/*':
               example: hello
         '304':
-          description: The client has this value already, as If-None-Match says
+          description: The value matches If-None-Match
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
@@ -86,8 +87,8 @@ paths:
       operationId: putKey
       summary: Store a value
       description: |
-        The content is stored as it comes, whatever it is, up to 1 MiB; without a Content-Type as
-        `application/octet-stream`. Without `ttl` the value stays until it is written over.
+        Stores the body unchanged, up to 1 MiB by default. The default content type is `application/octet-stream`.
+        Without `ttl` the key never expires.
       parameters:
         - $ref: '#/components/parameters/Ttl'
         - $ref: '#/components/parameters/Acks'
@@ -101,7 +102,7 @@ paths:
             example: hello
       responses:
         '200':
-          description: There was a value, and it was replaced
+          description: The value was replaced
           headers:
             ETag: { $ref: '#/components/headers/ETag' }
             Trivet-Version: { $ref: '#/components/headers/Version' }
@@ -109,7 +110,7 @@ paths:
             Trivet-Replicas: { $ref: '#/components/headers/Replicas' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
         '201':
-          description: There was none, and now there is
+          description: The key was created
           headers:
             ETag: { $ref: '#/components/headers/ETag' }
             Trivet-Version: { $ref: '#/components/headers/Version' }
@@ -135,7 +136,7 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '204':
-          description: It was there, and is gone
+          description: The key was deleted
           headers:
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
@@ -148,20 +149,20 @@ paths:
     post:
       tags: [keys]
       operationId: postKey
-      summary: Count up, or let a key live longer
+      summary: Increment a counter, or set a new time to live
       description: |
-        With `increment`: adds to a decimal value, of which an absent one is 0, and answers the new value. Its time to
-        live stays. With `touch` and `ttl`: gives the key a new time to live; value and ETag stay. Exactly one of the two.
+        Use either `increment` or `touch`. `increment` adds to a decimal value and keeps its time to live; a missing key
+        counts as 0. `touch` sets a new time to live and keeps the value and its ETag.
       parameters:
         - name: increment
           in: query
-          description: What to add; 1 if nothing is given
+          description: The amount to add
           schema: { type: integer, format: int64, default: 1 }
           example: 5
           allowEmptyValue: true
         - name: touch
           in: query
-          description: Give a new time to live, in `ttl`
+          description: Sets the time to live to `ttl`
           schema: { type: string, const: '' }
           allowEmptyValue: true
         - $ref: '#/components/parameters/Ttl'
@@ -171,8 +172,8 @@ paths:
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
-        '200': { $ref: '#/components/responses/Counted' }
-        '201': { $ref: '#/components/responses/CountedFirst' }
+        '200': { $ref: '#/components/responses/CounterUpdated' }
+        '201': { $ref: '#/components/responses/CounterCreated' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '409': { $ref: '#/components/responses/NotANumber' }
@@ -186,22 +187,22 @@ paths:
     post:
       tags: [keys]
       operationId: incrementKey
-      summary: Count up; the short form, for keys without a slash
+      summary: Increment a counter (short form for keys without a slash)
       description: |
-        Where the query has `increment` or `touch`, `/increment` is the end of the key, and this is `POST /v1/kv/{key}`.
+        If the query contains `increment` or `touch`, this is `POST /v1/kv/{key}` for a key that ends in `/increment`.
       parameters:
         - name: by
           in: query
-          description: What to add
+          description: The amount to add
           schema: { type: integer, format: int64, default: 1 }
           example: 5
         - name: increment
           in: query
-          description: As of `POST /v1/kv/{key}`
+          description: See `POST /v1/kv/{key}`
           schema: { type: integer, format: int64 }
         - name: touch
           in: query
-          description: As of `POST /v1/kv/{key}`
+          description: See `POST /v1/kv/{key}`
           schema: { type: string, const: '' }
           allowEmptyValue: true
         - $ref: '#/components/parameters/Ttl'
@@ -211,8 +212,8 @@ paths:
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
-        '200': { $ref: '#/components/responses/Counted' }
-        '201': { $ref: '#/components/responses/CountedFirst' }
+        '200': { $ref: '#/components/responses/CounterUpdated' }
+        '201': { $ref: '#/components/responses/CounterCreated' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '409': { $ref: '#/components/responses/NotANumber' }
@@ -226,19 +227,19 @@ paths:
       operationId: listKeys
       summary: List keys
       description: |
-        Keys in byte order, a page at a time. Each is as its leader has it when it is asked; there is no snapshot across
-        keys or pages. A page has about 1 MiB at most, and may be shorter than asked for: go on while there is a `next`.
+        Returns keys in byte order. The list is not a snapshot, not even within a page. A page holds up to about 1 MiB
+        and may be shorter than `limit`. Continue until `next` is absent.
       parameters:
         - name: prefix
           in: query
-          description: Only keys that begin with this
+          description: Only keys with this prefix
           schema: { type: string }
           example: users/
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Limit'
         - name: values
           in: query
-          description: Whether values are wanted, too
+          description: Include the values
           schema: { type: boolean, default: false }
         - $ref: '#/components/parameters/Timeout'
       responses:
@@ -263,30 +264,34 @@ paths:
     get:
       tags: [keys]
       operationId: watch
-      summary: Changes as they happen
+      summary: Watch changes
       description: |
-        Server-sent events: `put`, `delete` and `expire` with the state of a key after a change; `ready` when from there
-        on every change is told; `reset` when changes are missing, and the keys are to be listed anew; `end` as the last.
-        Events are states: versions in between may be left out, and a state may be told twice, but of one key never an
-        older one after a newer one. A block with an `id` alone says how far has been told. The stream does not end by
-        itself; a comment is its sign of life.
+        Streams server-sent events:
+
+        * `put`, `delete`, `expire`: the state of a key after a change.
+        * `ready`: the stream covers all changes from here on.
+        * `reset`: changes were missed; list the keys again.
+        * `end`: the node is closing the stream; reconnect with the last id.
+
+        Versions of a key may be skipped or repeated, but never arrive out of order. A block with only an `id` advances
+        your position. Comments keep the connection alive.
       parameters:
         - name: prefix
           in: query
-          description: Only keys that begin with this
+          description: Only keys with this prefix
           schema: { type: string }
           example: users/
         - name: values
           in: query
-          description: Whether values are wanted, too; large ones are left out all the same
+          description: Include the values, except large ones
           schema: { type: boolean, default: false }
         - name: since
           in: query
-          description: The same as Last-Event-ID, for clients that cannot send that field
+          description: The same as Last-Event-ID, for clients that cannot send that header
           schema: { type: string }
         - name: Last-Event-ID
           in: header
-          description: The last id of a former stream, of any node, to go on from there
+          description: Resume after this event id, which may come from any node
           schema: { type: string }
       responses:
         '200':
@@ -303,12 +308,13 @@ paths:
     post:
       tags: [keys]
       operationId: batch
-      summary: Many operations in one request
+      summary: Run many operations in one request
       description: |
-        Up to 1,000 operations in up to 8 MiB. Each is atomic by itself and answered by itself, in the order of the
-        request; only operations on the same key are done in that order. After an operation whose outcome is unknown, the
-        batch does nothing more to that key. A batch of which one operation is malformed is refused as a whole. The values
-        of an answer have at most 8 MiB together: a `get` beyond that is 413, and the key is to be read again.
+        Accepts up to 1,000 operations in 8 MiB. Each operation is atomic, but the batch is not. One malformed operation
+        rejects the whole batch.
+
+        Only operations on the same key run in order. After an unknown outcome, the remaining operations on that key are
+        skipped. A response holds up to 8 MiB of values; a `get` that does not fit fails with 413.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       requestBody:
@@ -323,10 +329,10 @@ paths:
                 - { op: delete, key: c }
       responses:
         '200':
-          description: An answer for each operation
+          description: One result for each operation, in the order of the request
           content:
             application/json:
-              schema: { $ref: '#/components/schemas/BatchAnswer' }
+              schema: { $ref: '#/components/schemas/BatchResults' }
               example:
                 results:
                   - status: 201
@@ -347,9 +353,9 @@ paths:
                     operation: 0190163d-8694-739b-aea5-966c26f8ad93
                     problem:
                       type: urn:trivet:problem:no-such-key
-                      title: There is no such key
+                      title: Key not found
                       status: 404
-                      detail: There is no such key, so nothing was changed.
+                      detail: The key does not exist. Nothing was changed.
                     key: c
         '400': { $ref: '#/components/responses/Malformed' }
         '408': { $ref: '#/components/responses/TooSlow' }
@@ -360,32 +366,32 @@ paths:
     parameters:
       - $ref: '#/components/parameters/Key'
     get:
-      tags: [envelope]
-      operationId: getEnvelope
-      summary: Read a value, and where it was read
+      tags: [json]
+      operationId: getJsonValue
+      summary: Read a value with its metadata
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/Worker'
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/Seen'
       responses:
-        '200': { $ref: '#/components/responses/Envelope' }
+        '200': { $ref: '#/components/responses/JsonValue' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '503': { $ref: '#/components/responses/NotDone' }
     put:
-      tags: [envelope]
-      operationId: putEnvelope
-      summary: Store a value, and tell where it is
+      tags: [json]
+      operationId: putJsonValue
+      summary: Store a value
       parameters:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
-      requestBody: { $ref: '#/components/requestBodies/Envelope' }
+      requestBody: { $ref: '#/components/requestBodies/JsonValue' }
       responses:
-        '200': { $ref: '#/components/responses/EnvelopeReplaced' }
-        '201': { $ref: '#/components/responses/EnvelopeCreated' }
+        '200': { $ref: '#/components/responses/JsonValueReplaced' }
+        '201': { $ref: '#/components/responses/JsonValueCreated' }
         '400': { $ref: '#/components/responses/Malformed' }
         '408': { $ref: '#/components/responses/TooSlow' }
         '409': { $ref: '#/components/responses/VersionConflict' }
@@ -396,8 +402,8 @@ paths:
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
     delete:
-      tags: [envelope]
-      operationId: deleteEnvelope
+      tags: [json]
+      operationId: deleteJsonValue
       summary: Delete a key
       parameters:
         - $ref: '#/components/parameters/Timeout'
@@ -405,7 +411,7 @@ paths:
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
-        '200': { $ref: '#/components/responses/EnvelopeDeleted' }
+        '200': { $ref: '#/components/responses/JsonValueDeleted' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
@@ -414,9 +420,9 @@ paths:
         '504': { $ref: '#/components/responses/Unknown' }
   /kv:
     get:
-      tags: [envelope]
-      operationId: getEnvelopeByQuery
-      summary: Read a value, and where it was read
+      tags: [json]
+      operationId: getJsonValueByQuery
+      summary: Read a value with its metadata
       parameters:
         - $ref: '#/components/parameters/KeyInQuery'
         - $ref: '#/components/parameters/Consistency'
@@ -424,23 +430,23 @@ paths:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/Seen'
       responses:
-        '200': { $ref: '#/components/responses/Envelope' }
+        '200': { $ref: '#/components/responses/JsonValue' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '503': { $ref: '#/components/responses/NotDone' }
     put:
-      tags: [envelope]
-      operationId: putEnvelopeByContent
-      summary: Store a value under the key in the content, and tell where it is
+      tags: [json]
+      operationId: putJsonValueByBody
+      summary: Store a value under the key given in the body
       parameters:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
-      requestBody: { $ref: '#/components/requestBodies/Envelope' }
+      requestBody: { $ref: '#/components/requestBodies/JsonValue' }
       responses:
-        '200': { $ref: '#/components/responses/EnvelopeReplaced' }
-        '201': { $ref: '#/components/responses/EnvelopeCreated' }
+        '200': { $ref: '#/components/responses/JsonValueReplaced' }
+        '201': { $ref: '#/components/responses/JsonValueCreated' }
         '400': { $ref: '#/components/responses/Malformed' }
         '408': { $ref: '#/components/responses/TooSlow' }
         '409': { $ref: '#/components/responses/VersionConflict' }
@@ -451,8 +457,8 @@ paths:
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
     delete:
-      tags: [envelope]
-      operationId: deleteEnvelopeByQuery
+      tags: [json]
+      operationId: deleteJsonValueByQuery
       summary: Delete a key
       parameters:
         - $ref: '#/components/parameters/KeyInQuery'
@@ -461,7 +467,7 @@ paths:
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
-        '200': { $ref: '#/components/responses/EnvelopeDeleted' }
+        '200': { $ref: '#/components/responses/JsonValueDeleted' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
@@ -470,19 +476,19 @@ paths:
         '504': { $ref: '#/components/responses/Unknown' }
   /keys:
     get:
-      tags: [envelope]
+      tags: [json]
       operationId: keysOfWorker
-      summary: The keys that one worker stores, right or wrong
+      summary: List the keys on one worker, which may be out of date
       parameters:
         - name: worker
           in: query
-          description: The worker's name; without it, the worker that is asked
+          description: The worker's name. The default is the worker that receives the request.
           schema: { type: string }
           example: w2
         - $ref: '#/components/parameters/After'
         - name: limit
           in: query
-          description: How many keys make a page
+          description: The maximum number of keys on a page
           schema: { type: integer, minimum: 1, maximum: 1000, default: 1000 }
         - $ref: '#/components/parameters/Timeout'
       responses:
@@ -507,8 +513,8 @@ paths:
     get:
       tags: [text]
       operationId: getText
-      summary: Read a value in a sentence
-      description: The keys `workers` and `worker/...` cannot be used on this face.
+      summary: Read a value as text
+      description: This API cannot access the keys `workers` and `worker/...`.
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/Worker'
@@ -527,7 +533,7 @@ paths:
     put:
       tags: [text]
       operationId: putText
-      summary: Store a text
+      summary: Store text
       parameters:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
@@ -548,7 +554,7 @@ paths:
     post:
       tags: [text]
       operationId: postText
-      summary: Store a text, as PUT does
+      summary: Store text; like PUT, but never returns 201
       parameters:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
@@ -573,7 +579,7 @@ paths:
     get:
       tags: [text]
       operationId: workersText
-      summary: The workers, a line for each
+      summary: List the workers, one per line
       responses:
         '200':
           description: The workers
@@ -587,7 +593,7 @@ paths:
     get:
       tags: [text]
       operationId: entriesOfWorker
-      summary: Every key and value that one worker stores, right or wrong
+      summary: List the keys and values on one worker, which may be out of date
       parameters:
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Limit'
@@ -623,10 +629,10 @@ paths:
     get:
       tags: [cluster]
       operationId: cluster
-      summary: The cluster at a glance
+      summary: Show the cluster
       responses:
         '200':
-          description: As this node sees it
+          description: The cluster
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Cluster' }
@@ -640,12 +646,12 @@ paths:
                 progress: { moving: 8, waiting: 20, under_replicated: 0, unavailable: 0, done_per_second: 3.5, seconds_left: 8 }
                 workers: { up: 4, suspect: 0, down: 0 }
                 answered_by: c1
-                kept_by: c1
+                active_controller: c1
                 nodes:
                   - name: c1
                     role: controller
                     status: UP
-                    heard_ms_ago: 0
+                    heartbeat_age_ms: 0
                     url: http://127.0.0.1:8000
                     zone: default
                     version: 0.1.0
@@ -655,10 +661,10 @@ paths:
     get:
       tags: [cluster]
       operationId: workers
-      summary: The workers
+      summary: List the workers
       responses:
         '200':
-          description: As this node sees them
+          description: The workers
           content:
             application/json:
               schema:
@@ -671,7 +677,7 @@ paths:
                   - name: w1
                     role: worker
                     status: UP
-                    heard_ms_ago: 210
+                    heartbeat_age_ms: 210
                     url: http://127.0.0.1:8001
                     zone: default
                     version: 0.1.0
@@ -679,12 +685,12 @@ paths:
                     number: 0
                     keys: 120
                     bytes: 4096
-                    store: well
-                    store_micros: 850
-                    leads: 32
-                    verified: 32
-                    behind: 0
-                    plan: active
+                    database: ok
+                    commit_micros: 850
+                    leader_count: 32
+                    verified_count: 32
+                    keys_to_repair: 0
+                    membership: active
                     replicas: 96
                     map_voter: true
   /v1/workers/{id}:
@@ -693,10 +699,10 @@ paths:
     get:
       tags: [cluster]
       operationId: worker
-      summary: One worker, and its partitions
+      summary: Show one worker and its partitions
       responses:
         '200':
-          description: As this node sees it; `partitions` and `partitions_led` once there is a map
+          description: The worker. `partitions` and `partitions_led` are absent until it is in the cluster map.
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Node' }
@@ -704,7 +710,7 @@ paths:
                 name: w1
                 role: worker
                 status: UP
-                heard_ms_ago: 210
+                heartbeat_age_ms: 210
                 url: http://127.0.0.1:8001
                 zone: default
                 version: 0.1.0
@@ -712,120 +718,120 @@ paths:
                 number: 0
                 keys: 120
                 bytes: 4096
-                store: well
-                store_micros: 850
-                leads: 32
-                verified: 32
-                behind: 0
-                plan: active
+                database: ok
+                commit_micros: 850
+                leader_count: 32
+                verified_count: 32
+                keys_to_repair: 0
+                membership: active
                 replicas: 96
                 map_voter: true
         '404': { $ref: '#/components/responses/NoSuchWorker' }
         '503': { $ref: '#/components/responses/NotDone' }
     delete:
-      tags: [orders]
+      tags: [admin]
       operationId: removeWorker
-      summary: This worker is gone for good
+      summary: Remove a worker permanently
       description: |
-        Of one that is down, or that has been drained and holds nothing any more. Its database is never taken back.
-        Refused if a quorum would be gone for good with it.
+        The worker must be down or fully drained. Its database can never rejoin. The command is refused if it would
+        destroy a quorum.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchWorker' }
-        '409': { $ref: '#/components/responses/OrderRefused' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/workers/{id}/drain:
     parameters:
       - $ref: '#/components/parameters/Id'
     post:
-      tags: [orders]
+      tags: [admin]
       operationId: drainWorker
-      summary: Move everything away from this worker, which goes on serving meanwhile
-      description: It is done when `replicas` of `/v1/workers/{id}` is 0, and `map_voter` false.
+      summary: Move all replicas off a worker while it keeps serving
+      description: The drain is complete when `replicas` is 0 and `map_voter` is false in `/v1/workers/{id}`.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchWorker' }
-        '409': { $ref: '#/components/responses/OrderRefused' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/workers/{id}/undrain:
     parameters:
       - $ref: '#/components/parameters/Id'
     post:
-      tags: [orders]
+      tags: [admin]
       operationId: undrainWorker
-      summary: Let a worker that was drained have partitions again
+      summary: Let a drained worker hold replicas again
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchWorker' }
-        '409': { $ref: '#/components/responses/OrderRefused' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/rebalance:
     post:
-      tags: [orders]
+      tags: [admin]
       operationId: rebalance
-      summary: Look now at what is to be moved
-      description: Waits no longer for workers that are down, but makes their replicas anew.
+      summary: Rebalance now
+      description: Stops waiting for workers that are down, and rebuilds their replicas on other workers.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/OrderRefused' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /rebalance:
     post:
-      tags: [envelope]
-      operationId: rebalanceEnvelope
+      tags: [json]
+      operationId: rebalanceJson
       summary: The same as `/v1/rebalance`
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/OrderRefused' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/leave:
     post:
-      tags: [orders]
+      tags: [admin]
       operationId: leave
-      summary: The asked process makes ready to be ended
+      summary: Prepare this node for shutdown
       description: |
-        It is not ready from now on, hands over what it leads, and goes on passing requests to the others; then end it.
-        Answers to later requests carry `Connection: close`.
-        A worker without which something would not be served refuses, and goes on as before: ask again later. It does
-        not come back by itself: to have it serve again, start it anew.
+        The node stops being ready and hands over the partitions that it leads. It still forwards requests, and responds
+        with `Connection: close`. Only a restart undoes this. A worker refuses while a quorum depends on it; retry
+        later.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
-        '204': { description: Nothing rests on this process any more }
+        '204': { description: You can now stop the node }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/OrderRefused' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/recover:
     post:
-      tags: [orders]
+      tags: [admin]
       operationId: recover
-      summary: The last resort when a quorum is gone for good
+      summary: Recover from the permanent loss of a quorum
       description: |
-        Some workers never come back, and what no survivor has is given up: wherever a quorum is gone, the survivors go
-        on by themselves, and where nobody survives, others begin anew, empty. All survivors have to be up: what one of
-        them holds that is silent stays as it is until that one is heard. Without the right `confirm` nothing is done,
-        and the 409 tells what would be given up and what to send.
+        A last resort that discards all data held only by the lost workers. Partitions without a quorum continue from
+        their surviving replicas. Partitions without a survivor restart empty. Start all survivors first, because a
+        partition waits for each of its survivors.
+
+        Without the correct `confirm` nothing changes, and the 409 response describes the possible loss.
       parameters:
         - $ref: '#/components/parameters/Timeout'
       requestBody:
@@ -843,23 +849,21 @@ paths:
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
         '503': { $ref: '#/components/responses/NotDone' }
-        '504': { $ref: '#/components/responses/OrderUnknown' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/partitions:
     get:
       tags: [cluster]
       operationId: partitions
-      summary: Who has each partition, who leads it, and where it is going
+      summary: List the partitions with their replicas and leaders
       parameters:
         - name: state
           in: query
-          description: |
-            Only those that are on their way to other workers (`moving`), have fewer copies on live workers than they
-            should (`under_replicated`), or have no quorum of live workers (`unavailable`)
+          description: Only partitions in this state; see the schema `Progress`
           schema: { enum: [moving, under_replicated, unavailable] }
         - $ref: '#/components/parameters/After'
         - name: limit
           in: query
-          description: How many partitions make a page
+          description: The maximum number of partitions on a page
           schema: { type: integer, minimum: 1, maximum: 1000, default: 1000 }
       responses:
         '200':
@@ -870,25 +874,25 @@ paths:
               example:
                 map_version: 3
                 partitions:
-                  - { partition: 0, epoch: 0, voters: [w1, w2, w3], primary: w1, leader: w1 }
+                  - { partition: 0, epoch: 0, voters: [w1, w2, w3], preferred_leader: w1, leader: w1 }
         '400': { $ref: '#/components/responses/Malformed' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/mapping:
     get:
       tags: [cluster]
       operationId: mappingV1
-      summary: Where a key is, whether or not it exists
+      summary: Show where a key belongs, whether or not it exists
       parameters:
         - $ref: '#/components/parameters/KeyInQuery'
       responses:
-        '200': { $ref: '#/components/responses/Mapping' }
+        '200': { $ref: '#/components/responses/KeyLocation' }
         '400': { $ref: '#/components/responses/Malformed' }
         '503': { $ref: '#/components/responses/NotDone' }
   /mapping:
     get:
-      tags: [envelope]
+      tags: [json]
       operationId: mapping
-      summary: Where a key is
+      summary: Show where a key belongs
       parameters:
         - $ref: '#/components/parameters/KeyInQuery'
       responses:
@@ -897,9 +901,9 @@ paths:
         '503': { $ref: '#/components/responses/NotDone' }
   /map:
     get:
-      tags: [envelope]
+      tags: [json]
       operationId: map
-      summary: Where a key is
+      summary: The same as `/mapping`
       parameters:
         - $ref: '#/components/parameters/KeyInQuery'
       responses:
@@ -908,15 +912,15 @@ paths:
         '503': { $ref: '#/components/responses/NotDone' }
   /nodes:
     get:
-      tags: [envelope]
+      tags: [json]
       operationId: nodes
-      summary: The workers, and how each does
+      summary: List the workers and their health
       responses:
         '200': { $ref: '#/components/responses/Nodes' }
   /workers:
     get:
-      tags: [envelope]
-      operationId: workersEnvelope
+      tags: [json]
+      operationId: workersJson
       summary: The same as `/nodes`
       responses:
         '200': { $ref: '#/components/responses/Nodes' }
@@ -924,10 +928,10 @@ paths:
     get:
       tags: [node]
       operationId: status
-      summary: This node at a glance
+      summary: Show this node
       responses:
         '200':
-          description: What it knows of itself
+          description: The state of this node
           content:
             application/json:
               schema:
@@ -959,11 +963,11 @@ paths:
     get:
       tags: [node]
       operationId: health
-      summary: Whether this node can serve, and how many workers there are
+      summary: Check readiness and count the workers
       security: [{}]
       responses:
         '200':
-          description: It can
+          description: The node is ready
           content:
             application/json:
               schema:
@@ -974,7 +978,7 @@ paths:
                   workers_count: { type: integer }
               example: { status: UP, workers_count: 4 }
         '503':
-          description: It cannot
+          description: The node is not ready
           content:
             application/json:
               schema:
@@ -988,20 +992,20 @@ paths:
     get:
       tags: [node]
       operationId: live
-      summary: Whether this process should go on
+      summary: Check liveness; restart the node if this fails
       security: [{}]
       responses:
-        '200': { $ref: '#/components/responses/Well' }
-        '503': { $ref: '#/components/responses/Unwell' }
+        '200': { $ref: '#/components/responses/Healthy' }
+        '503': { $ref: '#/components/responses/Unhealthy' }
   /health/ready:
     get:
       tags: [node]
       operationId: ready
-      summary: Whether requests that are sent here are answered
+      summary: Check whether this node can serve requests
       security: [{}]
       responses:
-        '200': { $ref: '#/components/responses/Well' }
-        '503': { $ref: '#/components/responses/Unwell' }
+        '200': { $ref: '#/components/responses/Healthy' }
+        '503': { $ref: '#/components/responses/Unhealthy' }
   /metrics:
     get:
       tags: [node]
@@ -1030,106 +1034,108 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Where the setting TOKEN is set. Without it the answer is 401.
+      description: Required if the setting TOKEN is set. Requests without the token then get 401.
   parameters:
     Key:
       name: key
       in: path
       required: true
-      description: The key, percent-encoded; 1 to 1,024 bytes of UTF-8. It may hold slashes, encoded or not.
+      description: The key, percent-encoded; 1 to 1,024 bytes of UTF-8. Slashes need no encoding.
       schema: { type: string, minLength: 1 }
       example: users/1
     KeyInQuery:
       name: key
       in: query
       required: true
-      description: The key, percent-encoded; a plus is a plus
+      description: The key, percent-encoded. A plus sign means a space.
       schema: { type: string, minLength: 1 }
       example: users/1
     Id:
       name: id
       in: path
       required: true
-      description: A worker's name, or its number
+      description: A worker's name or number
       schema: { type: string }
       example: w1
     Consistency:
       name: consistency
       in: query
       description: |
-        `linearizable` sees every write that was answered before. `session` (also `causal`) sees at least what its client
-        has seen. `local` sees what one worker stores: perhaps an old value, perhaps one that was never acknowledged.
+        `linearizable` sees every acknowledged write. `session` (or `causal`) never returns an older value than you have
+        seen. `local` reads one worker's database; the value may be stale or never acknowledged.
       schema: { enum: [linearizable, session, causal, local], default: linearizable }
     Worker:
       name: worker
       in: query
-      description: With `consistency=local`, whose store; without it, that of the worker that is asked
+      description: |
+        The worker to read from with `consistency=local`. The default is the worker that receives the request.
       schema: { type: string }
       example: w2
     Timeout:
       name: timeout
       in: query
-      description: How long to wait for the answer; an integer with a unit, from 100ms to 30s
+      description: The time limit, from 100ms to 30s
       schema: { type: string, pattern: '^[0-9]{1,15}(ms|s|m|h|d)$', default: 5s }
       example: 500ms
     Ttl:
       name: ttl
       in: query
-      description: How long the value is to live; an integer with a unit, from 1ms to 36500d
+      description: The time to live, from 1ms to 36500d
       schema: { type: string, pattern: '^[0-9]{1,15}(ms|s|m|h|d)$' }
       example: 60s
     Acks:
       name: acks
       in: query
       description: |
-        `all`: answer when every replica has the write, or at the timeout. It is made either way; `Trivet-Replicas` says
-        how many have it. Without this, a majority is waited for.
+        By default a write waits for a majority of the replicas. With `all` it also waits for the others, until the
+        timeout. The write succeeds even if they are late; check `Trivet-Replicas`.
       schema: { const: all }
     After:
       name: after
       in: query
-      description: The `next` of the page before, as it was
+      description: The `next` value of the previous page
       schema: { $ref: '#/components/schemas/Next' }
     Limit:
       name: limit
       in: query
-      description: How many entries make a page
+      description: The maximum number of entries on a page
       schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
     IfMatch:
       name: If-Match
       in: header
-      description: Only if the key has one of these ETags; `*` for any value. Weak tags never match.
+      description: Requires one of these ETags; `*` requires that the key exists. Weak tags never match.
       schema: { type: string }
       example: '"AAAAAAABAAAAAAAAAAAAAw"'
     IfNoneMatch:
       name: If-None-Match
       in: header
-      description: Only if the key has none of these ETags; `*` for no value at all
+      description: Requires an ETag other than these; `*` requires that the key does not exist.
       schema: { type: string }
       example: '*'
     Seen:
       name: Trivet-Seen
       in: header
-      description: With `consistency=session`, the last ETag that the client has seen of this key
+      description: With `consistency=session`, the last ETag that you have seen for this key
       schema: { type: string }
     IdempotencyKey:
       name: Idempotency-Key
       in: header
       description: |
-        A UUID of version 7, made within the last 30 s. The same request under the same id takes effect once, and gets
-        the same answer; another request under it is 422. `Trivet-Operation` of any answer can be used.
+        A version 7 UUID, at most 30 s old. Identical requests with the same UUID are applied at most once and get the
+        same result. A different request gets 422. Generate the UUID yourself, or retry with the one from
+        `Trivet-Operation`.
       schema: { type: string, format: uuid }
       example: 0190163d-8694-739b-aea5-966c26f8ad91
   headers:
     ETag:
-      description: Changes exactly when the value is written; opaque
+      description: An opaque tag that changes each time the value is written
       schema: { type: string }
       example: '"AAAAAAABAAAAAAAAAAAAAw"'
     LastModified:
-      description: When the key was changed last, by the clock of the worker that did it
+      description: The time of the last change, by the leader's clock
       schema: { type: string }
     Version:
-      description: 1 when the key comes into being, one more with each change of value or expiry
+      description: Starts at 1 and increases with each change of the value or its expiry
       schema: { type: integer }
     Clock:
       description: The vector clock, as JSON
@@ -1140,31 +1146,31 @@ components:
       schema: { type: string }
       example: w1
     Replicas:
-      description: With `acks=all`, how many replicas have the write, of how many
+      description: With `acks=all`, how many of the replicas have stored the write
       schema: { type: string }
       example: 2/3
     Consistency:
-      description: What the read promises
+      description: The consistency level of the read
       schema: { enum: [linearizable, session, local] }
     Operation:
-      description: The id of the operation, usable as `Idempotency-Key` within 30 s
+      description: The idempotency key of this operation. To retry, send it as `Idempotency-Key` within 30 s.
       schema: { type: string, format: uuid }
     ExpiresAt:
-      description: When the key will be gone; not there if it stays
+      description: The expiry time; absent if the key never expires
       schema: { type: string, format: date-time }
     Location:
-      description: Where to look how far it is
+      description: The path that shows the progress
       schema: { type: string }
       example: /v1/cluster
     RetryAfter:
-      description: Seconds to wait before the next try
+      description: Seconds to wait before you retry
       schema: { type: integer }
   requestBodies:
-    Envelope:
+    JsonValue:
       required: true
       content:
         application/json:
-          schema: { $ref: '#/components/schemas/EnvelopePut' }
+          schema: { $ref: '#/components/schemas/JsonValuePut' }
           example: { key: a, value: hello, version: 1 }
     Text:
       content:
@@ -1172,8 +1178,8 @@ components:
           schema: { type: string }
           example: hello
   responses:
-    Counted:
-      description: The new value of the counter; nothing after a touch
+    CounterUpdated:
+      description: The new value of the counter; empty after a touch
       headers:
         ETag: { $ref: '#/components/headers/ETag' }
         Trivet-Version: { $ref: '#/components/headers/Version' }
@@ -1184,8 +1190,8 @@ components:
         text/plain:
           schema: { type: string, pattern: '^-?[0-9]+$' }
           example: '42'
-    CountedFirst:
-      description: The key is new, and this is the counter's value
+    CounterCreated:
+      description: The counter was created with this value
       headers:
         ETag: { $ref: '#/components/headers/ETag' }
         Trivet-Version: { $ref: '#/components/headers/Version' }
@@ -1196,11 +1202,11 @@ components:
         text/plain:
           schema: { type: string, pattern: '^-?[0-9]+$' }
           example: '1'
-    Envelope:
-      description: The value. JSON shows as it is, text as a string, other bytes as `{"base64"}`
+    JsonValue:
+      description: The value. JSON appears unchanged, text as a string, and binary data as `{"base64"}`.
       content:
         application/json:
-          schema: { $ref: '#/components/schemas/Envelope' }
+          schema: { $ref: '#/components/schemas/JsonValue' }
           example:
             key: a
             value: hello
@@ -1209,11 +1215,11 @@ components:
             clock: { local: 1 }
             etag: '"AAAAAAABAAAAAAAAAAAAAw"'
             source: w1
-    EnvelopeReplaced:
-      description: There was a value, and it was replaced
+    JsonValueReplaced:
+      description: The value was replaced
       content:
         application/json:
-          schema: { $ref: '#/components/schemas/EnvelopeStored' }
+          schema: { $ref: '#/components/schemas/JsonValueStored' }
           example:
             key: a
             value: hello
@@ -1224,11 +1230,11 @@ components:
             replicas: [w1, w2, w3]
             synchronous: [w1, w2]
             asynchronous: [w3]
-    EnvelopeCreated:
-      description: There was none, and now there is
+    JsonValueCreated:
+      description: The key was created
       content:
         application/json:
-          schema: { $ref: '#/components/schemas/EnvelopeStored' }
+          schema: { $ref: '#/components/schemas/JsonValueStored' }
           example:
             key: a
             value: hello
@@ -1239,8 +1245,8 @@ components:
             replicas: [w1, w2, w3]
             synchronous: [w1, w2]
             asynchronous: [w3]
-    EnvelopeDeleted:
-      description: It was there, and is gone
+    JsonValueDeleted:
+      description: The key was deleted
       content:
         application/json:
           schema:
@@ -1252,19 +1258,34 @@ components:
               primary: { type: string }
           example: { key: a, deleted: true, primary: w1 }
     TextReplaced:
-      description: There was a value, and it was replaced
+      description: The value was replaced
       content:
         text/plain:
           schema: { type: string }
           example: 'Stored successfully. {Synchronous Replicas: [w1, w2]}, {Asynchronous Replica: w3}'
     TextCreated:
-      description: There was none, and now there is
+      description: The key was created
       content:
         text/plain:
           schema: { type: string }
           example: 'Stored successfully. {Synchronous Replicas: [w1, w2]}, {Asynchronous Replica: w3}'
+    KeyLocation:
+      description: The key's partition and its replicas
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/KeyLocation' }
+          example:
+            key: a
+            partition: 41
+            preferred_leader: w2
+            leader: w2
+            replicas: [w2, w3, w4]
+            addresses:
+              w2: http://127.0.0.1:8002
+              w3: http://127.0.0.1:8003
+              w4: http://127.0.0.1:8004
     Mapping:
-      description: Its partition, and the workers that have it
+      description: The key's partition and its replicas
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Mapping' }
@@ -1279,10 +1300,10 @@ components:
               w3: http://127.0.0.1:8003
               w4: http://127.0.0.1:8004
     Nodes:
-      description: As this node sees them
+      description: The workers
       content:
         application/json:
-          schema: { $ref: '#/components/schemas/EnvelopeNodes' }
+          schema: { $ref: '#/components/schemas/WorkerList' }
           example:
             workers:
               - node_id: w1
@@ -1292,20 +1313,20 @@ components:
                 keys: 120
                 partitions_led: 32
                 partitions: 96
-    Well:
-      description: Yes
+    Healthy:
+      description: All checks passed
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Report' }
           example: { status: UP, checks: [{ name: map, status: UP }] }
-    Unwell:
-      description: No; the checks that failed say why
+    Unhealthy:
+      description: A check failed; its `text` gives the reason
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Report' }
-          example: { status: DOWN, checks: [{ name: postgres, status: DOWN, text: its PostgreSQL cannot be used yet }] }
+          example: { status: DOWN, checks: [{ name: postgres, status: DOWN, text: PostgreSQL is not available yet }] }
     Accepted:
-      description: A map that holds the order was chosen, and it is being carried out
+      description: The command is recorded in the cluster map and is being carried out
       headers:
         Location: { $ref: '#/components/headers/Location' }
       content:
@@ -1314,110 +1335,110 @@ components:
           example:
             map_version: 12
             progress: { moving: 0, waiting: 96, under_replicated: 0, unavailable: 0, done_per_second: 0 }
-    OrderRefused:
-      description: It must not be done, and the detail says why. Nothing was changed
+    CommandRefused:
+      description: The command was refused, and `detail` gives the reason. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
-            type: urn:trivet:problem:order-refused
-            title: The cluster must not be changed like that
+            type: urn:trivet:problem:command-refused
+            title: Command refused
             status: 409
             detail: w1 still holds 96 partitions. Drain it first.
     NotConfirmed:
-      description: It has to be confirmed, or must not be done. The detail says what it would cost, or why not. Nothing was changed
+      description: The command needs confirmation or was refused; see `detail`. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:not-confirmed
-            title: This has to be confirmed
+            title: Confirmation required
             status: 409
-            detail: Without w1, w2 the survivors would go on with what they have.
+            detail: Recovering without w1, w2 can lose data.
             confirm: 6f1f3c1e-7a51-4b62-9c39-1d36c1a0a6f5
-    OrderUnknown:
-      description: Nobody knows whether the order was taken. To give it again does no harm
+    CommandOutcomeUnknown:
+      description: The command may or may not have been accepted. It is safe to repeat.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     Malformed:
-      description: The request cannot be understood; the detail says what is wrong with it. Nothing was done
+      description: The request is invalid; see `detail`. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:unknown-parameter
-            title: There is no such query parameter
+            title: Unknown query parameter
             status: 400
-            detail: "There is no query parameter 'tll' here: this call takes acks, timeout, ttl."
+            detail: "Unknown query parameter 'tll'. This endpoint accepts acks, timeout, ttl."
     NoSuchKey:
-      description: There is no such key (or, with `worker`, no such worker)
+      description: The key, or the worker named in `worker`, does not exist
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:no-such-key
-            title: There is no such key
+            title: Key not found
             status: 404
-            detail: There is no such key.
+            detail: The key does not exist.
     NoSuchWorker:
-      description: There is no such worker
+      description: The worker does not exist
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:no-such-worker
-            title: There is no such worker
+            title: Worker not found
             status: 404
-            detail: "There is no worker 'w9': /v1/workers lists them."
+            detail: Worker 'w9' does not exist. See /v1/workers for a list.
     TooSlow:
-      description: The content did not arrive in time. Nothing was done
+      description: The request body did not arrive in time. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     NotANumber:
-      description: The value is no decimal number within 64 bits, or would be none. Nothing was written
+      description: The value is not a 64-bit decimal integer, or the sum would overflow. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     VersionConflict:
-      description: The key has another version, which is told. Nothing was written
+      description: The requested version is not the next one. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:version-conflict
-            title: The key has another version
+            title: Version conflict
             status: 409
-            detail: The key is at version 4, so a write becomes version 5; nothing was written. Read the key, and decide anew.
+            detail: The key is at version 4, so the next version must be 5. Nothing was changed.
             version: 4
             etag: '"AAAAAAABAAAAAAAAAAAAAw"'
     PreconditionFailed:
-      description: If-Match or If-None-Match does not hold. The present ETag is told. Nothing was written
+      description: If-Match or If-None-Match failed. The response has the current ETag. Nothing was changed.
       headers:
         ETag: { $ref: '#/components/headers/ETag' }
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     TooLarge:
-      description: The content is too large. Nothing was done
+      description: The request body is too large. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     Encoded:
-      description: Encoded content is not taken. Nothing was done
+      description: Content-Encoding is not supported. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     Reused:
-      description: The id in Idempotency-Key was used for another request. Nothing was done
+      description: The idempotency key belongs to a different request. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     NotDone:
-      description: >-
-        It was not done by this request, and will not be. Send it again after a while. What became of an earlier one with
-        the same Idempotency-Key it does not say
+      description: |
+        This request was not applied and never will be. Retry later. An earlier request with the same Idempotency-Key
+        may still have been applied.
       headers:
         Retry-After: { $ref: '#/components/headers/RetryAfter' }
       content:
@@ -1425,12 +1446,13 @@ components:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:overloaded
-            title: There is too much to do
+            title: Overloaded
             status: 503
-            detail: There is too much to do, so this request was not done. Send it again after a while, or to another node.
+            detail: The cluster is overloaded. Nothing was changed. Retry in a second, or use another node.
             outcome: not-done
     Unknown:
-      description: Nobody knows whether it was done. Send it again under the same id, and it takes effect once only
+      description: |
+        The write may or may not take effect. Retry with the same idempotency key; it is applied at most once.
       headers:
         Trivet-Operation: { $ref: '#/components/headers/Operation' }
       content:
@@ -1438,31 +1460,31 @@ components:
           schema: { $ref: '#/components/schemas/Problem' }
           example:
             type: urn:trivet:problem:outcome-unknown
-            title: Nobody knows whether it happened
+            title: Outcome unknown
             status: 504
-            detail: The write was begun, and whether it took effect is not known.
+            detail: The write was started but not confirmed, so it may or may not take effect.
             outcome: unknown
             operation: 0190163d-8694-739b-aea5-966c26f8ad91
   schemas:
     Problem:
-      description: RFC 9457
+      description: An error, in the format of RFC 9457
       type: object
       required: [type, title, status, detail]
       properties:
         type: { $ref: '#/components/schemas/ProblemType' }
         title: { type: string }
         status: { type: integer }
-        detail: { type: string, description: What is wrong, and what to do }
+        detail: { type: string, description: The cause and the next step }
         outcome:
           enum: [not-done, unknown]
-          description: Of 5xx, whether anything may have been done by this request
-        operation: { type: string, format: uuid }
-        etag: { type: string, description: The present ETag of the key }
-        version: { type: integer, description: The present version of the key; 0 when it is absent }
-        confirm: { type: string, description: What to send as `confirm` to have it done }
-        index: { type: integer, description: Which operation of a batch is malformed }
+          description: In 5xx responses, whether the request may have taken effect
+        operation: { type: string, format: uuid, description: The idempotency key of the operation }
+        etag: { type: string, description: The current ETag of the key }
+        version: { type: integer, description: The current version of the key; 0 if it does not exist }
+        confirm: { type: string, description: The value to send as `confirm` }
+        index: { type: integer, description: The position of the malformed operation in a batch }
     ProblemType:
-      description: Stable names; a program may rely on them
+      description: Stable identifiers that programs can rely on
       enum:
         - urn:trivet:problem:malformed-request
         - urn:trivet:problem:malformed-key
@@ -1471,12 +1493,12 @@ components:
         - urn:trivet:problem:malformed-header
         - urn:trivet:problem:malformed-content
         - urn:trivet:problem:unsupported-condition
-        - urn:trivet:problem:malformed-operation-id
-        - urn:trivet:problem:operation-id-too-old
-        - urn:trivet:problem:operation-id-from-the-future
+        - urn:trivet:problem:malformed-idempotency-key
+        - urn:trivet:problem:idempotency-key-too-old
+        - urn:trivet:problem:idempotency-key-from-the-future
         - urn:trivet:problem:unauthenticated
-        - urn:trivet:problem:foreign-host
-        - urn:trivet:problem:foreign-origin
+        - urn:trivet:problem:host-not-allowed
+        - urn:trivet:problem:origin-not-allowed
         - urn:trivet:problem:no-such-key
         - urn:trivet:problem:no-such-path
         - urn:trivet:problem:no-such-worker
@@ -1484,14 +1506,14 @@ components:
         - urn:trivet:problem:content-too-slow
         - urn:trivet:problem:not-a-number
         - urn:trivet:problem:version-conflict
-        - urn:trivet:problem:order-refused
+        - urn:trivet:problem:command-refused
         - urn:trivet:problem:not-confirmed
         - urn:trivet:problem:precondition-failed
         - urn:trivet:problem:content-too-large
         - urn:trivet:problem:uri-too-long
         - urn:trivet:problem:unsupported-content-encoding
         - urn:trivet:problem:unknown-expectation
-        - urn:trivet:problem:operation-id-reused
+        - urn:trivet:problem:idempotency-key-reused
         - urn:trivet:problem:headers-too-large
         - urn:trivet:problem:internal-error
         - urn:trivet:problem:overloaded
@@ -1499,13 +1521,13 @@ components:
         - urn:trivet:problem:outcome-unknown
     Etag:
       type: string
-      description: As in the ETag field, quotes included
+      description: As in the ETag header, including the quotes
     Version:
       type: integer
       minimum: 1
     Next:
       type: string
-      description: There is a next page; opaque, for `after`
+      description: An opaque token to send as `after`; absent on the last page
     Text:
       type: object
       required: [text]
@@ -1517,7 +1539,7 @@ components:
       properties:
         base64: { type: string, contentEncoding: base64 }
     Value:
-      description: Text where it is UTF-8
+      description: Responses use `text` for valid UTF-8, and `base64` otherwise
       oneOf:
         - $ref: '#/components/schemas/Text'
         - $ref: '#/components/schemas/Base64'
@@ -1534,7 +1556,7 @@ components:
         key: { type: string }
         version: { $ref: '#/components/schemas/Version' }
         etag: { $ref: '#/components/schemas/Etag' }
-        size: { type: integer, description: Of the value in bytes }
+        size: { type: integer, description: The size of the value in bytes }
         type: { type: string }
         modified_at: { type: string, format: date-time }
         expires_at: { type: string, format: date-time }
@@ -1557,12 +1579,12 @@ components:
         op: { enum: [get, put, delete] }
         key: { type: string, minLength: 1 }
         value: { $ref: '#/components/schemas/Value' }
-        type: { type: string, description: 'Of a put; text/plain for text and application/octet-stream for base64 otherwise' }
-        ttl: { type: string, description: Of a put }
-        if_match: { type: string, description: As the field of that name; of a put or delete }
-        if_none_match: { type: string, description: As the field of that name; of a put or delete }
-        id: { type: string, format: uuid, description: As in Idempotency-Key; of a put or delete }
-    BatchAnswer:
+        type: { type: string, description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64. }
+        ttl: { type: string, description: The time to live of a put }
+        if_match: { type: string, description: The If-Match header of a put or delete }
+        if_none_match: { type: string, description: The If-None-Match header of a put or delete }
+        idempotency_key: { type: string, format: uuid, description: The Idempotency-Key header of a put or delete }
+    BatchResults:
       type: object
       required: [results]
       properties:
@@ -1572,9 +1594,9 @@ components:
             type: object
             required: [status, key]
             properties:
-              status: { type: integer, description: What a request by itself would have been answered }
+              status: { type: integer, description: The HTTP status of this operation }
               key: { type: string }
-              operation: { type: string, format: uuid }
+              operation: { type: string, format: uuid, description: The idempotency key of the operation }
               replica: { type: string }
               etag: { $ref: '#/components/schemas/Etag' }
               version: { $ref: '#/components/schemas/Version' }
@@ -1586,35 +1608,35 @@ components:
       type: object
       required: [map_version, progress]
       properties:
-        map_version: { type: integer, description: Of the map that holds the order }
+        map_version: { type: integer, description: The version of the cluster map that records the command }
         progress: { $ref: '#/components/schemas/Progress' }
     Progress:
-      description: How far the cluster is from what is planned for it, in partitions
+      description: The progress of rebalancing
       type: object
       required: [moving, waiting, under_replicated, unavailable, done_per_second]
       properties:
-        moving: { type: integer, description: On their way to other workers }
-        waiting: { type: integer, description: To be moved when it is their turn }
-        under_replicated: { type: integer, description: With fewer copies on live workers than there should be }
-        unavailable: { type: integer, description: Without a quorum of live workers }
-        done_per_second: { type: number, description: How many were moved, over the last minute }
-        seconds_left: { type: integer, description: Until all are moved; not there while nothing can be said }
+        moving: { type: integer, description: Partitions that are moving to other workers }
+        waiting: { type: integer, description: Partitions that are waiting to move }
+        under_replicated: { type: integer, description: Partitions with fewer live replicas than configured }
+        unavailable: { type: integer, description: Partitions without a quorum of live replicas }
+        done_per_second: { type: number, description: The rate of completed moves over the last minute }
+        seconds_left: { type: integer, description: The estimated time for all moves; absent if unknown }
     Recover:
       type: object
       required: [lost]
       additionalProperties: false
       properties:
         lost: { type: array, minItems: 1, maxItems: 1000, items: { type: string }, description: Names or numbers of workers }
-        confirm: { type: string, description: The id of the cluster, as a sign that the cost is known }
-    EnvelopePut:
+        confirm: { type: string, description: The cluster id. By sending it you accept the data loss. }
+    JsonValuePut:
       type: object
       required: [value]
       additionalProperties: false
       properties:
-        key: { type: string, minLength: 1, description: Where the path has none }
-        value: { description: 'Any JSON. A string is stored as text/plain, all else as application/json, as it was written' }
-        version: { type: integer, minimum: 1, description: The version that this write is to become; 409 if it would not }
-    Envelope:
+        key: { type: string, minLength: 1, description: Required if the path has no key }
+        value: { description: Any JSON. A string is stored as text/plain and anything else verbatim as application/json. }
+        version: { type: integer, minimum: 1, description: The current version plus 1; any other number gets 409 }
+    JsonValue:
       type: object
       required: [key, value, type, version, clock, etag, source]
       properties:
@@ -1626,7 +1648,7 @@ components:
         etag: { $ref: '#/components/schemas/Etag' }
         source: { type: string, description: The worker that answered }
         expires_at: { type: string, format: date-time }
-    EnvelopeStored:
+    JsonValueStored:
       type: object
       required: [key, value, version, etag, primary, replicas, synchronous, asynchronous]
       properties:
@@ -1635,13 +1657,13 @@ components:
         version: { $ref: '#/components/schemas/Version' }
         etag: { $ref: '#/components/schemas/Etag' }
         clock:
-          description: Left out when the key was written again in the meantime
+          description: May be absent, for example if the key has already been overwritten
           $ref: '#/components/schemas/Clock'
-        primary: { type: string, description: The worker that led the write }
+        primary: { type: string, description: The leader that handled the write }
         replicas: { type: array, items: { type: string } }
-        synchronous: { type: array, items: { type: string }, description: Known to have it }
-        asynchronous: { type: array, items: { type: string }, description: On their way to it }
-    EnvelopeNodes:
+        synchronous: { type: array, items: { type: string }, description: Replicas known to have stored the write }
+        asynchronous: { type: array, items: { type: string }, description: Replicas that have not confirmed it yet }
+    WorkerList:
       type: object
       required: [workers]
       properties:
@@ -1654,13 +1676,13 @@ components:
               node_id: { type: string }
               status: { $ref: '#/components/schemas/Status' }
               address: { type: string }
-              last_heartbeat_ms: { type: integer, description: Not there if it was never heard }
+              last_heartbeat_ms: { type: integer, description: The age of the last heartbeat; absent if none has arrived }
               keys: { type: integer }
               partitions_led: { type: integer }
               partitions: { type: integer }
     Clock:
       type: object
-      description: How many writes each site has made
+      description: The number of writes from each site
       additionalProperties: { type: integer }
     Status:
       enum: [UP, SUSPECT, DOWN]
@@ -1678,22 +1700,22 @@ components:
         name: { type: string }
         role: { enum: [worker, controller] }
         status: { $ref: '#/components/schemas/Status' }
-        heard_ms_ago: { type: integer, description: Not there if it was never heard }
+        heartbeat_age_ms: { type: integer, description: The age of the last heartbeat; absent if none has arrived }
         url: { type: string }
         zone: { type: string }
-        version: { type: string, description: Of the software }
-        map_version: { type: integer, description: Of the newest map that it has seen }
-        number: { type: integer, description: 'Of a worker, as the map has it; so is all that follows' }
+        version: { type: string, description: The software version }
+        map_version: { type: integer, description: The newest cluster map that the node has seen }
+        number: { type: integer, description: The number in the cluster map. Only workers have this field and the following ones. }
         keys: { type: integer }
         bytes: { type: integer }
-        store: { type: string, description: How its database does; `well` when there is nothing to say }
-        store_micros: { type: integer, description: How long a commit takes }
-        leads: { type: integer, description: How many partitions it leads }
-        verified: { type: integer, description: How many of those it has verified }
-        behind: { type: integer, description: How many keys other members are known to miss }
-        plan: { enum: [active, draining, removed] }
-        replicas: { type: integer, description: How many partitions it is a member of }
-        map_voter: { type: boolean, description: Whether it is one of those that keep the map }
+        database: { type: string, description: Either `ok` or a description of the problem }
+        commit_micros: { type: integer, description: The commit latency of the database in microseconds }
+        leader_count: { type: integer, description: The number of partitions that the worker leads }
+        verified_count: { type: integer, description: How many of those it has checked against the other replicas since it became leader }
+        keys_to_repair: { type: integer, description: Keys of those partitions that other replicas are known to have missed }
+        membership: { enum: [active, draining, removed] }
+        replicas: { type: integer, description: The number of replicas on the worker }
+        map_voter: { type: boolean, description: Whether the worker holds a replica of the cluster map }
         partitions: { type: array, items: { type: integer } }
         partitions_led: { type: array, items: { type: integer } }
     Cluster:
@@ -1702,16 +1724,16 @@ components:
       properties:
         cluster_id: { type: string, format: uuid }
         map_version: { type: integer }
-        replicas: { type: integer, description: How many workers each partition is to have }
+        replicas: { type: integer, description: The configured number of replicas per partition }
         partitions: { type: integer }
-        partitions_led: { type: integer, description: How many have a leader, as far as this node has heard }
+        partitions_led: { type: integer, description: The number of partitions with a known leader }
         partitions_moving: { type: integer }
         progress: { $ref: '#/components/schemas/Progress' }
-        unavailable_because: { type: string, description: 'Which partitions are not served, and for whom they wait' }
+        unavailable_because: { type: string, description: Names the unavailable partitions and the workers they need }
         workers: { $ref: '#/components/schemas/Counts' }
         answered_by: { type: string }
-        kept_by: { type: string, description: The controller that keeps the map }
-        recovered_in_map: { type: integer, description: 'The version of the map in which an operator gave up a lost quorum, if that was ever done' }
+        active_controller: { type: string, description: The controller that currently manages the cluster map }
+        last_recovery_map_version: { type: integer, description: The cluster map created by the last `/v1/recover`; absent if there was none }
         nodes: { type: array, items: { $ref: '#/components/schemas/Node' } }
     Partitions:
       type: object
@@ -1722,15 +1744,25 @@ components:
           type: array
           items:
             type: object
-            required: [partition, epoch, voters, primary]
+            required: [partition, epoch, voters, preferred_leader]
             properties:
               partition: { type: integer }
               epoch: { type: integer }
               voters: { type: array, items: { type: string } }
-              next_voters: { type: array, items: { type: string }, description: Where it is going }
-              primary: { type: string, description: Who is to lead it }
-              leader: { type: string, description: Who says that it leads it }
+              next_voters: { type: array, items: { type: string }, description: The voters after the current move }
+              preferred_leader: { type: string, description: The worker that should lead according to the cluster map }
+              leader: { type: string, description: The worker that currently reports itself as leader }
         next: { $ref: '#/components/schemas/Next' }
+    KeyLocation:
+      type: object
+      required: [key, partition, preferred_leader, replicas, addresses]
+      properties:
+        key: { type: string }
+        partition: { type: integer }
+        preferred_leader: { type: string }
+        leader: { type: string }
+        replicas: { type: array, items: { type: string } }
+        addresses: { type: object, additionalProperties: { type: string } }
     Mapping:
       type: object
       required: [key, partition, primary, replicas, addresses]

@@ -63,8 +63,8 @@ class AccessGuardTest {
                 "127.0.0.1.evil.example"
             })
     void otherHostsAreNot(String host) {
-        STAGE.get("/v1/kv/a", "Host: " + host).problem(403, "foreign-host");
-        STAGE.get("/health/live", "Host: " + host).problem(403, "foreign-host");
+        STAGE.get("/v1/kv/a", "Host: " + host).problem(403, "host-not-allowed");
+        STAGE.get("/health/live", "Host: " + host).problem(403, "host-not-allowed");
     }
 
     @Test
@@ -95,8 +95,8 @@ class AccessGuardTest {
         STAGE.get("/v1/kv/b", "Host: " + host, "Origin: " + origin).is(404);
         if (status == 403) {
             STAGE.post("/v1/kv/a?increment=1", "Host: " + host, "Origin: " + origin)
-                    .problem(403, "foreign-origin");
-            STAGE.delete("/v1/kv/a", "Host: " + host, "Origin: " + origin).problem(403, "foreign-origin");
+                    .problem(403, "origin-not-allowed");
+            STAGE.delete("/v1/kv/a", "Host: " + host, "Origin: " + origin).problem(403, "origin-not-allowed");
             assertTrue(STAGE.workers.states.isEmpty());
         }
     }

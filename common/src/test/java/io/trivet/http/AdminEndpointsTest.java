@@ -114,7 +114,7 @@ class AdminEndpointsTest {
     @Test
     void whatMustNotBeDoneIsRefusedWithItsReason() {
         STAGE.cluster.answer = Future.failedFuture(new AdminCommand.RefusedException("Three workers are the least."));
-        RawHttpResponse answer = STAGE.delete("/v1/workers/w1").problem(409, "order-refused");
+        RawHttpResponse answer = STAGE.delete("/v1/workers/w1").problem(409, "command-refused");
         assertEquals("Three workers are the least.", answer.json().getString("detail"));
     }
 
@@ -148,7 +148,7 @@ class AdminEndpointsTest {
         STAGE.post("/v1/leave").is(204);
         STAGE.cluster.departure =
                 Future.failedFuture(new AdminCommand.RefusedException("Without this worker 3 would not be served."));
-        STAGE.post("/v1/leave").problem(409, "order-refused");
+        STAGE.post("/v1/leave").problem(409, "command-refused");
         STAGE.cluster.departure = Promise.<Void>promise().future();
         STAGE.post("/v1/leave?timeout=100ms").problem(504, "outcome-unknown");
         assertGiven();
@@ -188,7 +188,7 @@ class AdminEndpointsTest {
     void ofTwoLostWorkersOfOneNameNobodyGuesses() {
         STAGE.cluster.twin = true;
         String detail = recover("{\"lost\":[\"w4\"],\"confirm\":\"" + ID + "\"}")
-                .problem(409, "order-refused")
+                .problem(409, "command-refused")
                 .json()
                 .getString("detail");
         assertTrue(detail.contains("with the numbers [3, 4]"), detail);
@@ -257,9 +257,9 @@ class AdminEndpointsTest {
 
     @Test
     void pagesOfOtherOriginsMayGiveNone() {
-        STAGE.post("/v1/workers/w1/drain", "Origin: http://evil.example").problem(403, "foreign-origin");
-        STAGE.delete("/v1/workers/w1", "Origin: http://evil.example").problem(403, "foreign-origin");
-        STAGE.post("/v1/rebalance", "Origin: null").problem(403, "foreign-origin");
+        STAGE.post("/v1/workers/w1/drain", "Origin: http://evil.example").problem(403, "origin-not-allowed");
+        STAGE.delete("/v1/workers/w1", "Origin: http://evil.example").problem(403, "origin-not-allowed");
+        STAGE.post("/v1/rebalance", "Origin: null").problem(403, "origin-not-allowed");
         assertGiven();
     }
 

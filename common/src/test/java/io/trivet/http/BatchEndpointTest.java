@@ -111,9 +111,9 @@ class BatchEndpointTest {
                 .getJsonObject(0);
         assertEquals(504, lost.getInteger("status"));
         String detail = lost.getJsonObject("problem").getString("detail");
-        assertTrue(detail.contains("\"id\": \"" + lost.getString("operation") + "\""), detail);
+        assertTrue(detail.contains("\"idempotency_key\": \"" + lost.getString("operation") + "\""), detail);
         STAGE.workers.mood = Behavior.WELL;
-        String id = ",\"id\":\"" + lost.getString("operation") + "\"";
+        String id = ",\"idempotency_key\":\"" + lost.getString("operation") + "\"";
         assertEquals(List.of(201), statuses(batch(item.formatted(id))));
         STAGE.get("/v1/kv/a").has("trivet-version", "1");
     }
@@ -203,7 +203,7 @@ class BatchEndpointTest {
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"ttl\":\"1\"}]}",
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"type\":\"x\"}]}",
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"if_match\":\"x\"}]}",
-                "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"id\":\"x\"}]}",
+                "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"idempotency_key\":\"x\"}]}",
                 "{\"operations\":[{\"op\":\"increment\",\"key\":\"a\"}]}",
             })
     void oneMalformedOperationRefusesThemAll(String content) {

@@ -48,9 +48,9 @@ class ClusterEndpointsTest {
         assertEquals(new JsonObject().put("up", 3).put("suspect", 0).put("down", 1), cluster.getJsonObject("workers"));
         assertEquals(5, cluster.getJsonArray("nodes").size());
         assertEquals("w1", cluster.getString("answered_by"));
-        assertEquals("c1", cluster.getString("kept_by"));
+        assertEquals("c1", cluster.getString("active_controller"));
         assertFalse(cluster.containsKey("unavailable_because"));
-        assertFalse(cluster.containsKey("recovered_in_map"));
+        assertFalse(cluster.containsKey("last_recovery_map_version"));
     }
 
     @Test
@@ -107,6 +107,7 @@ class ClusterEndpointsTest {
         assertEquals(new JsonArray(List.of(0, 1, 3, 4, 5, 7)), worker.getJsonArray("partitions"));
         assertEquals(new JsonArray(List.of(1, 5)), worker.getJsonArray("partitions_led"));
         assertEquals("DOWN", json("/v1/workers/w4").getString("status"));
+        assertEquals("ok", worker.getString("database"));
         assertEquals(true, worker.getBoolean("map_voter"));
         assertEquals(false, json("/v1/workers/w4").getBoolean("map_voter"));
         STAGE.get("/v1/workers/c1").problem(404, "no-such-worker");
@@ -134,9 +135,10 @@ class ClusterEndpointsTest {
         assertEquals("a/b c", mapping.getString("key"));
         int partition = FakeAdminCluster.MAP.partitionOf("a/b c".getBytes());
         assertEquals(partition, mapping.getInteger("partition"));
-        assertEquals("w" + (partition % 4 + 1), mapping.getString("primary"));
+        assertEquals("w" + (partition % 4 + 1), mapping.getString("preferred_leader"));
         assertEquals(3, mapping.getJsonArray("replicas").size());
         assertEquals(3, mapping.getJsonObject("addresses").size());
+        mapping.put("primary", mapping.remove("preferred_leader"));
         assertEquals(mapping, json("/mapping?key=a/b%20c"));
         assertEquals(mapping, json("/map?key=a/b%20c"));
         STAGE.get("/v1/mapping").problem(400, "malformed-key");
@@ -149,6 +151,7 @@ class ClusterEndpointsTest {
         assertEquals("DOWN", node.getString("status"));
         assertEquals(9_000, node.getInteger("last_heartbeat_ms"));
         assertEquals(6, node.getInteger("partitions"));
+        assertEquals("well", json("/status").getString("store"));
         assertEquals("w1", json("/status").getString("node_id"));
         assertEquals(new JsonObject().put("status", "UP").put("workers_count", 4), json("/health"));
         String lines = STAGE.get("/api/kv/workers").is(200).text();

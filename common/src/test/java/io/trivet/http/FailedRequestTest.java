@@ -111,12 +111,12 @@ class FailedRequestTest {
     void anotherRequestUnderTheSameIdIsRefused() {
         String key = "Idempotency-Key: " + id(0);
         STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/plain").is(201);
-        STAGE.put("/v1/kv/a", "2", key, "Content-Type: text/plain").problem(422, "operation-id-reused");
-        STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/css").problem(422, "operation-id-reused");
-        STAGE.put("/v1/kv/a?ttl=1h", "1", key, "Content-Type: text/plain").problem(422, "operation-id-reused");
+        STAGE.put("/v1/kv/a", "2", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");
+        STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/css").problem(422, "idempotency-key-reused");
+        STAGE.put("/v1/kv/a?ttl=1h", "1", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");
         STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/plain", "If-Match: *")
                 .is(422);
-        STAGE.delete("/v1/kv/a", key).problem(422, "operation-id-reused");
+        STAGE.delete("/v1/kv/a", key).problem(422, "idempotency-key-reused");
         STAGE.get("/v1/kv/a").says("1").has("trivet-version", "1");
     }
 
@@ -152,14 +152,14 @@ class FailedRequestTest {
             })
     void whatIsNoUuidOfVersion7IsRefused(String id) {
         RawHttpResponse answer =
-                STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id).problem(400, "malformed-operation-id");
+                STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id).problem(400, "malformed-idempotency-key");
         assertTrue(answer.json().getString("detail").contains("version 7"));
     }
 
     @Test
     void idsHaveToBeOfThisMinute() {
-        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(40_000)).problem(400, "operation-id-too-old");
-        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(-90_000)).problem(400, "operation-id-from-the-future");
+        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(40_000)).problem(400, "idempotency-key-too-old");
+        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(-90_000)).problem(400, "idempotency-key-from-the-future");
         STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(20_000)).is(201);
         STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(0), "Idempotency-Key: " + id(1))
                 .is(400);
@@ -187,7 +187,7 @@ class FailedRequestTest {
     }
 
     private static int replica(String key) {
-        String name = STAGE.get("/v1/mapping?key=" + key).json().getString("primary");
+        String name = STAGE.get("/v1/mapping?key=" + key).json().getString("preferred_leader");
         return Integer.parseInt(name.substring(1)) - 1;
     }
 }

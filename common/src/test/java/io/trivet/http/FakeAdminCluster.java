@@ -10,9 +10,9 @@ import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
+import io.trivet.membership.NodeHealth;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
         Node node = new Node(
                 "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", "0.1.0");
         NodeHealth health = isDown ? NodeHealth.DOWN : NodeHealth.UP;
-        Stats vitals = new Stats(isDown ? "PostgreSQL is away" : "well", 900, 10 + number, 512, 1, 2, 2, 0);
+        Stats vitals = new Stats(isDown ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
         return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, vitals);
     }
 

@@ -5,7 +5,6 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.http.backend.Copies;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.UnavailableException;
@@ -23,7 +22,7 @@ import java.util.function.LongSupplier;
 /**
  * The ports that are not operations, over the same map in memory. Worker w4 never has anything, and w3 never answers.
  */
-final class FakeBackend implements KeyListing, WorkerStorageClient, Copies, TelemetrySource {
+final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySource {
     static final int SILENT_WORKER = 2;
     static final int EMPTY_WORKER = 3;
 

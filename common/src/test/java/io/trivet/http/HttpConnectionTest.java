@@ -61,7 +61,7 @@ class HttpConnectionTest {
         STAGE.get("http://localhost").problem(404, "no-such-path");
         STAGE.get("http://localhost?x=y").problem(404, "no-such-path");
         // The host of the target counts, and not the field's.
-        STAGE.get("http://evil.example/v1/kv/a/b").problem(403, "foreign-host");
+        STAGE.get("http://evil.example/v1/kv/a/b").problem(403, "host-not-allowed");
         STAGE.get("http://localhost/v1/kv/a/b", "Host: evil.example").is(200);
     }
 

@@ -68,7 +68,7 @@ final class HttpTestServer implements AutoCloseable {
                 new Random(1)::nextLong,
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
-        Backend all = new Backend(gateway::submit, ports, ports, ports, cluster, cluster, ports, workers::wallClock);
+        Backend all = new Backend(gateway::submit, ports, ports, cluster, cluster, ports, workers::wallClock);
         hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),

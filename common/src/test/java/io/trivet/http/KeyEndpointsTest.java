@@ -43,7 +43,7 @@ class KeyEndpointsTest {
     }
 
     private static String replicaOf(String key) {
-        return STAGE.get("/v1/mapping?key=" + key).json().getString("primary");
+        return STAGE.get("/v1/mapping?key=" + key).json().getString("preferred_leader");
     }
 
     @Test

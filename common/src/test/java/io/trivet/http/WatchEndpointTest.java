@@ -115,7 +115,7 @@ class WatchEndpointTest {
             id = client.lastId();
             STAGE.run(STAGE.leaders::forget);
             JsonObject reset = data(client.next().orElseThrow(), "reset");
-            assertTrue(reset.getString("why").contains("list"), reset::encode);
+            assertTrue(reset.getString("detail").contains("list"), reset::encode);
             STAGE.put("/v1/kv/a", "1");
             assertEquals("a", put(client).getString("key"), "the stream goes on");
         }

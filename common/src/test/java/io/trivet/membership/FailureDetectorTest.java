@@ -2,7 +2,6 @@ package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import org.junit.jupiter.api.Test;
 
 final class FailureDetectorTest {

@@ -2,8 +2,8 @@ package io.trivet.console;
 
 import io.trivet.console.EventDetector.Change;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Stats;
+import io.trivet.membership.NodeHealth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.trivet.console;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.membership.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.trivet.console;
 
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.membership.NodeHealth;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

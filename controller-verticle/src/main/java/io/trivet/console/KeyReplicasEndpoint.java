@@ -6,9 +6,8 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.Etags;
-import io.trivet.http.service.KnownMap;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -35,7 +34,7 @@ public final class KeyReplicasEndpoint {
 
     /** Complete also where some do not answer, which is then said of them. */
     public Future<JsonObject> describe(Bytes key) {
-        ClusterMap map = KnownMap.of(cluster);
+        ClusterMap map = ClusterLookup.requireMap(cluster);
         int partition = map.partitionOf(key.array());
         ClusterMap.Assignment assignment = map.assignment(partition);
         List<Future<Replica>> replicas = assignment.config().replicas().stream()
@@ -84,7 +83,7 @@ public final class KeyReplicasEndpoint {
                 .put("clock", new JsonObject(Map.copyOf(row.state().clock().counts())))
                 .put("written_at", row.state().writtenAt());
         if (row.state().content() instanceof KeyState.Content.Value value) {
-            json.put("etag", Etags.format(row.state().etag()))
+            json.put("etag", EntityTags.format(row.state().etag()))
                     .put("type", value.mediaType())
                     .put("size", value.bytes().length());
             if (value.bytes().length() <= MAX_VALUE_BYTES) {

@@ -5,6 +5,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
+import io.trivet.membership.NodeHealth;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -94,8 +95,8 @@ public final class ProbeClients {
             clients.forEach((home, client) -> client.useKeys(keys(home, map)));
         }
         nodes.stream()
-                .filter(node -> node.health() == NodeStatus.NodeHealth.UP
-                        && !node.node().url().isEmpty())
+                .filter(node ->
+                        node.health() == NodeHealth.UP && !node.node().url().isEmpty())
                 .map(node -> node.node().name())
                 .filter(name -> clients.size() < MAX_CLIENTS && !clients.containsKey(name))
                 .forEach(name -> clients.computeIfAbsent(name, home -> newClient(home, map))

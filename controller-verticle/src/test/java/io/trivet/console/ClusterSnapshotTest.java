@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
+import io.trivet.membership.NodeHealth;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

@@ -15,13 +15,13 @@ public record Backend(
         Operations operations,
         KeyListing listing,
         WorkerStorageClient storage,
-        Copies copies,
+
         ClusterInfo cluster,
         AdminClient admin,
         TelemetrySource telemetry,
         LongSupplier wallClock) {
     public Backend with(Operations other) {
-        return new Backend(other, listing, storage, copies, cluster, admin, telemetry, wallClock);
+        return new Backend(other, listing, storage, cluster, admin, telemetry, wallClock);
     }
 
     /** Where operations go. A gateway's {@code submit} fits. */

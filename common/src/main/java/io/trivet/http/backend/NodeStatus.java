@@ -1,5 +1,6 @@
 package io.trivet.http.backend;
 
+import io.trivet.membership.NodeHealth;
 import java.util.OptionalInt;
 
 /**
@@ -14,13 +15,6 @@ public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeat
     public enum Role {
         CONTROLLER,
         WORKER
-    }
-
-    /** What this node's failure detector says of it. */
-    public enum NodeHealth {
-        UP,
-        SUSPECT,
-        DOWN
     }
 
     /**
@@ -50,10 +44,10 @@ public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeat
             int verifiedCount,
             int keysToRepair) {
         /** What is said of a store about which there is nothing to say. */
-        public static final String OK = "well";
+        public static final String OK = "ok";
 
         /** What is said instead when the worker hands over what it leads, to end. */
-        public static final String LEAVING = "it is about to end";
+        public static final String LEAVING = "shutting down";
 
         public static final Stats UNKNOWN = new Stats("unknown", 0, 0, 0, 0, 0, 0, 0);
     }

@@ -2,6 +2,8 @@ package io.trivet.http.backend;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -18,4 +20,12 @@ public interface WorkerStorageClient {
      * asked for, and should hold no more than a megabyte or two of values.
      */
     Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis);
+
+    /**
+     * The members of the key's partition that store this write or a newer one. Asks until {@code enough} of them do, or
+     * the time is over, and then says who was seen to; never fails.
+     *
+     * @param atLeast the ETag of the write, which is the stamp that its row had or was above of
+     */
+    Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis);
 }

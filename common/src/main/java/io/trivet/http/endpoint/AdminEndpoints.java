@@ -39,7 +39,7 @@ public final class AdminEndpoints {
 
     static Future<ApiResponse> refused(Throwable failure) {
         if (failure instanceof AdminCommand.RefusedException why) {
-            return refuse(ProblemType.ORDER_REFUSED, why.getMessage());
+            return refuse(ProblemType.COMMAND_REFUSED, why.getMessage());
         }
         if (failure instanceof UnavailableException why) {
             return refuse(ProblemType.UNAVAILABLE, why.getMessage() + " Nothing was changed.");

@@ -31,7 +31,7 @@ public final class BatchEndpoint implements Route.Endpoint {
     /** Fields that would be a promise not kept, if they were not noticed; and where what they say belongs. */
     private static final Map<CharSequence, String> PER_OPERATION_HEADERS = Map.of(
             ApiHeaders.IDEMPOTENCY_KEY,
-            "id",
+            "idempotency_key",
             HttpHeaders.IF_MATCH,
             "if_match",
             "If-Unmodified-Since",

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** Reads one operation of a batch: its members may come in any order, so they are gathered first. */
 final class BatchParser {
-    private static final String FIELDS = "op, key, value, type, ttl, if_match, if_none_match and id";
+    private static final String FIELDS = "op, key, value, type, ttl, if_match, if_none_match and idempotency_key";
 
     private final JsonReader input;
     private final int mostValueBytes;
@@ -53,7 +53,7 @@ final class BatchParser {
             case "ttl" -> ttl = Optional.of(Durations.ttlMillis(input.string(name)));
             case "if_match" -> ifMatch = Optional.of(input.string(name));
             case "if_none_match" -> ifNoneMatch = Optional.of(input.string(name));
-            case "id" -> id = Optional.of(OperationIds.idempotencyKey(input.string(name)));
+            case "idempotency_key" -> id = Optional.of(OperationIds.idempotencyKey(input.string(name)));
             default -> throw input.unknownField(name, FIELDS);
         }
     }

@@ -3,11 +3,11 @@ package io.trivet.http.endpoint;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.WriteReply;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.service.ApiHeaders;
-import io.trivet.http.service.Etags;
 import io.trivet.http.service.StoredValue;
 import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
@@ -67,7 +67,7 @@ final class BatchResults {
                 .put("replica", written.replica());
         return reply.version() == 0
                 ? result
-                : result.put("etag", Etags.format(reply.etag())).put("version", reply.version());
+                : result.put("etag", EntityTags.format(reply.etag())).put("version", reply.version());
     }
 
     /** Throws a {@link ProblemException} if the value does not fit the answer or the memory. */
@@ -83,7 +83,7 @@ final class BatchResults {
         JsonObject result = new JsonObject()
                 .put(STATUS, 200)
                 .put("replica", seen.replica())
-                .put("etag", Etags.format(seen.state().etag()))
+                .put("etag", EntityTags.format(seen.state().etag()))
                 .put("version", seen.state().version())
                 .put("type", seen.content().mediaType())
                 .put("value", ValueJson.tagged(seen.content().bytes()));
@@ -110,7 +110,7 @@ final class BatchResults {
     /** A retry is another batch, and has the id in it. */
     private static String unknown(String id) {
         return "The write was begun, and whether it took effect is not known: it may yet. Send this very operation"
-                + " again with \"id\": \"" + id
+                + " again with \"idempotency_key\": \"" + id
                 + "\" within 30 s of when you first did, and it takes effect once only; after that, read the key to"
                 + " see.";
     }

@@ -43,9 +43,9 @@ public final class ClusterEndpoints implements View {
                 .put("workers", views.counts())
                 .put("answered_by", cluster.self().node().name())
                 .put("nodes", nodes);
-        cluster.activeController().ifPresent(keeper -> answer.put("kept_by", keeper));
+        cluster.activeController().ifPresent(keeper -> answer.put("active_controller", keeper));
         if (map.recoveredInVersion() > 0) {
-            answer.put("recovered_in_map", map.recoveredInVersion());
+            answer.put("last_recovery_map_version", map.recoveredInVersion());
         }
         Outage.sentence(PartitionHealth.of(cluster, map), names)
                 .ifPresent(why -> answer.put("unavailable_because", why));

@@ -4,9 +4,9 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.http.backend.NodeStatus.NodeHealth;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.http.service.KnownMap;
+import io.trivet.http.service.ClusterLookup;
+import io.trivet.membership.NodeHealth;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,7 @@ final class ClusterSummary {
     }
 
     ClusterMap map() {
-        return KnownMap.of(cluster);
+        return ClusterLookup.requireMap(cluster);
     }
 
     List<NodeStatus> workers() {
@@ -71,7 +71,7 @@ final class ClusterSummary {
                 .put("role", node.role().name().toLowerCase(Locale.ROOT))
                 .put("status", node.health().name());
         if (node.heartbeatAgeMillis() != NodeStatus.NEVER_HEARD) {
-            json.put("heard_ms_ago", node.heartbeatAgeMillis());
+            json.put("heartbeat_age_ms", node.heartbeatAgeMillis());
         }
         json.put("url", node.node().url())
                 .put("zone", node.node().zone())
@@ -85,13 +85,13 @@ final class ClusterSummary {
         json.put("number", number)
                 .put("keys", vitals.keys())
                 .put("bytes", vitals.bytes())
-                .put("store", vitals.database())
-                .put("store_micros", vitals.commitMicros())
-                .put("leads", vitals.leaderCount())
-                .put("verified", vitals.verifiedCount())
-                .put("behind", vitals.keysToRepair());
+                .put("database", vitals.database())
+                .put("commit_micros", vitals.commitMicros())
+                .put("leader_count", vitals.leaderCount())
+                .put("verified_count", vitals.verifiedCount())
+                .put("keys_to_repair", vitals.keysToRepair());
         Optional<WorkerInfo> mapped = cluster.map().flatMap(map -> map.worker(number));
-        mapped.ifPresent(worker -> json.put("plan", worker.state().name().toLowerCase(Locale.ROOT)));
+        mapped.ifPresent(worker -> json.put("membership", worker.state().name().toLowerCase(Locale.ROOT)));
         cluster.map()
                 .ifPresent(map -> json.put("replicas", replicas(map, number))
                         .put("map_voter", map.mapVoters().isReplica(number)));

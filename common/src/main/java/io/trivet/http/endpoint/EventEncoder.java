@@ -5,7 +5,7 @@ import io.trivet.core.watch.Change;
 import io.trivet.core.watch.Change.Kind;
 import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.WatchEvent;
-import io.trivet.http.service.Etags;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -40,7 +40,7 @@ final class EventEncoder {
             return event(ready.id(), "ready", new JsonObject().put("resumed", ready.resumed()));
         } else if (told instanceof WatchEvent.Reset reset) {
             String detail = "Changes are missing here: list the keys anew.";
-            return event(reset.id(), "reset", new JsonObject().put("why", detail));
+            return event(reset.id(), "reset", new JsonObject().put("detail", detail));
         } else if (told instanceof WatchEvent.Checkpoint mark) {
             return Buffer.buffer("id: " + mark.id() + "\n\n");
         }
@@ -48,7 +48,7 @@ final class EventEncoder {
     }
 
     private static Buffer end(String reason, String detail) {
-        return event("", "end", new JsonObject().put("reason", reason).put("why", detail));
+        return event("", "end", new JsonObject().put("reason", reason).put("detail", detail));
     }
 
     private static Buffer event(String id, String name, JsonObject data) {
@@ -75,7 +75,7 @@ final class EventEncoder {
         JsonObject json = new JsonObject().put("key", change.key().text());
         if (change.kind() == Kind.PUT) {
             json.put("version", facts.version())
-                    .put("etag", Etags.format(facts.etag()))
+                    .put("etag", EntityTags.format(facts.etag()))
                     .put("size", facts.size())
                     .put("type", facts.contentType());
         }

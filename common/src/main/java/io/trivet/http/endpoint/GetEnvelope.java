@@ -3,8 +3,8 @@ package io.trivet.http.endpoint;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.Route;
-import io.trivet.http.service.Etags;
 import io.trivet.http.service.JsonSplice;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.RequestFields;
@@ -47,7 +47,7 @@ public final class GetEnvelope implements Route.Endpoint {
                 .put("type", seen.content().mediaType())
                 .put("version", seen.state().version())
                 .put("clock", seen.clock())
-                .put("etag", Etags.format(seen.state().etag()))
+                .put("etag", EntityTags.format(seen.state().etag()))
                 .put("source", seen.replica());
         seen.expiry().ifPresent(instant -> tail.put("expires_at", instant));
         byte[] value = ValueJson.plain(seen.content().bytes(), seen.content().mediaType());

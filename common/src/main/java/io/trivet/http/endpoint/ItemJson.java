@@ -2,7 +2,7 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.data.KeyState;
 import io.trivet.http.backend.KeyListing;
-import io.trivet.http.service.Etags;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -15,7 +15,7 @@ final class ItemJson {
         JsonObject json = new JsonObject()
                 .put("key", item.key().text())
                 .put("version", item.version())
-                .put("etag", Etags.format(item.etag()))
+                .put("etag", EntityTags.format(item.etag()))
                 .put("size", item.size())
                 .put("type", item.type())
                 .put("modified_at", instant(item.writtenAt()));

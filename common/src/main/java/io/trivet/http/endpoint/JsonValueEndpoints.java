@@ -5,8 +5,8 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.Route;
-import io.trivet.http.service.Etags;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.JsonSplice;
@@ -89,7 +89,7 @@ public final class JsonValueEndpoints implements Route.Endpoint {
     private JsonObject tail(WriteReceipt written, Optional<StoredValue> seen, Acks progress) {
         JsonObject tail = new JsonObject()
                 .put("version", written.reply().version())
-                .put("etag", Etags.format(written.reply().etag()));
+                .put("etag", EntityTags.format(written.reply().etag()));
         seen.filter(now -> now.state().etag().equals(written.reply().etag()))
                 .ifPresent(now -> tail.put("clock", now.clock()));
         return tail.put("primary", written.replica())

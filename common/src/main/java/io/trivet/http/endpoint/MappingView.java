@@ -16,8 +16,10 @@ public final class MappingView implements View {
     private final ClusterInfo cluster;
     private final ClusterSummary views;
     private final ClusterLookup names;
+    private final String leaderField;
 
-    public MappingView(ClusterInfo cluster) {
+    public MappingView(ClusterInfo cluster, String leaderField) {
+        this.leaderField = leaderField;
         this.cluster = cluster;
         this.views = new ClusterSummary(cluster);
         this.names = new ClusterLookup(cluster);
@@ -33,7 +35,7 @@ public final class MappingView implements View {
         JsonObject answer = new JsonObject()
                 .put("key", key.text())
                 .put("partition", partition)
-                .put("primary", names.nameOf(assignment.preferredLeader()));
+                .put(leaderField, names.nameOf(assignment.preferredLeader()));
         cluster.leader(partition).ifPresent(leader -> answer.put("leader", names.nameOf(leader)));
         return View.json(
                 answer.put("replicas", new JsonArray(names.nameOf(members))).put("addresses", addresses(members)));

@@ -72,7 +72,7 @@ public final class PartitionEndpoint implements View {
                 .put("partition", partition)
                 .put("epoch", config.epoch())
                 .put("voters", new JsonArray(names.nameOf(config.voters())))
-                .put("primary", names.nameOf(assignment.preferredLeader()));
+                .put("preferred_leader", names.nameOf(assignment.preferredLeader()));
         cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader)));
         return config.isJoint() ? json.put("next_voters", new JsonArray(names.nameOf(config.nextVoters()))) : json;
     }

@@ -4,14 +4,13 @@ import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.KnownMap;
+import io.trivet.membership.NodeHealth;
 import io.vertx.core.Future;
 import java.util.Arrays;
 
@@ -33,7 +32,7 @@ public final class RecoverEndpoint implements Route.Endpoint {
     @Override
     public Future<ApiResponse> serve(ApiRequest call) {
         RecoverContent content = RecoverContent.read(call.body());
-        ClusterMap map = KnownMap.of(cluster);
+        ClusterMap map = ClusterLookup.requireMap(cluster);
         WorkerSet lost = WorkerSet.of(
                 content.lost().stream().mapToInt(name -> named(name, map)).toArray());
         String id = map.clusterId().toString();
@@ -46,14 +45,14 @@ public final class RecoverEndpoint implements Route.Endpoint {
     /** Whose disk was lost may have come back with an empty one under the same name: that one is not meant. */
     private int named(String name, ClusterMap map) {
         int[] silent = cluster.nodes().stream()
-                .filter(node -> node.node().name().equals(name) && node.health() != NodeStatus.NodeHealth.UP)
+                .filter(node -> node.node().name().equals(name) && node.health() != NodeHealth.UP)
                 .flatMapToInt(node -> node.node().number().stream())
                 .filter(number -> !map.removedWorkers().contains(number))
                 .sorted()
                 .toArray();
         if (silent.length > 1) {
             throw new ProblemException(
-                    ProblemType.ORDER_REFUSED,
+                    ProblemType.COMMAND_REFUSED,
                     "Several workers called " + name + " do not answer, with the numbers " + Arrays.toString(silent)
                             + ": say by its number which one is lost, or name each. Nothing was changed.");
         }

@@ -29,7 +29,11 @@ public final class StatusView implements View {
                 .put("ready", instruments.ready().isHealthy())
                 .put("keys", self.stats().keys())
                 .put("partitions_led", self.stats().leaderCount())
-                .put("store", self.stats().database())
+                .put(
+                        "store",
+                        self.stats().database().equals(NodeStatus.Stats.OK)
+                                ? "well"
+                                : self.stats().database())
                 .put("map_version", self.stats().mapVersion())
                 .put("rebalancing", cluster.map().map(ClusterSummary::moving).orElse(0L) > 0)
                 .put("workers", views.counts());

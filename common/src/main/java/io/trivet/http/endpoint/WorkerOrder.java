@@ -6,7 +6,6 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.KnownMap;
 import io.vertx.core.Future;
 import java.util.function.IntFunction;
 
@@ -27,7 +26,7 @@ public final class WorkerOrder implements Route.Endpoint {
     @Override
     public Future<ApiResponse> serve(ApiRequest call) {
         // Before the first map no worker has a name, and that is no reason to say there is no such worker.
-        KnownMap.of(cluster);
+        ClusterLookup.requireMap(cluster);
         String id = ClusterLookup.nameFromPath(call.pathVariable());
         return giving.give(order.apply(names.requireWorker(id)), call);
     }

@@ -6,7 +6,6 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.KnownMap;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class WorkerView implements View {
     public ApiResponse show(ApiRequest call) {
         String id = ClusterLookup.nameFromPath(call.pathVariable());
         NodeStatus worker = find(id).orElseThrow(() -> {
-            KnownMap.of(cluster);
+            ClusterLookup.requireMap(cluster);
             return ClusterLookup.noSuchWorker(id);
         });
         JsonObject answer = views.node(worker);

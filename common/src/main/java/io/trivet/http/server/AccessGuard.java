@@ -64,7 +64,7 @@ public final class AccessGuard {
         CheckedHost checked = parseHost(text);
         if (!checked.requireAllowed) {
             throw new ProblemException(
-                    ProblemType.FOREIGN_HOST,
+                    ProblemType.HOST_NOT_ALLOWED,
                     "This node is not known as '" + checked.authority.host()
                             + "'. If that is its name, add it to the setting ALLOWED_HOSTS.");
         }
@@ -103,7 +103,7 @@ public final class AccessGuard {
                 && page.get().portOr(defaultPort) == host.get().portOr(defaultPort);
         if (!same) {
             throw new ProblemException(
-                    ProblemType.FOREIGN_ORIGIN,
+                    ProblemType.ORIGIN_NOT_ALLOWED,
                     "A page of another origin may not change anything here. Leave the Origin field out if you are no"
                             + " browser.");
         }

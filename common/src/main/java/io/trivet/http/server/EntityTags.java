@@ -1,11 +1,17 @@
 package io.trivet.http.server;
 
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Stamp;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
 /** The value of an If-Match or If-None-Match field (RFC 9110, sections 8.8.3 and 13.1). */
 public record EntityTags(boolean any, List<Tag> tags) {
+    private static final int STAMP_BYTES = 16;
+
     private static final EntityTags ANY = new EntityTags(true, List.of());
 
     /** @param opaque what is between the quotes */
@@ -58,6 +64,31 @@ public record EntityTags(boolean any, List<Tag> tags) {
             String opaque = text.substring(open + 1, close);
             at = close + 1;
             return opaque.chars().allMatch(c -> c > ' ' && c != 0x7F) && tags.add(new Tag(weak, opaque));
+        }
+    }
+
+    /** As it stands in a header field, quotes included. */
+    public static String format(Stamp stamp) {
+        byte[] bits = ByteBuffer.allocate(STAMP_BYTES)
+                .putLong(stamp.ballot().bits())
+                .putLong(stamp.step())
+                .array();
+        return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(bits) + '"';
+    }
+
+    /** Of what is between the quotes; empty when it is none of ours, which matches nothing. */
+    public static Optional<Stamp> toStamp(String opaque) {
+        try {
+            ByteBuffer bits = ByteBuffer.wrap(Base64.getUrlDecoder().decode(opaque));
+            if (bits.remaining() != STAMP_BYTES) {
+                return Optional.empty();
+            }
+            Stamp stamp = new Stamp(new Ballot(bits.getLong()), bits.getLong());
+            // Some texts decode to the same bits; an opaque tag is equal to itself only.
+            boolean same = format(stamp).equals('"' + opaque + '"');
+            return same && !stamp.equals(Stamp.NONE) ? Optional.of(stamp) : Optional.empty();
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
         }
     }
 }

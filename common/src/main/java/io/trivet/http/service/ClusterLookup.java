@@ -58,4 +58,16 @@ public final class ClusterLookup {
         List<WorkerInfo> workers = cluster.map().map(ClusterMap::workers).orElse(List.of());
         return workers.stream().filter(wanted).mapToInt(WorkerInfo::number).max();
     }
+
+    public static ClusterMap requireMap(ClusterInfo cluster) {
+        return cluster.map().orElseThrow(ClusterLookup::noClusterMap);
+    }
+
+    /** Said at once: a node that has just started would let its clients wait for what another could do. */
+    public static ProblemException noClusterMap() {
+        return new ProblemException(
+                ProblemType.UNAVAILABLE,
+                "This node has just started and has not found the cluster yet, so nothing was done. Ask again in a"
+                        + " moment, or ask another node.");
+    }
 }

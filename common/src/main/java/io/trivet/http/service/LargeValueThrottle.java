@@ -5,8 +5,10 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.trivet.core.routing.ClientOperation;
 import io.trivet.core.routing.OperationResult;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.WorkerStorageClient;
@@ -54,14 +56,7 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
         LargeValueThrottle queued = new LargeValueThrottle(
                 ports, admission, timing, Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR));
         return new Backend(
-                queued,
-                queued,
-                queued,
-                ports.copies(),
-                ports.cluster(),
-                ports.admin(),
-                ports.telemetry(),
-                ports.wallClock());
+                queued, queued, queued, ports.cluster(), ports.admin(), ports.telemetry(), ports.wallClock());
     }
 
     @Override
@@ -150,5 +145,10 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
     @Override
     public Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {
         return ports.storage().row(worker, key, timeoutMillis);
+    }
+
+    @Override
+    public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
+        return ports.storage().holders(key, atLeast, enough, timeoutMillis);
     }
 }

@@ -29,7 +29,7 @@ public final class OperationIds {
 
     static ProblemException malformedIdempotencyKey() {
         return new ProblemException(
-                ProblemType.MALFORMED_OPERATION_ID,
+                ProblemType.MALFORMED_IDEMPOTENCY_KEY,
                 "An operation id is a UUID of version 7, so that ids are ordered by time: 48 bits of milliseconds"
                         + " since 1970, the digit 7, 12 random bits, the bits 10, 62 random bits. Most UUID libraries"
                         + " make them; the Trivet-Operation field of any answer is one.");

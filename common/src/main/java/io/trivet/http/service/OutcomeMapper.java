@@ -5,6 +5,7 @@ import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.OperationResult;
 import io.trivet.core.routing.OperationResult.NotApplied;
 import io.trivet.core.routing.OperationResult.Served;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.http.HttpHeaders;
@@ -83,7 +84,7 @@ public final class OutcomeMapper {
                         reply);
             case ANOTHER_REQUEST ->
                 new ProblemException(
-                        ProblemType.OPERATION_ID_REUSED,
+                        ProblemType.IDEMPOTENCY_KEY_REUSED,
                         "This operation id was used for another request on this key; nothing was written. Send a retry"
                                 + " exactly as it was sent first, and every other request under an id of its own.");
             case CREATED, REPLACED, DELETED, TOUCHED -> throw new IllegalArgumentException("no decline: " + reply);
@@ -95,7 +96,7 @@ public final class OutcomeMapper {
         if (reply.version() == 0) {
             return refusal;
         }
-        String etag = Etags.format(reply.etag());
+        String etag = EntityTags.format(reply.etag());
         return refusal.withField("etag", etag)
                 .withHeader(HttpHeaders.ETAG, etag)
                 .withHeader(ApiHeaders.VERSION, Long.toString(reply.version()));
@@ -113,14 +114,14 @@ public final class OutcomeMapper {
             case ID_NOT_VERSION_7 -> OperationIds.malformedIdempotencyKey();
             case ID_TOO_OLD ->
                 new ProblemException(
-                        ProblemType.OPERATION_ID_TOO_OLD,
+                        ProblemType.IDEMPOTENCY_KEY_TOO_OLD,
                         "This operation id was made more than 30 s ago, or before the last 50 operations on the key,"
                                 + " and what became of it is forgotten: nothing was done now. If it was sent before,"
                                 + " read the key to see whether that was done; then send the request with a new id.");
             case ID_FROM_THE_FUTURE ->
                 clientChoseId
                         ? new ProblemException(
-                                ProblemType.OPERATION_ID_FROM_THE_FUTURE,
+                                ProblemType.IDEMPOTENCY_KEY_FROM_THE_FUTURE,
                                 "The time in this operation id lies ahead of this node's: nothing was done now. If it"
                                         + " was sent before, read the key to see whether that was done. One clock is"
                                         + " wrong: this node's, or that of the machine that made the id.")

@@ -58,7 +58,7 @@ public final class ReplicaAcknowledgement {
     }
 
     private Future<Acks> awaitAcks(Bytes key, Stamp write, WorkerSet replicas, int enough, long timeoutMillis) {
-        return ports.copies()
+        return ports.storage()
                 .holders(key, write, enough, timeoutMillis)
                 // The write was made, whatever becomes of this question.
                 .otherwise(WorkerSet.empty())

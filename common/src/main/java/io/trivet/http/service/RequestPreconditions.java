@@ -46,7 +46,7 @@ public final class RequestPreconditions {
     public static Stamp parseSingleTag(String name, String header) {
         return EntityTags.parse(header)
                 .filter(list -> !list.any() && list.tags().size() == 1)
-                .flatMap(list -> Etags.toStamp(list.tags().get(0).opaque()))
+                .flatMap(list -> EntityTags.toStamp(list.tags().get(0).opaque()))
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.MALFORMED_HEADER,
                         name + " is one ETag of this key as it was sent, quotes included."));
@@ -64,7 +64,7 @@ public final class RequestPreconditions {
         }
         List<Stamp> stamps = list.tags().stream()
                 .filter(tag -> weak || !tag.weak())
-                .flatMap(tag -> Etags.toStamp(tag.opaque()).stream())
+                .flatMap(tag -> EntityTags.toStamp(tag.opaque()).stream())
                 .toList();
         return new Match.Tags(stamps);
     }

@@ -5,6 +5,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.VectorClock;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.HttpDate;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -52,7 +53,7 @@ public record StoredValue(
     private ProblemException ifMatchFailed() {
         ProblemException refusal = new ProblemException(
                         ProblemType.PRECONDITION_FAILED, "If-Match does not hold: the value is another one by now.")
-                .withHeader(HttpHeaders.ETAG, Etags.format(state.etag()))
+                .withHeader(HttpHeaders.ETAG, EntityTags.format(state.etag()))
                 .withHeader(ApiHeaders.VERSION, Long.toString(state.version()))
                 .withHeader(ApiHeaders.REPLICA, replica)
                 .withHeader(ApiHeaders.CONSISTENCY, consistency.text());
@@ -62,7 +63,7 @@ public record StoredValue(
 
     private ApiResponse addHeadersWithEtag(ApiResponse response, long wallClock) {
         return addHeaders(response)
-                .withHeader(HttpHeaders.ETAG, Etags.format(state.etag()))
+                .withHeader(HttpHeaders.ETAG, EntityTags.format(state.etag()))
                 // A validator must not lie in the future (RFC 9110, section 8.8.2.1), whatever the leader's clock says.
                 .withHeader(HttpHeaders.LAST_MODIFIED, HttpDate.format(Math.min(state.writtenAt(), wallClock)));
     }

@@ -37,7 +37,7 @@ public final class WorkerStorageReader {
     }
 
     public int named(String name) {
-        KnownMap.of(ports.cluster());
+        ClusterLookup.requireMap(ports.cluster());
         return names.requireWorker(name);
     }
 

@@ -3,6 +3,7 @@ package io.trivet.http.service;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.EntityTags;
 import io.vertx.core.http.HttpHeaders;
 
 /**
@@ -20,7 +21,7 @@ public record WriteReceipt(OperationId id, int worker, String replica, WriteRepl
     public ApiResponse addHeadersWithEtag(ApiResponse response) {
         return reply.version() == 0
                 ? addHeaders(response)
-                : addHeaders(response).withHeader(HttpHeaders.ETAG, Etags.format(reply.etag()));
+                : addHeaders(response).withHeader(HttpHeaders.ETAG, EntityTags.format(reply.etag()));
     }
 
     /** Tells in header fields what was done. */

@@ -9,6 +9,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Stamp;
+import io.trivet.http.server.EntityTags;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ class EtagAndFingerprintTest {
     private static final Stamp STAMP = new Stamp(Ballot.of(3, 7, 2), 41);
 
     private static String opaque(Stamp stamp) {
-        String text = Etags.format(stamp);
+        String text = EntityTags.format(stamp);
         return text.substring(1, text.length() - 1);
     }
 
@@ -32,8 +33,8 @@ class EtagAndFingerprintTest {
         Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {
             Stamp stamp = new Stamp(new Ballot(random.nextLong()), random.nextLong());
-            assertEquals(Optional.of(stamp), Etags.toStamp(opaque(stamp)));
-            assertTrue(Etags.format(stamp).matches("\"[A-Za-z0-9_-]{22}\""));
+            assertEquals(Optional.of(stamp), EntityTags.toStamp(opaque(stamp)));
+            assertTrue(EntityTags.format(stamp).matches("\"[A-Za-z0-9_-]{22}\""));
         }
     }
 
@@ -41,7 +42,7 @@ class EtagAndFingerprintTest {
     @ValueSource(
             strings = {"", "a", "AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAB", "AAAAAAAAAAAAAAAAAAAAAA==", "*"})
     void otherTagsAreNobodys(String opaque) {
-        assertEquals(Optional.empty(), Etags.toStamp(opaque));
+        assertEquals(Optional.empty(), EntityTags.toStamp(opaque));
     }
 
     @Test
@@ -52,7 +53,7 @@ class EtagAndFingerprintTest {
             String other = opaque.substring(0, 21) + last;
             assertEquals(
                     other.equals(opaque),
-                    Etags.toStamp(other).filter(STAMP::equals).isPresent(),
+                    EntityTags.toStamp(other).filter(STAMP::equals).isPresent(),
                     other);
         }
     }

@@ -88,7 +88,7 @@ final class TrivetTarget implements FaultTarget {
             Map<String, String> leaders = new TreeMap<>();
             IntStream.range(0, candidates.size())
                     .forEach(i -> leaders.put(
-                            candidates.get(i), answers.get(i).result().getString("primary")));
+                            candidates.get(i), answers.get(i).result().getString("preferred_leader")));
             return Keys.spread(leaders, count);
         });
     }
@@ -151,7 +151,7 @@ final class TrivetTarget implements FaultTarget {
 
     private static boolean hasOnlyPreferredLeaders(JsonObject page) {
         return objects(page.getJsonArray("partitions"))
-                .allMatch(each -> each.getString("primary").equals(each.getString("leader")));
+                .allMatch(each -> each.getString("preferred_leader").equals(each.getString("leader")));
     }
 
     private static Stream<JsonObject> objects(JsonArray array) {

@@ -87,7 +87,7 @@ record ClusterOverview(JsonObject json) {
         }
 
         boolean isUp() {
-            return status().equals("UP") && json.getString("store", "").equals("well");
+            return status().equals("UP") && json.getString("database", "").equals("ok");
         }
 
         boolean isDown() {
@@ -95,7 +95,7 @@ record ClusterOverview(JsonObject json) {
         }
 
         boolean isRemoved() {
-            return json.getString("plan", "").equals("removed");
+            return json.getString("membership", "").equals("removed");
         }
 
         /** How many partitions it has, that of the map among them. */

@@ -101,7 +101,7 @@ final class RemoveWorkerCommands {
 
     private void remove(NodeSpec worker, boolean isAlive) {
         Answer answer = calls.order("DELETE", path(worker));
-        if (!isAlive && answer.isProblem("order-refused")) {
+        if (!isAlive && answer.isProblem("command-refused")) {
             answer = again(worker, answer);
         }
         // One that never came so far as to join is nobody to the others.
@@ -117,7 +117,7 @@ final class RemoveWorkerCommands {
         Answer answer = first;
         boolean noticed = false;
         long begun = System.nanoTime();
-        while (answer.isProblem("order-refused") && !noticed && System.nanoTime() - begun < UNTIL_NOTICED.toNanos()) {
+        while (answer.isProblem("command-refused") && !noticed && System.nanoTime() - begun < UNTIL_NOTICED.toNanos()) {
             noticed = calls.mustLook()
                     .worker(worker.name())
                     .filter(ClusterOverview.Worker::isDown)

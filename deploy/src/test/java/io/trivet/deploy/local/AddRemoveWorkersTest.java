@@ -81,7 +81,7 @@ class AddRemoveWorkersTest {
         shell.script("c1", overviews(overview(down).put("progress", progress(0, 0, 0, 1))));
         shell.assertSays(1, "its data is kept", shell.run("remove", name));
 
-        JsonObject refused = new JsonObject().put(order, problem(409, "order-refused", "It is not down."));
+        JsonObject refused = new JsonObject().put(order, problem(409, "command-refused", "It is not down."));
         shell.script("c1", overviews(overview(down)).put("answers", refused));
         shell.assertSays(1, "It is not down.", shell.run("remove", name));
         assertEquals(2, shell.orders("c1").size(), "tried again, since it may not have been noticed yet");

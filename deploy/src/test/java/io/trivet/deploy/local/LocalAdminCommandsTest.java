@@ -92,7 +92,7 @@ class LocalAdminCommandsTest {
 
     @Test
     void passesOnWhyNot() {
-        JsonObject refused = problem(409, "order-refused", "Three workers are the least.");
+        JsonObject refused = problem(409, "command-refused", "Three workers are the least.");
         shell.script("c1", answers("POST /v1/workers/w2/drain", refused));
         shell.assertSays(1, "Three workers are the least.", shell.run("drain", "w2"));
         assertEquals(List.of(), shell.orders("w1"));

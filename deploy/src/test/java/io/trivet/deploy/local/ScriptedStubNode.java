@@ -39,7 +39,7 @@ public final class ScriptedStubNode extends StubNodeVerticle {
                 .put("role", "worker")
                 .put("number", number)
                 .put("status", status)
-                .put("store", "well")
+                .put("database", "ok")
                 .put("replicas", replicas);
     }
 

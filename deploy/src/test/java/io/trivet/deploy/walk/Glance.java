@@ -28,7 +28,7 @@ record Glance(Node from, JsonObject json) {
 
     /** The active controller. */
     Optional<String> keeper() {
-        return Optional.ofNullable(json.getString("kept_by"));
+        return Optional.ofNullable(json.getString("active_controller"));
     }
 
     /** What keeps it from being as planned. */
@@ -57,7 +57,7 @@ record Glance(Node from, JsonObject json) {
                 .map(node -> new Worker(
                         node.getString("name"),
                         node.getInteger("number"),
-                        node.getString("plan", ""),
+                        node.getString("membership", ""),
                         node.getInteger("replicas", 0)))
                 .toList();
     }

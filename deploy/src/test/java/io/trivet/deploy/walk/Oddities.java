@@ -148,7 +148,7 @@ final class Oddities {
             "%s",
             "{%s:%s}",
             "{\"operations\":[%s",
-            "{\"operations\":[{\"op\":\"delete\",\"key\":\"odd/b\",\"if_match\":%s,\"id\":%s}]}");
+            "{\"operations\":[{\"op\":\"delete\",\"key\":\"odd/b\",\"if_match\":%s,\"idempotency_key\":%s}]}");
     private static final List<String> SCALARS = List.of(
             "null",
             "true",

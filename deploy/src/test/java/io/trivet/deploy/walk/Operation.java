@@ -91,7 +91,7 @@ final class Operation {
                 yield isRead() ? unexpected(answer, node) : again(node, answer);
             }
             default ->
-                answer.content().contains("operation-id-too-old")
+                answer.content().contains("idempotency-key-too-old")
                         ? end(unknown ? Kind.UNKNOWN : Kind.NOT_DONE, answer, node)
                         : unexpected(answer, node);
         };

@@ -12,7 +12,7 @@ import io.trivet.core.data.Stamp;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Operation.Ending;
 import io.trivet.deploy.walk.Operation.Kind;
-import io.trivet.http.service.Etags;
+import io.trivet.http.server.EntityTags;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,7 +42,7 @@ class RecordingTest {
                 kind,
                 new Answer(
                         status,
-                        Optional.of(version).filter(some -> some > 0).map(some -> Etags.format(stamp(some))),
+                        Optional.of(version).filter(some -> some > 0).map(some -> EntityTags.format(stamp(some))),
                         Optional.of(version).filter(some -> some > 0),
                         content),
                 W1);

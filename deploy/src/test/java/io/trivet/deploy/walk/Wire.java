@@ -10,7 +10,7 @@ import io.trivet.core.data.WriteReply;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Http.Request;
 import io.trivet.deploy.walk.Operation.Ending;
-import io.trivet.http.service.Etags;
+import io.trivet.http.server.EntityTags;
 import io.trivet.simulation.history.CallResult;
 import io.vertx.core.http.HttpMethod;
 import java.net.URLEncoder;
@@ -58,7 +58,7 @@ final class Wire {
 
     private static Optional<String> field(Match match) {
         if (match instanceof Match.Tags tags) {
-            return Optional.of(tags.etags().stream().map(Etags::format).collect(Collectors.joining(", ")));
+            return Optional.of(tags.etags().stream().map(EntityTags::format).collect(Collectors.joining(", ")));
         }
         return match instanceof Match.Any ? Optional.of("*") : Optional.empty();
     }
@@ -66,7 +66,7 @@ final class Wire {
     // ---------------------------------------------------------------- answered
 
     static Optional<Stamp> stamp(Answer answer) {
-        return answer.etag().flatMap(text -> Etags.toStamp(text.substring(1, text.length() - 1)));
+        return answer.etag().flatMap(text -> EntityTags.toStamp(text.substring(1, text.length() - 1)));
     }
 
     static CallResult result(Operation.Action action, Ending ending) {

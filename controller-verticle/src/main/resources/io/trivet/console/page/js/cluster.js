@@ -54,7 +54,7 @@ export function condition(store, node) {
   if (node.role === "worker" && node.stage !== "serving") {
     return { word: node.stage, kind: "warn" };
   }
-  if (node.role === "worker" && node.store !== "well") {
+  if (node.role === "worker" && node.store !== "ok") {
     return { word: "no database", kind: "harm", sentence: `the database of ${node.name} does not answer` };
   }
   if (node.plan === "draining") {
@@ -86,7 +86,7 @@ export function live(store) {
   return new Set(workers(store)
     .filter((worker) => worker.health !== "down" && worker.store !== undefined)
     .filter((worker) => [worker.name, database(worker.name)].every((part) => !["paused", "ended"].includes(partState(store, part))))
-    .filter((worker) => ["well", "unknown"].includes(worker.store))
+    .filter((worker) => ["ok", "unknown"].includes(worker.store))
     .map((worker) => worker.number));
 }
 

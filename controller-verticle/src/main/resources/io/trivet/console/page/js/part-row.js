@@ -73,7 +73,7 @@ export function partRow(store, switchboard, name) {
   }
 
   function drawDatabase(node) {
-    const state = partState(store, database) ?? (node.store === "well" || node.stage !== "serving" ? "running" : "silent");
+    const state = partState(store, database) ?? (node.store === "ok" || node.stage !== "serving" ? "running" : "silent");
     below.hidden = switchboard.means() === undefined;
     const time = node.health === "up" && node.store_micros > 0 ? `, ${(node.store_micros / 1000).toFixed(1)} ms a commit` : "";
     say(latency, `PostgreSQL ${database}${STATES[state] ?? time}`);

@@ -18,7 +18,7 @@ export function status(store, sub, workerRoot, controllerRoot) {
         worker.leads,
         all.filter((partition) => partition.voters.includes(worker.number)).length,
         worker.keys,
-        worker.store === "well" ? `${(worker.store_micros / 1000).toFixed(1)} ms` : worker.store,
+        worker.store === "ok" ? `${(worker.store_micros / 1000).toFixed(1)} ms` : worker.store,
         worker.behind === 0 ? "nothing" : `${worker.behind} keys`,
         h("code", {}, worker.url)]));
     table(controllerRoot, ["Controller", "State", "Task", "Address"],
