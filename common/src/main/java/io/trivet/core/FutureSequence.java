@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Does one thing after the other; ends with the first failure. */
+/** Runs an asynchronous action for each item of a collection, and stops at the first failure. */
 public final class FutureSequence {
     private static final int BATCH_SIZE = 16;
 
@@ -17,7 +17,7 @@ public final class FutureSequence {
         return next(items.iterator(), action);
     }
 
-    /** Some at a time: the next when all of these are done. For what is small, and mostly waits. */
+    /** Runs a few actions at a time. Use this for cheap actions that mostly wait. */
     public static <T> Future<Void> forEachInBatches(List<T> items, Function<T, Future<Void>> action) {
         List<Integer> starts = IntStream.iterate(0, start -> start < items.size(), start -> start + BATCH_SIZE)
                 .boxed()
@@ -28,14 +28,13 @@ public final class FutureSequence {
         });
     }
 
-    /** At once, and done when all are. */
     public static <T> Future<Void> forEachConcurrently(Collection<T> items, Function<T, Future<Void>> action) {
         Future<?> all = Future.all(items.stream().map(action).toList());
         return all.mapEmpty();
     }
 
     private static <T> Future<Void> next(Iterator<T> items, Function<T, Future<Void>> action) {
-        // A loop while the futures are complete already, so that a long series does not grow the stack.
+        // Loop over futures that are already complete, so that a long sequence does not overflow the stack.
         while (items.hasNext()) {
             Future<Void> done = action.apply(items.next());
             if (!done.isComplete()) {

@@ -3,27 +3,25 @@ package io.trivet.core;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
-/** Time as the host has it. Nothing that safety depends on reads it. */
+/** The clocks and timers of an event loop. The simulation replaces them, and no safety rule depends on them. */
 public interface Scheduler {
-    /** Milliseconds of a clock that never goes back. */
+    /** Returns the time of a monotonic clock. */
     long nowMillis();
 
-    /** Milliseconds since 1970, as far as this machine knows: for expiry, for ids, and to tell users. */
+    /** Returns the time since 1970. Use it only for expiry, operation ids and timestamps that users see. */
     long wallClockMillis();
 
     Cancellable schedule(long millis, Runnable task);
 
-    /** Completes after that time. */
     default Future<Void> delay(long millis) {
         Promise<Void> elapsed = Promise.promise();
         schedule(millis, elapsed::complete);
         return elapsed.future();
     }
 
-    /** When this turn of the event loop is over: what gathers until then travels together. */
+    /** Runs the task after the current turn of the event loop, so that work from one turn can be batched. */
     void runAtEndOfTurn(Runnable task);
 
-    /** A task that can still be called off. */
     @FunctionalInterface
     interface Cancellable {
         void cancel();

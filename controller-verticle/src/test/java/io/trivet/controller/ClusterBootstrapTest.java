@@ -35,7 +35,7 @@ final class ClusterBootstrapTest {
         village.sendHeartbeat(1);
         village.sendHeartbeat(2);
         village.sendHeartbeat(4);
-        waits(founder(0), "Waiting for elector w3");
+        waits(founder(0), "Waiting for map voter w3");
     }
 
     @Test
@@ -72,7 +72,7 @@ final class ClusterBootstrapTest {
         ClusterBootstrap founder = founder(4);
         waits(founder, "more workers");
         village.street.advance(29_000);
-        waits(founder, "Waiting for elector w2");
+        waits(founder, "Waiting for map voter w2");
         village.sendHeartbeat(1);
         village.sendHeartbeat(2);
         village.sendHeartbeat(3);
@@ -98,7 +98,7 @@ final class ClusterBootstrapTest {
         village.sendHeartbeat(1);
         village.sendHeartbeat(2);
         village.sendHeartbeat("w3", 2, Optional.empty());
-        waits(founder(0), "uses the database of another elector");
+        waits(founder(0), "uses the database of another map voter");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.trivet.core.data;
 
 /**
- * A proposal number: {@code (epoch, round, worker)} in one {@code long} of 20, 27 and 16 bits, so that comparing the
- * bits compares them in that order. The top bit of the worker marks a controller.
+ * A Paxos ballot, ordered by epoch, round and worker. The three are packed into 20, 27 and 16 bits of one {@code long}.
+ * The top bit of the worker number marks a controller.
  */
 public record Ballot(long bits) implements Comparable<Ballot> {
     public static final Ballot NONE = new Ballot(0);
@@ -19,7 +19,7 @@ public record Ballot(long bits) implements Comparable<Ballot> {
 
     private static void requireInRange(int value, int max, String name) {
         if (value < 0 || value > max) {
-            throw new IllegalArgumentException(name + " " + value + " is not within 0.." + max);
+            throw new IllegalArgumentException(name + " must be between 0 and " + max + ", but is " + value);
         }
     }
 
@@ -35,7 +35,7 @@ public record Ballot(long bits) implements Comparable<Ballot> {
         return (int) bits & MAX_WORKER;
     }
 
-    /** The round to take in this epoch so as to be above this ballot; above {@link #MAX_ROUND} there is none left. */
+    /** Returns the next round to use in the given epoch. A result above {@link #MAX_ROUND} means that none is left. */
     public int roundAbove(int epoch) {
         return epoch == epoch() ? round() + 1 : epoch > epoch() ? 1 : MAX_ROUND + 1;
     }

@@ -3,20 +3,20 @@ package io.trivet.core.data;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** An immutable string of bytes, ordered as PostgreSQL orders {@code bytea}: by unsigned bytes. */
+/** An immutable byte string. It sorts by unsigned bytes, like PostgreSQL's {@code bytea}. */
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private final byte[] bytes;
 
-    /** Computed at its first use: only keys need it, and values are long. */
+    /** Computed lazily, because only keys need it and values can be long. */
     private int hash;
 
     private Bytes(byte[] bytes) {
         this.bytes = bytes;
     }
 
-    /** Takes the array over: whoever hands it in must not write to it again. */
+    /** Wraps the array without copying it. Do not modify the array afterwards. */
     public static Bytes of(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new Bytes(bytes);
     }
@@ -33,7 +33,7 @@ public final class Bytes implements Comparable<Bytes> {
         return bytes.length == 0;
     }
 
-    /** The array itself, not a copy: for reading only. */
+    /** Returns the backing array. Do not modify it. */
     public byte[] array() {
         return bytes;
     }

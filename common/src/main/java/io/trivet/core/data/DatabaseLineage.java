@@ -5,15 +5,23 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * How far a database has lived: told with every promise, every acceptance and every heartbeat.
+ * Identifies a worker's database and its progress, in order to detect restored or copied databases.
  *
- * @param incarnation counts the starts of the worker, durably
- * @param nonce drawn at each start, so that two copies of one database tell themselves apart
- * @param timeline PostgreSQL's own, which a failover changes
- * @param commitCount raised by every transaction that answers somebody
+ * <p>Such a database has lost promises and rows that other nodes rely on (R2). Workers therefore send their lineage
+ * with responses and heartbeats, and remember each other's. A starting worker checks its database against those
+ * records.
+ *
+ * @param incarnation how often a worker has started on this database
+ * @param nonce a random number drawn at each start, which distinguishes two copies of one database
+ * @param timeline PostgreSQL's timeline id, which changes when PostgreSQL fails over
+ * @param commitCount grows with every transaction that a response depends on
  */
 public record DatabaseLineage(UUID identity, long incarnation, long nonce, long timeline, long commitCount) {
-    /** The further of two lives of one identity: the newer start, and the highest beat of either. */
+    private static final String RESTORED =
+            "its database lacks acknowledged commits and was probably restored from a backup";
+    private static final String FAILED_OVER = "its PostgreSQL has failed over and may have lost commits";
+
+    /** Combines two observations of one database into the later start and the higher commit count. */
     public static DatabaseLineage merge(DatabaseLineage a, DatabaseLineage b) {
         DatabaseLineage newer = a.incarnation >= b.incarnation ? a : b;
         long commitCount = Math.max(a.commitCount, b.commitCount);
@@ -22,21 +30,23 @@ public record DatabaseLineage(UUID identity, long incarnation, long nonce, long 
                 : new DatabaseLineage(a.identity, newer.incarnation, newer.nonce, newer.timeline, commitCount);
     }
 
-    /** What is to be done with a worker that starts. */
+    /** Whether a starting worker may serve. */
     public sealed interface Verdict {
         record Serve() implements Verdict {}
 
-        /** Too few of the workers in its map have said what they saw of it. */
+        /** Too few workers have reported yet. */
         record Wait() implements Verdict {}
 
-        /** It must not serve under this identity. */
+        /** The database may have lost commits, so the worker must not serve under this identity. */
         record Mismatch(String reason) implements Verdict {}
     }
 
     /**
-     * @param own as its database has it, after this start was counted
-     * @param seen what each worker that answered has seen of this identity
-     * @param otherWorkers how many workers there are in its map besides itself
+     * Compares a starting worker's database with the reports of other workers.
+     *
+     * @param own the lineage in the database, including this start
+     * @param seen one report per worker that responded, empty if that worker has never seen this database
+     * @param otherWorkers how many other workers in the cluster map could report
      */
     public static Verdict checkAtStart(DatabaseLineage own, List<Optional<DatabaseLineage>> seen, int otherWorkers) {
         for (Optional<DatabaseLineage> report : seen) {
@@ -48,38 +58,38 @@ public record DatabaseLineage(UUID identity, long incarnation, long nonce, long 
         return seen.size() >= requiredReports(otherWorkers) ? new Verdict.Serve() : new Verdict.Wait();
     }
 
-    /** How many have to answer: with this worker itself, a majority. */
+    /** Returns how many other workers form a majority together with this worker. */
     public static int requiredReports(int otherWorkers) {
         return (otherWorkers + 1) / 2;
     }
 
     /**
-     * Whether the database that a running worker connects to again is still the one it knows. A failover that lost
-     * commits, or a restore under a running worker, shows here.
+     * Detects a database that was restored, failed over or taken over while its worker was running.
      *
-     * @param known this process' own start, and the highest beat that it has told anybody
+     * @param known the lineage of this process, with the highest commit count that it has published
+     * @return the reason why the database must not be used, if there is one
      */
     public static Optional<String> checkOnReconnect(DatabaseLineage known, DatabaseLineage found) {
         if (found.incarnation() > known.incarnation()) {
-            return Optional.of("another process has been started over its database");
+            return Optional.of("another process has started on its database");
         }
         boolean older = found.incarnation() < known.incarnation() || found.commitCount() < known.commitCount();
         if (older || found.nonce() != known.nonce()) {
-            return Optional.of("its database is older than what it has told others: it was restored from a backup");
+            return Optional.of(RESTORED);
         }
         boolean failedOver = found.timeline() != known.timeline();
-        return failedOver ? Optional.of("its PostgreSQL has failed over, perhaps losing commits") : Optional.empty();
+        return failedOver ? Optional.of(FAILED_OVER) : Optional.empty();
     }
 
     private static Optional<String> findMismatch(DatabaseLineage own, DatabaseLineage seen) {
         if (seen.commitCount() > own.commitCount()) {
-            return Optional.of("its database is older than what it has told others: it was restored from a backup");
+            return Optional.of(RESTORED);
         }
         boolean copied = seen.incarnation() == own.incarnation() && seen.nonce() != own.nonce();
         if (copied || seen.incarnation() > own.incarnation()) {
             return Optional.of("another process has started with a copy of its database");
         }
         boolean failedOver = seen.timeline() != own.timeline();
-        return failedOver ? Optional.of("its PostgreSQL has failed over, perhaps losing commits") : Optional.empty();
+        return failedOver ? Optional.of(FAILED_OVER) : Optional.empty();
     }
 }

@@ -1,12 +1,12 @@
 package io.trivet.core.data;
 
 /**
- * All that a row says of its key but its stamp. Restamping a row keeps this whole.
+ * The replicated state of a key: everything in its {@link Row} except the stamp.
  *
- * @param etag the stamp of the write that made the content: it changes exactly when the content is written
- * @param version 1 when the key comes into being, one more with each change of value or expiry, 0 while it is absent
- * @param expiresAt wall-clock milliseconds, {@link #NEVER} for none
- * @param writtenAt wall-clock milliseconds of the last change, for users and for the grace time of tombstones
+ * @param etag the stamp of the write that produced the content; it survives restamping (F14)
+ * @param version 0 while the key is absent, 1 when it is created, and one more with each change of value or expiry
+ * @param expiresAt wall-clock milliseconds, or {@link #NEVER}
+ * @param writtenAt wall-clock milliseconds of the last change; a tombstone's grace period starts here
  */
 public record KeyState(
         Content content,
@@ -18,7 +18,7 @@ public record KeyState(
         RecentOperations recent) {
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** What an absent key starts from: the partition's floor is what remains of the keys that were purged. */
+    /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
     public static KeyState absent(VectorClock purgedClock, OperationId newestPurgedId) {
         return new KeyState(
                 Content.TOMBSTONE, Stamp.NONE, 0, NEVER, 0, purgedClock, RecentOperations.droppedUpTo(newestPurgedId));
@@ -32,7 +32,6 @@ public record KeyState(
         return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent);
     }
 
-    /** Without the operations that it remembers. */
     public KeyState withoutRecentOperations() {
         return new KeyState(content, etag, version, expiresAt, writtenAt, clock, RecentOperations.NONE);
     }
@@ -45,13 +44,13 @@ public record KeyState(
         return isPresent() && expiresAt <= wallClockMillis;
     }
 
-    /** What a row says of its key: a value, or that it was deleted. */
+    /** A value, or a tombstone for a deleted key. */
     public sealed interface Content {
-        /** Values above this many bytes take long enough to move that they wait for their turn. */
+        /** Values above this size are slow to transfer, so they are throttled. */
         int LARGE_BYTES = 64 << 10;
 
         record Value(Bytes bytes, String mediaType) implements KeyState.Content {
-            /** What decoding puts where bytes are no text. */
+            /** The replacement character for bytes that are not valid UTF-8. */
             private static final char UNDECODABLE = '\uFFFD';
 
             @Override
@@ -71,7 +70,7 @@ public record KeyState(
 
         Tombstone TOMBSTONE = new Tombstone();
 
-        /** Of the value, in bytes. */
+        /** Returns the size of the value in bytes, or 0 for a tombstone. */
         default int length() {
             return this instanceof Value value ? value.bytes().length() : 0;
         }

@@ -1,11 +1,11 @@
 package io.trivet.core.data;
 
 /**
- * One operation of a client.
+ * One client operation on one key.
  *
- * @param fingerprint a hash of the request, to tell a retry from another request under the same id
- * @param gateway the gateway session that sees it through
- * @param answeredBelow every operation of that gateway with a lower id has been answered
+ * @param fingerprint a hash of the request, which distinguishes a retry from a different request with the same id
+ * @param gateway the gateway session that drives the operation
+ * @param answeredBelow that gateway has answered all its operations with a lower id
  */
 public record Operation(
         OperationId id,
@@ -24,12 +24,17 @@ public record Operation(
         return new Operation(newId, key, action, precondition, fingerprint, gateway, answeredBelow);
     }
 
-    /** What an operation does to its key. */
+    /** The read or write to perform. */
     public sealed interface Action {
-        /** No time to live: the value stays until it is written over. */
+        /** The value never expires. */
         long NO_TTL = 0;
 
-        /** @param maxBytes for a longer value the leader answers only its size, so that the gateway can make room first */
+        /**
+         * Reads the value.
+         *
+         * @param maxBytes if the value is larger, the leader returns only its size, so that the gateway can reserve
+         *     memory first
+         */
         record Get(int maxBytes) implements Operation.Action {
             public static final int ANY_SIZE = 0;
 
@@ -42,18 +47,17 @@ public record Operation(
             }
         }
 
-        /** Stores a value, with a time to live in milliseconds or {@link #NO_TTL}. */
         record Put(Bytes value, String mediaType, long ttlMillis) implements Operation.Action {}
 
         record Delete() implements Operation.Action {}
 
-        /** Adds to a decimal value; an absent one counts as 0. The time to live stays. */
+        /** Adds to a decimal value and keeps its time to live. An absent key counts as 0. */
         record Increment(long delta) implements Operation.Action {}
 
-        /** Sets the time to live anew; the value and its ETag stay. */
+        /** Sets a new time to live, and keeps the value and its ETag. */
         record Touch(long ttlMillis) implements Operation.Action {}
 
-        /** The bytes that the action is expected to move, if its value is {@linkplain KeyState.Content#LARGE_BYTES large}. Otherwise 0. */
+        /** Returns the expected size of the value if it exceeds {@link KeyState.Content#LARGE_BYTES}, otherwise 0. */
         default int largeBytes() {
             int bytes = this instanceof Put put ? put.value.length() : this instanceof Get get ? get.maxBytes : 0;
             return bytes > KeyState.Content.LARGE_BYTES ? bytes : 0;

@@ -3,12 +3,13 @@ package io.trivet.core.data;
 import java.util.UUID;
 
 /**
- * Names one operation of one client: a UUID of version 7, so that ids are ordered by the time at which they were made.
+ * The idempotency key that identifies one client operation across its retries. It is a version 7 UUID, so ids sort by
+ * creation time.
  */
 public record OperationId(long high, long low) implements Comparable<OperationId> {
     public static final OperationId NONE = new OperationId(0, 0);
 
-    /** A version 7 UUID of this time in milliseconds since 1970, its other 74 bits taken from {@code random}. */
+    /** Creates an id from a wall-clock time and 74 of the given random bits. */
     public static OperationId of(long timeMillis, long randomHigh, long randomLow) {
         return new OperationId(timeMillis << 16 | 0x7000 | randomHigh & 0xFFF, randomLow & ~(3L << 62) | 2L << 62);
     }

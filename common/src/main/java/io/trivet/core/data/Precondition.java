@@ -3,14 +3,13 @@ package io.trivet.core.data;
 import java.util.List;
 import java.util.Optional;
 
-/** What must hold for a write to be made, as RFC 9110 has it, and the envelope's {@code version}. */
+/** The conditions of a write: If-Match and If-None-Match (RFC 9110), and the {@code version} of the /kv API. */
 public record Precondition(Match ifMatch, Match ifNoneMatch, long version) {
-    /** No version is asked for. */
     public static final long ANY_VERSION = 0;
 
     public static final Precondition NONE = new Precondition(Match.NOT_GIVEN, Match.NOT_GIVEN, ANY_VERSION);
 
-    /** The content of an If-Match or If-None-Match header. */
+    /** The value of an If-Match or If-None-Match header. */
     public sealed interface Match {
         Match NOT_GIVEN = new NotGiven();
         Match ANY = new Any();
@@ -34,12 +33,12 @@ public record Precondition(Match ifMatch, Match ifNoneMatch, long version) {
         return new Precondition(Match.NOT_GIVEN, Match.ANY, ANY_VERSION);
     }
 
-    /** The write is to make this version of the key. */
+    /** Requires that the key's current version is {@code version - 1}. */
     public static Precondition ifNextVersion(long version) {
         return new Precondition(Match.NOT_GIVEN, Match.NOT_GIVEN, version);
     }
 
-    /** Why a write on this state must be declined, if it must. */
+    /** Returns the reason to decline the write, or empty if all conditions hold. */
     public Optional<WriteReply.Kind> check(KeyState state) {
         boolean present = state.isPresent();
         if (!(ifMatch instanceof Match.NotGiven) && !(present && matches(ifMatch, state.etag()))) {

@@ -3,10 +3,13 @@ package io.trivet.core.data;
 import java.util.Optional;
 
 /**
- * What remains of purged keys, one per partition: the newest operation id, the highest clock and the highest stamp of
- * any of them. It is a row under the empty key, which no client can use, and lives as any other row does.
+ * The newest operation id, highest clock and highest stamp among all purged keys of a partition.
  *
- * @param highestStamp tells those who watch whether they can have missed a tombstone; it stands where other rows have an ETag
+ * <p>Purging a tombstone also removes its operation ids, so a delayed retry could be applied twice (F13). To prevent
+ * that, every new row inherits the watermark (R1). The watermark is replicated as an ordinary row under the empty key,
+ * which clients cannot use.
+ *
+ * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
  */
 public record PurgeWatermark(OperationId newestId, VectorClock clock, Stamp highestStamp) {
     public static final Bytes KEY = Bytes.EMPTY;
@@ -21,7 +24,7 @@ public record PurgeWatermark(OperationId newestId, VectorClock clock, Stamp high
                 .orElse(NONE);
     }
 
-    /** Raised so as to cover this row, which is about to be purged. */
+    /** Returns the watermark that must be chosen before this tombstone is purged. */
     public PurgeWatermark covering(Row tombstone) {
         KeyState state = tombstone.state();
         return new PurgeWatermark(

@@ -10,8 +10,10 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * The operations that a row remembers, oldest first, and the newest id that it has dropped: whatever is not newer than
- * that may have been applied already.
+ * The operations that a row remembers, so that a retry gets the original reply.
+ *
+ * @param operations oldest first
+ * @param newestDroppedId an unknown operation with this id or a lower one may already have been applied
  */
 public record RecentOperations(PackedList operations, OperationId newestDroppedId) {
     public static final RecentOperations NONE = new RecentOperations(PackedList.NONE, OperationId.NONE);
@@ -20,7 +22,6 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
         this(PackedList.of(operations), newestDroppedId);
     }
 
-    /** Nothing remembered, but all ids up to this one taken as dropped. */
     public static RecentOperations droppedUpTo(OperationId id) {
         return new RecentOperations(PackedList.NONE, id);
     }
@@ -30,14 +31,14 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
         return index < 0 ? Optional.empty() : Optional.of(operations.get(index));
     }
 
-    /** The newest id that the row knows of: kept, declined or dropped. */
+    /** Returns the newest id, whether it is still remembered or already dropped. */
     public OperationId newestId() {
         return OperationId.max(newestDroppedId, operations.newestId());
     }
 
     /**
-     * With these added, and within the limits again. What is older than the horizon goes; then, while there are more
-     * than {@code most}, those that {@code answered} says nobody will ask for, then the oldest. The new ones stay.
+     * Adds entries and drops existing ones that are older than the cutoff. If there are still too many, drops answered
+     * entries first and then the oldest. The added entries are always kept.
      */
     public RecentOperations with(List<Entry> added, int maxEntries, long cutoffMillis, Predicate<Entry> answered) {
         BitSet kept = new BitSet(operations.size());
@@ -50,7 +51,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
         return with(added, kept);
     }
 
-    /** Drops the oldest of these, no more than there are too many; returns how many that still are. */
+    /** Drops up to {@code excess} entries, oldest first, and returns the remaining excess. */
     private static int drop(BitSet kept, int excess, IntPredicate droppable) {
         int left = excess;
         for (int i = kept.nextSetBit(0); i >= 0 && left > 0; i = kept.nextSetBit(i + 1)) {
@@ -76,25 +77,20 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
         return new RecentOperations(all.build(), dropped);
     }
 
-    /**
-     * An operation that a row remembers, with what was answered.
-     *
-     * @param fingerprint a hash of the request, which tells a retry from another request under the same id
-     * @param gateway the gateway session that made the id
-     */
+    /** A remembered {@link Operation} and its reply. */
     public record Entry(OperationId id, int fingerprint, int gateway, WriteReply reply) {}
 
     /**
-     * Operations that a row remembers, oldest first, as numbers in one array. A key that is written often has dozens of
-     * them, which each member reads, compares and stores with each write: as objects they were most of what a leader keeps
-     * in memory, and all over it.
+     * A list of entries packed into one array. A hot key has dozens of entries, and every write copies them. As
+     * objects, they would take most of a leader's memory. The accessors by index let codecs read fields without
+     * allocating.
      */
     public static final class PackedList extends AbstractList<RecentOperations.Entry> implements RandomAccess {
         public static final PackedList NONE = new PackedList(new long[0]);
 
         private static final WriteReply.Kind[] KINDS = WriteReply.Kind.values();
 
-        // What each has, in this order.
+        // Field offsets within one entry.
         private static final int ID_HIGH = 0;
         private static final int ID_LOW = 1;
         private static final int SOURCE = 2;
@@ -135,7 +131,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
                     new WriteReply(kind(index), etag, version(index), counter(index)));
         }
 
-        /** Where this id is; -1 when it is not here. */
+        /** Returns -1 if the id is not in the list. */
         int indexOfId(OperationId id) {
             for (int i = 0; i < words.length; i += WIDTH) {
                 if (words[i + ID_LOW] == id.low() && words[i + ID_HIGH] == id.high()) {
@@ -145,7 +141,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
             return -1;
         }
 
-        /** The newest id, {@link OperationId#NONE} where there is none. */
+        /** Returns {@link OperationId#NONE} if the list is empty. */
         OperationId newestId() {
             long high = 0;
             long low = 0;
@@ -159,13 +155,10 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
             return new OperationId(high, low);
         }
 
-        // ---------------------------------------------------------------- one of them, without making objects
-
         OperationId id(int index) {
             return new OperationId(idHigh(index), idLow(index));
         }
 
-        /** When its id was made. */
         long timeMillis(int index) {
             return idHigh(index) >>> 16;
         }
@@ -178,7 +171,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
             return words[index * WIDTH + ID_LOW];
         }
 
-        /** The fingerprint in the high half, the gateway in the low one. */
+        /** Returns the fingerprint in the high 32 bits and the gateway in the low 32 bits. */
         public long source(int index) {
             return words[index * WIDTH + SOURCE];
         }
@@ -195,7 +188,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
             return KINDS[(int) words[index * WIDTH + KIND]];
         }
 
-        /** The bits of the ETag's ballot. */
+        /** Returns the bits of the ETag's ballot. */
         public long ballot(int index) {
             return words[index * WIDTH + BALLOT];
         }
@@ -222,12 +215,11 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
             return super.hashCode();
         }
 
-        /** Puts some together. */
+        /** Builds a list. For each entry, call {@link #id} and {@link #source}, and finally {@link #reply}. */
         public static final class Builder {
             private long[] words;
             private int length;
 
-            /** @param capacity how many there may be */
             public Builder(int capacity) {
                 words = new long[capacity * WIDTH];
             }
@@ -243,7 +235,6 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
                 return this;
             }
 
-            /** The last that is said of an operation. */
             public void reply(WriteReply.Kind kind, long ballot, long step, long version, long counter) {
                 words[length + KIND] = kind.ordinal();
                 words[length + BALLOT] = ballot;

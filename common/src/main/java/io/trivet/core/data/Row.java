@@ -1,8 +1,8 @@
 package io.trivet.core.data;
 
-/** What a worker stores for a key. */
+/** The data that a replica stores for one key. Of two rows, the one with the higher stamp is newer. */
 public record Row(Stamp stamp, KeyState state) {
-    /** The same row under a newer ballot. */
+    /** Restamps the row: the state and the step stay the same. */
     public Row withBallot(Ballot ballot) {
         return new Row(stamp.withBallot(ballot), state);
     }
@@ -16,6 +16,6 @@ public record Row(Stamp stamp, KeyState state) {
         return stamp + " v" + state.version() + " " + state.content();
     }
 
-    /** A key with its row. */
+    /** A key and its row. */
     public record Entry(Bytes key, Row row) {}
 }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A 64-bit hash of a key with its whole row. Members compare the XOR of these over a bucket of keys: it is equal only
- * where they hold the same rows, and it also finds damage.
+ * A 64-bit hash of a key and its whole row. Replicas compare the XOR of these hashes per bucket to find missing or
+ * damaged rows.
  *
- * <p>It is stored with the rows and compared between machines and versions, so it must never change for a cluster that
- * exists. A new field of {@link KeyState} changes it unless it is left out while it has its default.
+ * <p>Digests are stored and compared across versions, so this function must never change. If you add a field to {@link
+ * KeyState}, leave it out of the hash while it has its default value.
  */
 public final class RowDigest {
-    /** Of a partition: the lowest bits of the key's hash, where its partition is given by the highest. */
+    /** Buckets per partition. The low bits of a key's hash select the bucket; the high bits select the partition. */
     public static final int BUCKETS = 256;
 
     private static final long PRIME_1 = 0x9E3779B185EBCA87L;
@@ -26,7 +26,7 @@ public final class RowDigest {
         return (int) KeyHash.hash(key.array()) & (BUCKETS - 1);
     }
 
-    /** Where a bucket has no row at all, all of them together can hardly have more than some 1,500. */
+    /** A partition with an empty bucket is unlikely to have more than about 1,500 rows. */
     public static boolean coversFewRows(List<Long> buckets) {
         return buckets.contains(0L);
     }
@@ -51,7 +51,7 @@ public final class RowDigest {
         return 0;
     }
 
-    /** A sum, because the order in which a map gives its entries is not a promise. */
+    /** Uses a sum, because the iteration order of the map is unspecified. */
     private static long clock(VectorClock clock, long seed) {
         long sum = clock.counts().size();
         for (Map.Entry<String, Long> count : clock.counts().entrySet()) {
@@ -69,7 +69,7 @@ public final class RowDigest {
         return hash;
     }
 
-    /** By itself, not in the chain of the others: a row has many of these, and a processor computes several at once. */
+    /** Each entry is hashed independently, so that the CPU can work on several at once. */
     private static long recorded(RecentOperations.PackedList operations, int index, long seed) {
         long hash = add(add(seed, operations.idHigh(index)), operations.idLow(index));
         hash = add(hash, operations.source(index));
@@ -79,7 +79,7 @@ public final class RowDigest {
         return add(hash, operations.counter(index));
     }
 
-    /** Written out, so that the order of the constants stays free. */
+    /** Explicit codes keep digests stable if the enum constants are reordered. */
     private static long code(WriteReply.Kind kind) {
         return switch (kind) {
             case CREATED -> 1;
@@ -110,7 +110,7 @@ public final class RowDigest {
         return add(add(hash, id.high()), id.low());
     }
 
-    /** What XXH64 does with eight bytes of a tail: each step depends on all before it, so the order counts. */
+    /** The XXH64 step for eight trailing bytes. The result depends on the order of the calls. */
     private static long add(long hash, long value) {
         long mixed = Long.rotateLeft(value * PRIME_2, 31) * PRIME_1;
         return Long.rotateLeft(hash ^ mixed, 27) * PRIME_1 + PRIME_4;

@@ -1,8 +1,9 @@
 package io.trivet.core.data;
 
 /**
- * Which of two rows of a key is newer: by ballot, then by the count of changes made to the key. Internal, and the form
- * of an ETag.
+ * Orders the rows of one key, first by ballot and then by step. Clients see stamps as ETags.
+ *
+ * @param step counts the writes to the key
  */
 public record Stamp(Ballot ballot, long step) implements Comparable<Stamp> {
     public static final Stamp NONE = new Stamp(Ballot.NONE, 0);
@@ -15,7 +16,6 @@ public record Stamp(Ballot ballot, long step) implements Comparable<Stamp> {
         return compareTo(other) > 0;
     }
 
-    /** The same step under a new ballot: what a restamped row bears. */
     public Stamp withBallot(Ballot newer) {
         return new Stamp(newer, step);
     }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A vector clock: how many writes each site has made to a key. Inside one cluster it counts and never goes back. */
+/** Counts the writes that each site has made to a key. A single cluster uses only the site {@link #LOCAL}. */
 public record VectorClock(Map<String, Long> counts) {
     public static final String LOCAL = "local";
     public static final VectorClock NONE = new VectorClock(Map.of());
@@ -22,7 +22,7 @@ public record VectorClock(Map<String, Long> counts) {
         return new VectorClock(Collections.unmodifiableMap(next));
     }
 
-    /** The highest count of either, site by site. */
+    /** Returns the higher count for each site. */
     public VectorClock merge(VectorClock other) {
         if (counts.isEmpty() || counts.equals(other.counts)) {
             return other;

@@ -1,28 +1,28 @@
 package io.trivet.core.data;
 
 /**
- * The whole answer to a write, as it is recorded with the operation's id, so that a retry gets the very same one.
+ * The result of a write. The row records it with the operation id, so that a retry gets the same result.
  *
- * @param etag the ETag of the key afterwards, {@link Stamp#NONE} when it is absent
- * @param version the version of the key afterwards, 0 when it is absent
- * @param counter the value of a counter after an increment, else 0
+ * @param etag the key's ETag after the write, or {@link Stamp#NONE} if the key is absent
+ * @param version the key's version after the write, or 0 if the key is absent
+ * @param counter the new value after an increment, otherwise 0
  */
 public record WriteReply(Kind kind, Stamp etag, long version, long counter) {
-    /** What became of a write. */
+    /** The order matters: {@link #ABSENT} and all later constants mean that the write was declined. */
     public enum Kind {
         CREATED,
         REPLACED,
         DELETED,
         TOUCHED,
-        /** Declined: there is no such key. */
+        /** The key does not exist. */
         ABSENT,
-        /** Declined: If-Match or If-None-Match does not hold. */
+        /** If-Match or If-None-Match does not hold. */
         PRECONDITION_FAILED,
-        /** Declined: the version asked for is not the next one. */
+        /** The requested version is not the next version. */
         VERSION_CONFLICT,
-        /** Declined: the value is no number, or would be none. */
+        /** The value is not a decimal number, or the increment would overflow. */
         NOT_A_NUMBER,
-        /** Declined: the id was used for another request. */
+        /** The id was already used for a different request. */
         ANOTHER_REQUEST;
 
         public boolean isDecline() {

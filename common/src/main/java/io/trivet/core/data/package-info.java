@@ -1,2 +1,2 @@
-/** What is replicated: rows, their stamps, the operations on them and the answers they record. */
+/** Immutable values: keys, rows, stamps and client operations. Start with {@link Row} and {@link Operation}. */
 package io.trivet.core.data;

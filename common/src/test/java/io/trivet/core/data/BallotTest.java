@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BallotTest {
     private static final Ballot HIGHEST = Ballot.of(MAX_EPOCH, MAX_ROUND, MAX_WORKER);
 
-    /** Each above the one before. */
     private static final List<Ballot> RISING = List.of(
             Ballot.NONE,
             Ballot.of(0, 0, 1),

@@ -18,7 +18,7 @@ class DatabaseLineageTest {
     private static final String REPLACED = "another process";
     private static final String FAILED_OVER = "failed over";
 
-    /** Its third start: nonce 30, timeline 1, beat 100. */
+    /** The third start, with nonce 30, timeline 1 and 100 commits. */
     private static final DatabaseLineage OWN = life(3, 30, 1, 100);
 
     private static final Optional<DatabaseLineage> NOTHING_SEEN = Optional.empty();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordsTest {
     private static final OperationId OLD = OperationId.of(5, 1, 1);
-    /** Above all others only where ids are compared without a sign. */
+    /** This id is the newest only under unsigned comparison. */
     private static final OperationId NEW = OperationId.of(0xFFFF_FFFF_FFFFL, 2, 2);
 
     private static RecentOperations.Entry recorded(OperationId id, WriteReply.Kind kind) {

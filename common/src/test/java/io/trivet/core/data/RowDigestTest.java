@@ -16,7 +16,7 @@ class RowDigestTest {
     private static final Bytes KEY = Bytes.utf8("key");
     private static final Row ROW = TestRows.entry("key", 3, 9, "value").row();
 
-    /** Computed by a second implementation, in Python. Databases hold such digests: do not change them here. */
+    /** The values come from an independent implementation. Databases store such digests, so never change them. */
     @Test
     void digestsAreWhatTheyHaveAlwaysBeen() {
         assertEquals("57dc716c04fe4e12", hex(RowDigest.of(KEY, ROW, 0)));

@@ -6,7 +6,7 @@ import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Rows to store in tests. */
+/** Sample rows and writes for tests. */
 public final class TestRows {
     public static final OperationId SOME_ID = OperationId.of(1_700_000_000_000L, 1, 2);
     public static final OperationId OLDER_ID = OperationId.of(1_600_000_000_000L, 3, 4);

@@ -49,9 +49,9 @@ class BootstrapCheckTest {
 
     @Test
     void aMajorityOfTheElectorsIsNotEnough() {
-        assertWaits("elector c", A, B);
-        assertWaits("elector b", A, C, free("another", 4));
-        assertWaits("elector b");
+        assertWaits("map voter c", A, B);
+        assertWaits("map voter b", A, C, free("another", 4));
+        assertWaits("map voter b");
     }
 
     @Test
@@ -67,6 +67,6 @@ class BootstrapCheckTest {
 
     @Test
     void twoElectorsOnOneDatabaseAreNotTwo() {
-        assertWaits("Elector c uses the database of another", A, B, free("c", 1));
+        assertWaits("Map voter c uses the database of another", A, B, free("c", 1));
     }
 }

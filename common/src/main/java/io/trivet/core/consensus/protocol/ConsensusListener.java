@@ -6,42 +6,42 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
-/** Is told what happens: the host's metrics and events, the simulation's invariants and trace. */
+/** Receives protocol events, for logs, metrics, watches and the simulation's invariants. */
 public interface ConsensusListener {
     ConsensusListener NONE = new ConsensusListener() {};
 
     default void onElected(int partition, Ballot ballot, PartitionConfig config) {}
 
-    /** A leader has prepared again, and kept what it knew or not; that it leads is told next. */
+    /** The leader has moved to a higher ballot. {@link #onElected} follows. */
     default void onBallotRenewed(int partition, Ballot from, Ballot to, boolean keptCache) {}
 
     default void onLeadershipEnded(int partition, Ballot ballot, String reason) {}
 
-    /** A row is about to be sent to the members for the first time under this stamp. */
+    /** The leader is about to send a row with a new stamp to the replicas. */
     default void onProposed(int partition, Bytes key, Row row, String reason) {}
 
-    /** What a leader knows of a key from now on: what it will answer and build upon. */
+    /** The leader will base its reads and writes of the key on this row. Empty means that the key has no row. */
     default void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {}
 
-    /** A quorum has this row. */
+    /** A quorum has stored the row. */
     default void onChosen(int partition, Ballot ballot, Bytes key, Row row) {}
 
     default void onVerified(int partition, Ballot ballot) {}
 
-    /** Every chosen row is where the config to come needs it. */
+    /** The next voters have all chosen rows, so the replica change may complete. */
     default void onSynced(int partition, Ballot ballot) {}
 
     default void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {}
 
-    /** Two rows with one stamp: this member answers nothing but prepares of the partition any more. */
+    /** This replica found two different rows with the same stamp. It now refuses all requests except prepares. */
     default void onConflictingRows(int partition) {}
 
-    /** A newer config than this worker's was told; the map that holds it should be fetched. */
+    /** Another replica knows a newer config, so this node should fetch the cluster map. */
     default void onNewerConfig(int partition, PartitionConfig config) {}
 
-    /** A mistake in this code: what it was about to do was not done, and is tried again by whoever leads next. */
+    /** A task failed because of a bug. A later maintenance pass or the next leader repeats the work. */
     default void onInternalError(int partition, Throwable error) {}
 
-    /** The rounds of this epoch have run out: the partition needs a new epoch. */
+    /** The epoch has no ballot rounds left, so the partition needs a new epoch. */
     default void onRoundsExhausted(int partition) {}
 }

@@ -1,17 +1,17 @@
 package io.trivet.core.consensus.protocol;
 
-/** What may be tuned. Safety depends on none of it. */
+/** The timeouts, intervals and limits of the protocol. Safety depends on none of them. */
 public record ConsensusSettings(Times times, Limits limits) {
     public static final ConsensusSettings DEFAULT = new ConsensusSettings(Times.DEFAULT, Limits.DEFAULT);
 
     /**
-     * Milliseconds.
+     * Timeouts and intervals.
      *
-     * @param resendMillis members that have not answered by then are asked again; doubles each time up to {@code resendMost}
-     * @param hedgeMillis a quorum that was asked alone and has not answered by then is helped out by all other members
-     * @param prepareTimeoutMillis an attempt to become leader that has no quorum by then is given up
-     * @param quorumTimeoutMillis a leader that cannot get a step chosen in this time resigns
-     * @param probeTimeoutMillis how long a worker asked to take over waits for the present leader to prove itself
+     * @param resendMillis the delay before an unanswered request is resent; doubles up to {@code maxResendMillis}
+     * @param hedgeMillis how long a read confirmation waits for a minimal quorum before it asks all replicas
+     * @param prepareTimeoutMillis how long an election waits for a quorum
+     * @param quorumTimeoutMillis a leader resigns if it cannot get a row chosen or learned in this time
+     * @param probeTimeoutMillis how long a failover waits for a first response from the current leader
      */
     public record Times(
             long resendMillis,
@@ -27,29 +27,23 @@ public record ConsensusSettings(Times times, Limits limits) {
     }
 
     /**
-     * How often a leader does its background work.
+     * The pace of a leader's background work.
      *
-     * @param intervalMillis between two passes, in milliseconds
-     * @param firstComparisons between a new leader's comparisons, until it has looked at every member once
-     * @param comparisons between two comparisons with members
-     * @param sweeps between two sweeps
+     * @param intervalMillis the time between two passes
+     * @param firstComparisons applies until a new leader has compared its rows with every replica once
+     * @param comparisons applies to all later comparisons
+     * @param sweeps applies to sweeps for expired values and old tombstones
      */
     public record Maintenance(long intervalMillis, Cooldown firstComparisons, Cooldown comparisons, Cooldown sweeps) {
         public static final Maintenance DEFAULT = new Maintenance(
                 1_000, new Cooldown(100, 60_000), new Cooldown(4_000, 600_000), new Cooldown(2_000, 600_000));
 
-        /** As often as the pause allows. */
         public static Maintenance withoutCooldown(long intervalMillis) {
             return new Maintenance(intervalMillis, new Cooldown(0, 0), new Cooldown(0, 0), new Cooldown(0, 0));
         }
     }
 
-    /**
-     * What is done for all that is stored is not done again for a while.
-     *
-     * @param factor so many times as long as it took
-     * @param maxMillis but no longer than this, in milliseconds
-     */
+    /** The pause after a scan of a whole partition: {@code factor} times the scan's duration, up to a maximum. */
     public record Cooldown(int factor, long maxMillis) {
         public long millisAfter(long elapsedMillis) {
             return Math.min(factor * elapsedMillis, maxMillis);
@@ -57,27 +51,28 @@ public record ConsensusSettings(Times times, Limits limits) {
     }
 
     /**
-     * Milliseconds for which things are remembered.
+     * Time limits for operation ids and tombstones.
      *
      * @param retryWindowMillis how long a row keeps an operation id
-     * @param maxIdAheadMillis an id further ahead than this of the leader's clock and of all stored ids is refused
-     * @param purgeGraceMillis how old a tombstone gets before it is purged
+     * @param maxIdAheadMillis an id is rejected if it is further ahead of both the leader's clock and the row's newest
+     *     id
+     * @param purgeGraceMillis the age at which a tombstone may be purged
      */
     public record Retention(long retryWindowMillis, long maxIdAheadMillis, long purgeGraceMillis) {
         public static final Retention DEFAULT = new Retention(60_000, 3_600_000, 600_000);
     }
 
     /**
-     * Counts.
+     * Upper bounds on memory and message sizes.
      *
-     * @param recentIds how many operation ids a row keeps, and how many operations one fold takes
-     * @param cachedKeys how many keys a leader keeps at hand before it packs idle ones
-     * @param cachedBytes how much their values may take before it does
-     * @param laneCachedBytes the same limit for all leaders of a lane together
-     * @param packedBytes how much packed keys may take, of all leaders of a lane, before these are forgotten
-     * @param pendingOperations how many operations may wait at one leader
-     * @param missedKeys how many keys are noted for a member that missed them; beyond that digests are compared
-     * @param pageSize how many rows one message of the background work carries at most
+     * @param recentIds operation ids per row, and writes per batch
+     * @param cachedKeys keys that a leader caches before it packs idle ones
+     * @param cachedBytes bytes of values that a leader caches before it packs idle keys
+     * @param laneCachedBytes like {@code cachedBytes}, but for all leaders of a lane together
+     * @param packedBytes bytes of packed rows per lane
+     * @param pendingOperations unanswered operations per leader
+     * @param missedKeys missed keys recorded per replica; further keys are found by comparing digests
+     * @param pageSize rows per message in background work
      */
     public record Limits(
             int recentIds,

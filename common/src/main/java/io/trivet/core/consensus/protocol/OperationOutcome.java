@@ -5,18 +5,23 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
-/** What became of an operation at the worker it was sent to: it happened, it did not, or nobody can say. */
+/** The outcome of one attempt to run an operation on a worker: completed, rejected or unknown. */
 public sealed interface OperationOutcome {
-    /** It happened: applied, or declined for good. */
+    /** The write was applied or declined. */
     record Done(WriteReply reply) implements OperationOutcome {}
 
-    /** It happened: a read, and what was there, without the operations that the row remembers. */
+    /** The read succeeded. The row comes without its recent operations, and is empty if the key is absent. */
     record Found(Optional<Row> row) implements OperationOutcome {}
 
-    /** A read found a value of more bytes than it accepts. */
+    /** The value is larger than the read accepts. */
     record TooLarge(int size) implements OperationOutcome {}
 
-    /** It did not happen, and this send of it never will. */
+    /**
+     * This attempt had no effect and never will.
+     *
+     * @param leaderHint the probable leader, or {@link #NO_HINT}
+     * @param newestId with {@link Reason#ID_TOO_OLD}, the newest id of the row; a replacement id should be higher
+     */
     record Rejected(Reason reason, int leaderHint, OperationId newestId) implements OperationOutcome {
         public static final int NO_HINT = -1;
 
@@ -33,26 +38,26 @@ public sealed interface OperationOutcome {
         }
     }
 
-    /** A step was begun and its end is not known here. */
+    /** The write was sent to the replicas, and may or may not take effect. */
     record Unknown() implements OperationOutcome {}
 
-    /** Whether the state forbade it. */
+    /** Whether the state of the key ruled the write out. */
     default boolean isDecline() {
         return this instanceof Done done && done.reply().isDecline();
     }
 
-    /** Why a send was not taken. */
+    /** The reason for a rejection. */
     enum Reason {
-        /** Another worker may lead: the hint, if there is one. */
+        /** This worker does not lead the partition. */
         NOT_LEADER,
-        /** The sender's map is older, or newer, than this worker's. */
+        /** The gateway and this worker have different versions of the cluster map. */
         STALE_MAP,
         OVERLOADED,
-        /** The deadline passed before a step was begun. */
+        /** The deadline passed before the operation started. */
         DEADLINE_EXCEEDED,
-        /** The id is not newer than one that has been forgotten: it may have been applied before. */
+        /** The row has dropped ids at least as new as this one, so the operation may be a duplicate. */
         ID_TOO_OLD,
-        /** The id is so far in the future that recording it would lock others out. */
+        /** The id is so far in the future that recording it would make all current ids too old. */
         ID_IN_FUTURE
     }
 }

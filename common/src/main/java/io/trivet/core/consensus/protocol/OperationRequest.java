@@ -3,12 +3,13 @@ package io.trivet.core.consensus.protocol;
 import io.trivet.core.data.Operation;
 
 /**
- * A gateway's send of an operation to a worker.
+ * One attempt by a gateway to run an operation on a worker.
  *
- * @param mayBeDuplicate an earlier send of the same operation is unanswered
- * @param failover the worker is asked to take the partition over unless its leader still leads
- * @param deadlineMillis on the receiver's own clock
- * @param mapVersion of the map by which it was sent
+ * @param mayBeDuplicate another attempt with this id may exist: an earlier one is unresolved, or the client chose the
+ *     id
+ * @param failover asks the worker to become leader, unless the current leader proves that it still leads
+ * @param deadlineMillis on the receiver's monotonic clock
+ * @param mapVersion the version of the cluster map that the gateway used for routing
  */
 public record OperationRequest(
         int partition,

@@ -1,8 +1,9 @@
 package io.trivet.core.consensus.protocol;
 
 /**
- * What a worker answers to a gateway.
+ * A worker's response to an {@link OperationRequest}.
  *
- * @param newestIdMillis of the newest operation id that the leader holds: no gateway's id clock runs behind it
+ * @param newestIdMillis the time of the newest operation id that the leader has seen; gateways advance their id clocks
+ *     to it
  */
 public record OperationResponse(OperationOutcome outcome, long newestIdMillis) {}

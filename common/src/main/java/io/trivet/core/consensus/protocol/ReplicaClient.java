@@ -2,23 +2,25 @@ package io.trivet.core.consensus.protocol;
 
 import io.vertx.core.Future;
 
-/** The way to the members of a partition, this worker's own acceptor among them. */
+/** Sends requests to the replicas of a partition, including the local replica. */
 @FunctionalInterface
 public interface ReplicaClient {
-    /** Asks once. Fails, or never completes, when no answer comes; an answer may come at any later time. */
+    /**
+     * Sends the request once. The response may be arbitrarily late. Without one, the future fails or never completes.
+     */
     Future<ReplicaResponse> send(int worker, ReplicaRequest request);
 
-    /** Which of that worker's lanes has the partition: about all that one lane has, one question can be asked. */
+    /** Identifies the worker's lane for the partition. One request can confirm all partitions of a lane. */
     default String laneOf(int worker, int partition) {
         return "";
     }
 
-    /** Milliseconds within which a healthy replica answers at the present load. Short time limits grow to this. */
+    /** Returns how long a healthy replica may take under the current load. Shorter timeouts are raised to this. */
     default long adaptiveTimeoutMillis() {
         return 0;
     }
 
-    /** Whether it is known that nothing can be asked there now. */
+    /** Whether the worker is known to be unreachable right now. */
     default boolean isUnreachable(int worker) {
         return false;
     }

@@ -5,10 +5,10 @@ import io.trivet.core.topology.WorkerSet;
 import java.util.function.LongSupplier;
 
 /**
- * All that the protocol is handed by whoever runs it.
+ * Everything that the protocol needs from the node or simulation that runs it.
  *
- * @param self the number of this worker, or of this controller
- * @param session names this run of the process, so that a ballot has one owner
+ * @param self the number of this worker or controller
+ * @param session identifies this run of the process, so that two processes cannot own the same ballot
  */
 public record ReplicaEnvironment(
         int self,
@@ -20,17 +20,17 @@ public record ReplicaEnvironment(
         Rules rules,
         ConsensusListener listener) {
 
-    /** A controller proposes and stores nothing. */
+    /** False on a controller, which proposes rows but does not store them. */
     public boolean hasAcceptor() {
         return !WorkerSet.isController(self);
     }
 
-    /** The time limit for a question that a healthy replica answers quickly. */
+    /** Returns the timeout for a request that a healthy replica answers quickly. */
     public long probeTimeoutMillis() {
         return Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis());
     }
 
-    /** About this long: two hosts that start together shall not stay in step. */
+    /** Varies a delay by up to 25%, so that nodes that start together do not stay in lockstep. */
     public long jittered(long millis) {
         return millis - millis / 4 + Long.remainderUnsigned(random.getAsLong(), Math.max(1, millis / 2));
     }

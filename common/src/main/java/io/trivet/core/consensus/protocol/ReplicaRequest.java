@@ -7,20 +7,22 @@ import io.trivet.core.data.Stamp;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.List;
 
-/** What a leader asks of a member. Each may be lost, repeated, delayed for minutes or overtaken. */
+/**
+ * A request to a replica, usually from its leader. Requests may be lost, duplicated, reordered or delayed for minutes.
+ */
 public sealed interface ReplicaRequest {
     int partition();
 
-    /** Promise to accept nothing below this ballot. */
+    /** Paxos phase one: asks for a promise to accept nothing below the ballot. */
     record Prepare(int partition, Ballot ballot, long session, PartitionConfig config) implements ReplicaRequest {}
 
-    /** Store these rows: writes, restamps, read repair, catching up and filling alike. */
+    /** Paxos phase two: asks to store rows. Writes, restamps, repairs and syncs all use this request. */
     record Accept(int partition, Ballot ballot, List<Row.Entry> entries) implements ReplicaRequest {}
 
-    /** Which rows are stored under these keys? */
+    /** Asks for the stored rows of the keys. */
     record Read(int partition, Ballot ballot, List<Bytes> keys) implements ReplicaRequest {}
 
-    /** Are these still the ballots that you have promised? All are of partitions of one lane. */
+    /** Asks whether these ballots are still the promised ones. All partitions must belong to one lane. */
     record Confirm(List<PartitionBallot> ballots) implements ReplicaRequest {
         @Override
         public int partition() {
@@ -28,27 +30,28 @@ public sealed interface ReplicaRequest {
         }
     }
 
-    /** The ballot by which somebody believes to lead. */
     record PartitionBallot(int partition, Ballot ballot) {}
 
-    /** Forget this very row. */
+    /** Asks to remove the key's row if it has exactly this stamp. */
     record Purge(int partition, Ballot ballot, Bytes key, Stamp stamp) implements ReplicaRequest {}
 
-    /** The digests of the partition's buckets. */
+    /** Asks for the digest of each bucket of the partition. */
     record Digest(int partition, Ballot ballot) implements ReplicaRequest {}
 
     /**
-     * Keys and stamps of one bucket, or of all of them ({@link #ALL_BUCKETS}), in key order after a key; after the
-     * empty one: from the very first on, the floor's included.
+     * Asks for a page of keys and stamps from one bucket or {@link #ALL_BUCKETS}, in key order.
+     *
+     * @param after the exclusive start; if empty, the page starts at the beginning and includes the empty key
      */
     record ListKeys(int partition, Ballot ballot, int bucket, Bytes after, int limit) implements ReplicaRequest {
         public static final int ALL_BUCKETS = -1;
     }
 
     /**
-     * Do you lead this partition? Asked by whoever is about to take it over.
+     * Asks, before a failover, whether the receiver still leads the partition.
      *
-     * @param needsQuorum whether a quorum still has to say so; if not, the answer only shows that the leader is there
+     * @param needsQuorum whether a quorum must confirm the leadership; otherwise the response only shows that the
+     *     leader is alive
      */
     record ProbeLeader(int partition, boolean needsQuorum) implements ReplicaRequest {}
 }

@@ -8,25 +8,30 @@ import io.trivet.core.topology.PartitionConfig;
 import java.util.List;
 import java.util.Optional;
 
-/** What a member answers to a leader. Which question it answers is told by the future that carries it. */
+/** A replica's response to a {@link ReplicaRequest}. The future that carries it ties it to its request. */
 public sealed interface ReplicaResponse {
-    /** @param previous the ballot promised before, {@link Ballot#NONE} when that is not remembered */
+    /**
+     * @param previous the ballot promised before, or {@link Ballot#NONE} if the replica has restarted since
+     */
     record Promised(Ballot previous) implements ReplicaResponse {}
 
-    /** A higher ballot (for a prepare: a higher or equal one) has been promised, or a lower one only. */
+    /** The replica does not serve the request's ballot. Its own promise may be higher, equal or lower. */
     record Refused(Ballot promised) implements ReplicaResponse {}
 
-    /** The ballot's epoch is not that of the newest config seen. Ends no leadership and carries no ballot. */
+    /** The replica cannot serve the ballot's epoch. This response never ends a leadership. */
     record WrongEpoch(Optional<PartitionConfig> newest) implements ReplicaResponse {}
 
-    /** @param stored for each row: is this very row stored now? Otherwise it was passed over for a higher one */
+    /**
+     * @param stored for each row, true if exactly that row is now stored, and false if a newer row superseded it
+     */
     record Accepted(List<Boolean> stored) implements ReplicaResponse {}
 
     record Rows(List<Optional<Row>> rows) implements ReplicaResponse {}
 
-    /** @param refused partitions asked about of which another ballot is promised, and that; the others are confirmed */
+    /**
+     * @param refused the current promise of each partition that is not confirmed
+     */
     record Confirmed(List<ReplicaRequest.PartitionBallot> refused) implements ReplicaResponse {
-        /** What it says of this partition alone. */
         public ReplicaResponse forPartition(int partition) {
             for (ReplicaRequest.PartitionBallot promise : refused) {
                 if (promise.partition() == partition) {
@@ -41,19 +46,18 @@ public sealed interface ReplicaResponse {
 
     record Digests(List<Long> buckets) implements ReplicaResponse {}
 
-    /** @param hasMore whether there are keys after the last one */
     record KeyPage(List<RowSummary> keys, boolean hasMore) implements ReplicaResponse {}
 
-    /** @param ballot the ballot that a quorum has just confirmed */
+    /** The worker leads the partition under this ballot. */
     record Leading(Ballot ballot) implements ReplicaResponse {}
 
-    /** This member does not lead, or could not confirm that it does. */
+    /** The worker does not lead the partition, or no quorum confirmed it. */
     record NotLeading() implements ReplicaResponse {}
 
     /**
-     * A stored row as comparisons and background passes see it, without its value.
+     * A stored row without its value, for comparisons and sweeps.
      *
-     * @param size of the value in bytes
+     * @param size the size of the value in bytes
      */
     record RowSummary(Bytes key, Stamp stamp, boolean tombstone, long expiresAt, long writtenAt, int size) {
         public static RowSummary of(Bytes key, Row row) {

@@ -11,42 +11,42 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The durable memory of one lane, through one fenced connection.
+ * The durable storage of one lane, accessed through one fenced connection.
  *
- * <p>Commits become durable in the order in which they were begun. When one fails or its outcome is unknown, all begun
- * after it fail too, and the host throws this store and everything built on it away, connects anew and recovers. No
- * question is answered for a store whose fence another connection has taken.
+ * <p>Commits become durable in the order of the calls. If a commit fails or its outcome is unknown, all later commits
+ * fail too (R4). The worker then discards this object and all state built on it, reconnects and recovers. No call
+ * succeeds after another connection has taken the fence (R3).
  */
 public interface ReplicaStorage {
-    /** What is durable of every partition of the lane that has ever promised or seen a config. */
+    /** Loads the state of each partition of the lane that has ever stored a promise or a config. */
     Future<Map<Integer, AcceptorState>> recover();
 
-    /** One transaction. The future completes when it is durable. */
+    /** Applies the write atomically. The future completes when the write is durable. */
     Future<CommitResult> commit(Write write);
 
-    /** The stored rows, as of some moment after this call and after every commit that completed before it. */
+    /** Reads the rows as of some moment after this call, so it sees all commits that have completed. */
     Future<List<Optional<Row>>> read(int partition, List<Bytes> keys);
 
-    /** The digests of the partition's buckets. */
+    /** Returns the digest of each bucket of the partition. */
     Future<List<Long>> digests(int partition);
 
-    /** A page of keys and stamps in key order, of one bucket or of all. */
+    /** Returns a page of keys, as described for {@link ReplicaRequest.ListKeys}. */
     Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit);
 
-    /** Completes when a query begun after this call has seen that the fence is still this connection's own. */
+    /** Succeeds when a query that started after this call finds that this connection still holds the fence. */
     Future<Void> checkFence();
 
-    /** What a partition's acceptor remembers besides its rows. */
+    /** An acceptor's promise, the session that obtained it, and the newest config that the acceptor has seen. */
     record AcceptorState(Ballot promised, long session, Optional<PartitionConfig> config) {
         public static final AcceptorState INITIAL = new AcceptorState(Ballot.NONE, Write.NO_SESSION, Optional.empty());
     }
 
     /**
-     * What one message has to be made durable, all or nothing.
+     * The changes that one request makes to a partition.
      *
      * @param acceptorState the new promise and config, if they change
-     * @param clearRows whether all rows of the partition go, before {@code rows} come
-     * @param rows each stored if it is newer than what is there
+     * @param clearRows whether to remove all existing rows of the partition first
+     * @param rows each row is stored only if its stamp is higher than the existing one
      */
     record Write(
             int partition,
@@ -69,23 +69,22 @@ public interface ReplicaStorage {
         }
     }
 
-    /** A row to be forgotten, if exactly this stamp is stored. */
+    /** Removes the key's row if it has exactly this stamp. */
     record Removal(Bytes key, Stamp stamp) {}
 
-    /** @param rows what became of each row of the write */
+    /** The status of each row of a write, in the same order. */
     record CommitResult(List<RowStatus> rows) {
         public boolean hasConflict() {
             return rows.contains(RowStatus.CONFLICT);
         }
     }
 
-    /** What became of a row. */
     enum RowStatus {
-        /** This very row is stored now. */
+        /** Exactly this row is now stored. */
         STORED,
-        /** A row with a higher stamp was there. */
+        /** A row with a higher stamp is stored instead. */
         SUPERSEDED,
-        /** A row with the same stamp and another content was there: something is broken. */
+        /** A different row with the same stamp is stored. This indicates a bug or damaged data. */
         CONFLICT
     }
 }

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Worker 1 leads partitions with workers 2 and 3. Partitions 0 to 9 are of one lane of each, all others of another. */
+/** Worker 1 leads partitions on workers 1 to 3. Partitions 0 to 9 are in one lane, and the rest in another. */
 class ConfirmationBatcherTest {
     private static final long HEDGE = ConsensusSettings.DEFAULT.times().hedgeMillis();
 
@@ -104,7 +104,7 @@ class ConfirmationBatcherTest {
         assertTrue(two.future().succeeded());
     }
 
-    /** Found by the simulation: the timer that would have ended it was cancelled, and no other began. */
+    /** The round cancels its timer here, so nothing else would complete it. */
     @Test
     void isAnsweredWhenItsVotesAreOverThoughSomebodyIsSilent() {
         Promise<Void> won = Promise.promise();

@@ -20,7 +20,7 @@ class JoiningReplicaSyncTest {
     private final JoiningReplicaSync.Throttle fills = new JoiningReplicaSync.Throttle(
             ConsensusFixtures.isolatedEnvironment(scheduler, ConsensusSettings.DEFAULT));
 
-    /** A fill that brings portions until it is ended, each of which takes the same time. */
+    /** A sync that copies equally slow chunks until the test ends it. */
     private final class Endless {
         private final Promise<Void> end = Promise.promise();
         private final List<Long> brought = new ArrayList<>();

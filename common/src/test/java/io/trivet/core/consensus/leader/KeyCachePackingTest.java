@@ -19,7 +19,7 @@ import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is known of keys beyond the one that a leader has at hand here; a lane has room for four such rows. */
+/** Tests packed rows. A leader caches one unpacked key here, and a lane has room for four packed rows. */
 class KeyCachePackingTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final int BESIDE_THE_ROW = 121;
@@ -51,7 +51,7 @@ class KeyCachePackingTest {
         return keys.get(Bytes.utf8(String.valueOf(key)));
     }
 
-    /** Of these keys, in their order. */
+    /** Returns those of the given one-letter keys that are cached. */
     private static String known(KeyCache keys, String of) {
         StringBuilder known = new StringBuilder();
         of.chars()

@@ -20,7 +20,7 @@ import io.vertx.core.Promise;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a leader keeps in memory has bounds: here four keys, and thirty bytes of values. */
+/** Tests eviction, with limits of four keys and 30 bytes of values. */
 class KeyCacheTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final ConsensusSettings SETTINGS = new ConsensusSettings(

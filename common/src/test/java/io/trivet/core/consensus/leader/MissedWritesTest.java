@@ -32,7 +32,7 @@ class MissedWritesTest {
         assertTrue(behind.isEmpty());
     }
 
-    /** Two steps were missed, and the first of them arrives after all. */
+    /** The replica missed two writes, and then acknowledges the first. */
     @Test
     void whatWasMissedSinceStaysNoted() {
         behind.add(1, X, OLD);

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Worker 1 claims a partition; workers 2 and 3 are its other members. What a refused prepare does to the claim. */
+/** Tests how worker 1 handles refused prepares, in a partition on workers 1 to 3. */
 class ProposerTest {
     private static final Ballot BALLOT = Ballot.of(1, 5, 1);
 
@@ -38,7 +38,7 @@ class ProposerTest {
         assertTrue(proposer.hasEnded());
     }
 
-    /** An accept of the leader's own has overtaken its prepare. */
+    /** The leader's own accept has overtaken its prepare (R6). */
     @Test
     void theSameBallotDoesNotEndALeadership() {
         prepared(1, new ReplicaResponse.Promised(Ballot.NONE));

@@ -17,7 +17,7 @@ import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 
-/** One key's row and the folds that a test makes upon it. Each operation has an id of its own, unless it is given. */
+/** Runs successive write batches on one key. */
 final class WriteBatchFixture {
     static final Ballot BALLOT = Ballot.of(1, 2, 3);
     static final Operation.Action DELETE = new Operation.Action.Delete();
@@ -32,14 +32,14 @@ final class WriteBatchFixture {
         return new WriteBatch(new Rules(), ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
     }
 
-    /** The key is absent, and its partition has this floor. */
+    /** Makes the key absent, in a partition with this purge watermark. */
     WriteBatchFixture above(OperationId watermark, VectorClock clock) {
         state = KeyState.absent(clock, watermark);
         fold = begin();
         return this;
     }
 
-    /** Ends this fold; its row is chosen, and what comes then is the next fold, later by this much. */
+    /** Treats the current batch as chosen, advances the clock and starts the next batch. */
     Row chosen(long millis) {
         Row row = row();
         state = row.state();
@@ -73,7 +73,7 @@ final class WriteBatchFixture {
         return reply(send(operation(++ids, action, condition), false));
     }
 
-    /** An operation whose id is this much later than the test's first moment. */
+    /** Creates an operation whose id is {@code millis} after the start of the test. */
     static Operation operation(long millis, Operation.Action action, Precondition condition) {
         return ConsensusFixtures.operation(ConsensusFixtures.id(millis), "k", action, condition);
     }

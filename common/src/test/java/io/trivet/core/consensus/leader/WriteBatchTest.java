@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operations make of a key, and what is answered. */
+/** Tests the row and the reply that each kind of write produces. */
 class WriteBatchTest {
     private final WriteBatchFixture key = new WriteBatchFixture();
 

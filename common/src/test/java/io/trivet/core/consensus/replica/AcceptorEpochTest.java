@@ -19,7 +19,7 @@ import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What an acceptor does when the replicas change. */
+/** Tests the acceptor during replica changes. */
 class AcceptorEpochTest {
     private static final Ballot FIRST = Ballot.of(1, 1, 2);
     private static final Ballot SECOND = Ballot.of(2, 1, 2);
@@ -28,7 +28,6 @@ class AcceptorEpochTest {
 
     private final AcceptorFixture member = new AcceptorFixture();
 
-    /** One that was a voter once and has kept a row. */
     private void storeUnderTheFirst() {
         member.prepare(FIRST, VOTER);
         member.accept(FIRST, entry("k", FIRST, "old"));

@@ -16,14 +16,14 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** An acceptor and its store, for tests: worker {@link #SELF} in partition {@link #P}. */
+/** The acceptor and storage of worker {@link #SELF} in partition {@link #P}. */
 final class AcceptorFixture {
     static final int P = 5;
     static final int SELF = 1;
     static final long SESSION = 77;
     static final long OTHER_SESSION = 88;
 
-    /** Whose voter the worker is, and by which it joins, and by which it is no member. */
+    /** Configs in which the worker is a voter, is joining, and has been removed. */
     static final PartitionConfig VOTER = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
 
     static final PartitionConfig JOINER = new PartitionConfig(2, WorkerSet.of(2, 3, 4), WorkerSet.of(1, 2, 3));
@@ -49,7 +49,7 @@ final class AcceptorFixture {
         return rows.row(P, Bytes.utf8(key));
     }
 
-    /** The process ends, and another recovers what is durable. */
+    /** Loses everything that is not durable. */
     void restart() {
         acceptor = new Acceptor(P, SELF, new Rules(), durable());
     }

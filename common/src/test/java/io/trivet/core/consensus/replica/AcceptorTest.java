@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Promises, accepts and questions within one epoch. */
+/** Tests promises, accepts and queries within one epoch. */
 class AcceptorTest {
     private static final Ballot LOW = Ballot.of(1, 1, 2);
     private static final Ballot MIDDLE = Ballot.of(1, 2, 2);

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** What tests of the protocol's classes stand on: time that is moved by hand, a store that answers when told to. */
+/** Factories and test doubles for the replication protocol. */
 public final class ConsensusFixtures {
     public static final long WALL_CLOCK = 1_700_000_000_000L;
 
@@ -38,18 +38,17 @@ public final class ConsensusFixtures {
         return OperationId.of(WALL_CLOCK + millisAfterWallClock, 1, 2);
     }
 
-    /** The same fingerprint for equal actions under equal conditions. */
+    /** Operations with equal actions and preconditions get the same fingerprint. */
     public static Operation operation(OperationId id, String key, Operation.Action action, Precondition condition) {
         int fingerprint = 31 * action.hashCode() + condition.hashCode();
         return new Operation(id, Bytes.utf8(key), action, condition, fingerprint, 9, OperationId.NONE);
     }
 
-    /** One partition, of workers 1, 2 and 3 in epoch 1; so is the map. */
     static ClusterMap map(int preferredLeader) {
         return map(preferredLeader, 1);
     }
 
-    /** So many partitions, all of them of workers 1, 2 and 3 in epoch 1; so is the map. */
+    /** Creates a map in epoch 1. Workers 1 to 3 hold all partitions and are the map voters. */
     static ClusterMap map(int preferredLeader, int partitions) {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
         List<WorkerInfo> workers =
@@ -67,7 +66,7 @@ public final class ConsensusFixtures {
                 number, new UUID(7, number), "w" + number, 1, 0, WorkerInfo.State.ACTIVE, "host:9000", "");
     }
 
-    /** Of this worker, in its only session; nothing of it is random. */
+    /** Creates an environment without randomness. */
     public static ReplicaEnvironment environment(
             int self, ReplicaClient client, Scheduler scheduler, ConsensusSettings settings) {
         return environment(self, client, scheduler, settings, ConsensusListener.NONE);
@@ -82,12 +81,12 @@ public final class ConsensusFixtures {
         return new ReplicaEnvironment(self, 70 + self, client, scheduler, () -> 0, settings, new Rules(), listener);
     }
 
-    /** Of worker 1, whose questions nobody hears. */
+    /** Creates an environment for worker 1 in which every request fails. */
     public static ReplicaEnvironment isolatedEnvironment(Scheduler scheduler, ConsensusSettings settings) {
         return environment(1, (worker, request) -> Future.failedFuture("nobody is there"), scheduler, settings);
     }
 
-    /** Time that stands still until a test lets it pass. */
+    /** A scheduler whose clock moves only when the test advances it. */
     public static final class ManualScheduler implements Scheduler {
         private record Task(long at, Runnable work) {}
 
@@ -126,7 +125,7 @@ public final class ConsensusFixtures {
             now = until;
         }
 
-        /** Time in which nothing runs: what is due in it comes late, as soon as some passes. */
+        /** Moves the clock without running tasks, as in a frozen process. They run at the next {@link #advance}. */
         public void stall(long millis) {
             now += millis;
         }
@@ -136,7 +135,7 @@ public final class ConsensusFixtures {
         }
     }
 
-    /** Does everything at once. Says so at once too, or when told to, or fails. */
+    /** A storage that applies calls immediately, but can hold back or fail their results. */
     public static class DelayedStorage implements ReplicaStorage {
         private final ReplicaStorage storage;
         private final List<Runnable> held = new ArrayList<>();
@@ -151,7 +150,7 @@ public final class ConsensusFixtures {
             holding = true;
         }
 
-        /** Everything begun fails from now on, as soon as it begins. */
+        /** Makes all later calls fail. */
         public void fail() {
             failing = true;
         }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A member that is no member any more, while its database hangs. */
 class DroppingTest {
     private static final int SELF = 0;
     private static final PartitionConfig CHANGE =

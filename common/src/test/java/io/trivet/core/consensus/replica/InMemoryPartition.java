@@ -17,7 +17,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One partition of a {@link InMemoryRows}. */
+/** One partition of {@link InMemoryRows}. */
 final class InMemoryPartition {
     private final long seed;
     private final TreeMap<Bytes, Slot> slots;
@@ -87,7 +87,7 @@ final class InMemoryPartition {
         }
     }
 
-    /** What was stored by one write of a transaction and written over by a later one is not stored now. */
+    /** A row does not count as stored if a later write in the same transaction replaced it. */
     void markSuperseded(ReplicaStorage.Write write, List<RowStatus> stored) {
         for (int i = 0; i < stored.size(); i++) {
             Row.Entry entry = write.rows().get(i);
@@ -103,7 +103,7 @@ final class InMemoryPartition {
         return slot != null && slot.row.stamp().equals(stamp);
     }
 
-    /** Kept until something changes. */
+    /** Cached until a row changes. */
     List<Long> digests() {
         if (digests.isEmpty()) {
             Long[] buckets = new Long[RowDigest.BUCKETS];
@@ -132,7 +132,7 @@ final class InMemoryPartition {
         return after.isEmpty() ? slots : slots.tailMap(after, false);
     }
 
-    /** A row, with its digest and its bucket once they have been asked for. Copies of a partition share it. */
+    /** A row with its lazily computed digest and bucket. Copies of a partition share their slots. */
     private static final class Slot {
         private static final int NOT_COMPUTED = -1;
 

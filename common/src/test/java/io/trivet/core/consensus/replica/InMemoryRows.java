@@ -13,17 +13,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
-/** The partitions of a worker in memory: what a {@link ReplicaStorage} does, at once and without its connection. */
+/** A worker's partitions in memory, with synchronous versions of the {@link ReplicaStorage} operations. */
 public final class InMemoryRows {
     private final long seed;
     private final TreeMap<Integer, InMemoryPartition> partitions = new TreeMap<>();
 
-    /** @param seed of the digests: members whose digests are to be compared have the same */
+    /**
+     * @param seed the digest seed, which must be the same for all replicas
+     */
     public InMemoryRows(long seed) {
         this.seed = seed;
     }
 
-    /** A copy that shares nothing which can change. */
     public InMemoryRows copy() {
         InMemoryRows copy = new InMemoryRows(seed);
         partitions.forEach((number, partition) -> copy.partitions.put(number, partition.copy()));
@@ -34,7 +35,7 @@ public final class InMemoryRows {
         return apply(List.of(write)).get(0);
     }
 
-    /** As one transaction, in this order. What counts as stored is what is stored at its end. */
+    /** Applies the writes in order, as one transaction. The results describe the state at its end. */
     public List<CommitResult> apply(List<ReplicaStorage.Write> writes) {
         List<CommitResult> committed = new ArrayList<>(writes.size());
         int rows = 0;
@@ -48,12 +49,11 @@ public final class InMemoryRows {
         return committed;
     }
 
-    /** Corrects what was said of a write's rows for what later writes of the same transaction did to them. */
+    /** Corrects a write's result for rows that later writes in the same transaction replaced. */
     public void markSuperseded(ReplicaStorage.Write write, CommitResult committed) {
         partition(write.partition()).markSuperseded(write, committed.rows());
     }
 
-    /** What is remembered of those among these partitions that have ever promised or seen a config. */
     public Map<Integer, AcceptorState> recover(IntPredicate which) {
         Map<Integer, AcceptorState> states = new TreeMap<>();
         partitions.forEach((number, partition) -> {
@@ -72,7 +72,7 @@ public final class InMemoryRows {
         return stored(partition).flatMap(p -> p.row(key));
     }
 
-    /** All rows of a partition, in key order. */
+    /** Returns all rows of the partition in key order. */
     public List<Row.Entry> entries(int partition) {
         return stored(partition).map(InMemoryPartition::entries).orElse(List.of());
     }
@@ -89,7 +89,7 @@ public final class InMemoryRows {
         return partition(partition).digests();
     }
 
-    /** From the very beginning, the empty key included, if {@code after} is empty: a page holds two keys or more. */
+    /** The limit is at least 2. Otherwise a first page with only the empty key would repeat forever. */
     public ReplicaResponse.KeyPage listKeys(int partition, int bucket, Bytes after, int limit) {
         return partition(partition).listKeys(bucket, after, Math.max(2, limit));
     }

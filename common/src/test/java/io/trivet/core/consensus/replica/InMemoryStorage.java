@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A store that remembers until the process ends. Everything is done when the call returns. */
+/** A storage in memory whose calls complete immediately. */
 public final class InMemoryStorage implements ReplicaStorage {
     private final InMemoryRows rows;
 

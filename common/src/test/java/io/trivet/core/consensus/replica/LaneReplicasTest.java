@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** That no leadership outlives its replica, and what becomes of operations when one ends. */
+/** Tests how leaderships start and end, and the outcome of operations that are in flight at the end. */
 class LaneReplicasTest {
     private static final ConsensusSettings.Times TIMES = ConsensusSettings.DEFAULT.times();
 
@@ -72,7 +72,7 @@ class LaneReplicasTest {
         assertEquals(Map.of(P, Ballot.of(1, 1, SELF)), stage.replica().leaderBallots());
     }
 
-    /** It may yet fail, and the key be there again. */
+    /** The delete may still fail, so a listing must not trust the stored tombstone. */
     @Test
     void aDeletionUnderWayIsNamedToWhoeverLists() {
         stage.open(SELF);
@@ -88,7 +88,7 @@ class LaneReplicasTest {
                 stage.replica().activeLeader(P).orElseThrow().cache().dirtyKeys());
     }
 
-    /** Its acceptor refuses everything from then on, and the others would go on taking it for a leader. */
+    /** Its acceptor now refuses everything, but the other replicas would still treat the worker as leader (S3). */
     @Test
     void whoseRowsCannotBeTrustedLeadsNoMore() {
         stage.open(SELF);

@@ -14,7 +14,6 @@ import io.trivet.core.data.Precondition;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
-/** Which operations a key forgets when it has more than it may remember. */
 class RememberedIdsTest {
     private static final int MOST = ConsensusSettings.DEFAULT.limits().recentIds();
     private static final int WAITING = 1;
@@ -22,7 +21,7 @@ class RememberedIdsTest {
 
     private final ThreeReplicas stage = new ThreeReplicas();
 
-    /** A gateway's write, which says that all before it have been answered. */
+    /** Writes through a gateway that has answered all its earlier operations. */
     private OperationOutcome put(int gateway, long id) {
         Operation.Action put = new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL);
         Operation operation = new Operation(

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ShortLeadershipTest {
-    /** An operation without an answer would hold its part of the memory budget for ever. */
+    /** An unanswered operation would never release its memory reservation. */
     @Test
     void answersAllWaitingOperationsIfTheFirstOneEndsTheLeadership() {
         ThreeReplicas stage = new ThreeReplicas();

@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ReplicaStorage} does, whatever it stores into. */
+/** Tests that every implementation of {@link ReplicaStorage} must pass. */
 public abstract class StorageContract {
     private static final int P = 5;
 
-    /** The store under test: connected, empty at the beginning of each test, its lane the home of all partitions. */
+    /** Returns a connected storage that serves all partitions and is empty at the start of each test. */
     protected abstract ReplicaStorage store();
 
     protected abstract <T> T await(Future<T> future);
@@ -49,7 +49,7 @@ public abstract class StorageContract {
         assertEquals(List.of(Optional.empty()), read("c"));
     }
 
-    /** They may come in several answers of the database. */
+    /** The storage may need several queries for these values. */
     @Test
     void manyLargeValuesComeBackInTheirPlaces() {
         List<Row.Entry> entries = IntStream.range(0, 40)

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The part of the contract by which partitions are compared and filled. */
+/** Adds tests of digests and key listing to the storage contract. */
 public abstract class StorageScanContract extends StorageContract {
     private static final int P = 5;
     private static final int ALL = -1;

@@ -25,17 +25,17 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Of a worker that has come to lead many large partitions at the same time. */
+/** Tests a worker that becomes leader of many large partitions at once. */
 final class StoreVerificationTest {
     private static final int PARTITIONS = 60;
 
     private final ManualScheduler timing = new ManualScheduler();
     private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
     private final Set<Integer> verified = new TreeSet<>();
-    /** How many times a worker was asked for the digest of a partition. */
+    /** The number of digest requests, by worker and partition. */
     private final Map<List<Integer>, Integer> digests = new HashMap<>();
 
-    /** As a database on one connection: a digest of a partition takes its time, and the next begins after it. */
+    /** Computes digests slowly and one at a time, like a database with a single connection. */
     private final class LargePartitions extends DelayedStorage {
         private final int worker;
         private final long each;
@@ -74,7 +74,6 @@ final class StoreVerificationTest {
                         .result());
     }
 
-    /** @param each how long a digest of one of them takes */
     private void lead(long each) {
         List.of(1, 2, 3).forEach(worker -> open(worker, each));
         ClusterMap map = ConsensusFixtures.map(1, PARTITIONS);
@@ -88,7 +87,7 @@ final class StoreVerificationTest {
         assertEquals(PARTITIONS, verified.size());
     }
 
-    /** Joiners are left out where the others are a quorum; alone a voter is none, and nobody waits to find that out. */
+    /** A single voter is not a joint quorum, so the leader must not wait before it asks the joining replicas. */
     @Test
     void whoLedAloneAsksJoinersAtOnce() {
         lead(1);
@@ -111,7 +110,7 @@ final class StoreVerificationTest {
         replicas.values().forEach(replica -> replica.applyMap(map));
     }
 
-    /** It rests in proportion to what a comparison takes, and not to how long it waited until all others had theirs. */
+    /** The cooldown depends on the duration of the comparison, and not on the time spent in the queue. */
     @Test
     void eachIsSoonComparedWithEveryMember() {
         lead(20);

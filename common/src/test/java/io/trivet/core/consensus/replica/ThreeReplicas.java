@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Three workers' replicas of one partition; the first is the one that is tested. */
+/** Three connected replicas of one partition. Worker 1 is under test. */
 final class ThreeReplicas {
     static final int P = 0;
     static final int SELF = 1;
@@ -28,13 +28,13 @@ final class ThreeReplicas {
     final DelayedStorage storage = new DelayedStorage(new InMemoryStorage(new InMemoryRows(0)));
     final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
 
-    /** What the first worker asked, and answers to it that are given by hand. */
+    /** The requests that worker 1 has sent. */
     final List<ReplicaRequest> sent = new ArrayList<>();
 
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
 
-    /** The lane of the first worker is closed by its host as soon as its store is lost. */
+    /** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
     void open(int preferredLeader) {
         MonitoredStorage monitored =
                 new MonitoredStorage(storage, scheduler, () -> 1_000, new MonitoredStorage.Listener() {

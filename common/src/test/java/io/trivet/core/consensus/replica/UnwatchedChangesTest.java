@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A partition is not noted while nobody asks for it; whoever comes back is told of what was chosen then, too. */
+/** Tests that a returning watcher also gets the changes that were made while no watcher was connected. */
 class UnwatchedChangesTest {
     private final ThreeReplicas stage = new ThreeReplicas();
     private final ChangeFeed lookout = new ChangeFeed(stage.scheduler, ChangeFeed.Limits.DEFAULTS, new WatchRules());
@@ -53,7 +53,7 @@ class UnwatchedChangesTest {
         return lookout.poll("gateway", poll).result().partitions().get(0);
     }
 
-    /** A place under a ballot that is never promised would be above all that others lead under. */
+    /** The new ballot may never be promised. A position under it would then be ahead of the real leader's. */
     @Test
     void nobodyBeginsWhileTheLeaderPreparesAgain() {
         stage.othersAreSilent = true;
