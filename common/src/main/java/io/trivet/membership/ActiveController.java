@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The controller whose turn it is: the one that has been at it longest of those that were heard lately. All that look
- * agree but for moments; safety rests on none of it.
+ * Determines the active controller: the live controller that has been a candidate for the longest time. Nodes may
+ * briefly disagree about the result. That is safe, because every map change goes through consensus.
  */
 public final class ActiveController {
-    /** Who began that much later began at the same time: heartbeats tell it no better. */
+    /** Heartbeats cannot resolve smaller differences. Such ties are decided by session id. */
     private static final long TIE_MILLIS = 1_000;
 
     private ActiveController() {}
 
-    public static Optional<NodeInfo> find(NodeList roster) {
-        List<NodeInfo> controllers = roster.liveNodes().stream()
-                .filter(peer ->
-                        peer.role() == Role.CONTROLLER && peer.heartbeat().eligibleForMillis() > 0)
+    public static Optional<NodeInfo> find(NodeList nodeList) {
+        List<NodeInfo> controllers = nodeList.liveNodes().stream()
+                .filter(node ->
+                        node.role() == Role.CONTROLLER && node.heartbeat().eligibleForMillis() > 0)
                 .toList();
         long earliest = controllers.stream()
                 .mapToLong(ActiveController::candidateSince)
@@ -29,7 +29,7 @@ public final class ActiveController {
                 .min(Comparator.comparing(NodeInfo::session));
     }
 
-    /** By the clock here: what a heartbeat says is as old as the heartbeat. */
+    /** The start of the candidacy on this node's clock. */
     private static long candidateSince(NodeInfo controller) {
         return controller.lastSeenMillis() - controller.heartbeat().eligibleForMillis();
     }

@@ -14,8 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest chosen map that this process has seen, however it came by it. Who belongs to a cluster belongs to it for
- * good: a map of another one is refused. Used on one event loop; only the newest map itself may be read from any.
+ * Holds the newest chosen cluster map that this node has seen, and fetches newer maps. The first map binds the node to
+ * its cluster for good.
+ *
+ * <p>Use this class on the main event loop. Only {@link #newest} and {@link #version} are thread-safe.
  */
 public final class ClusterMapTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapTracker.class);
@@ -25,13 +27,13 @@ public final class ClusterMapTracker {
     private boolean fetching;
     private boolean foreignMapLogged;
 
-    /** Asks another process. */
+    /** Sends a request to a node that has the map. */
     @FunctionalInterface
     public interface MapSource {
-        Future<RpcResponse> ask(RpcRequest question);
+        Future<RpcResponse> send(RpcRequest request);
     }
 
-    /** Is told of each newer map, and at once of the present one. */
+    /** Calls the listener with the current map, if any, and then with every newer map. */
     public void onNewer(Consumer<ClusterMap> listener) {
         listeners.add(listener);
         newest.ifPresent(listener);
@@ -45,7 +47,7 @@ public final class ClusterMapTracker {
         return newest.map(ClusterMap::version).orElse(0L);
     }
 
-    /** A chosen map: from the own database, published, or told by another process. */
+    /** Adopts the map if it is newer and belongs to this cluster. Pass only maps that have been chosen. */
     public void offer(ClusterMap map) {
         if (newest.isPresent() && !newest.get().clusterId().equals(map.clusterId())) {
             logForeignMap(map);
@@ -55,33 +57,33 @@ public final class ClusterMapTracker {
         }
     }
 
-    /** Said once: the other cluster's map is published again and again. */
+    /** Logs only once, because the other cluster publishes its map repeatedly. */
     private void logForeignMap(ClusterMap map) {
         if (!foreignMapLogged) {
             foreignMapLogged = true;
             LOG.warn(
-                    "refused a map of another cluster, {}: this process belongs to {}",
+                    "Ignoring a map of cluster {}: this node belongs to cluster {}",
                     map.clusterId(),
                     newest.orElseThrow().clusterId());
         }
     }
 
-    /** What came by {@link io.trivet.transport.message.EventBusAddresses#MAPS}. Whoever cannot use it hears of the version, and asks. */
+    /** Handles a published map or diff. If a diff does not apply, a later heartbeat triggers {@link #fetchIfNewer}. */
     public void receivePublished(Buffer body) {
         try {
             MapCodec.decode(body, newest).ifPresent(this::offer);
         } catch (IllegalArgumentException malformed) {
-            LOG.debug("dropped what is no map: {}", malformed.getMessage());
+            LOG.debug("Dropped a malformed cluster map: {}", malformed.getMessage());
         }
     }
 
-    /** Somebody says that it has seen this version: if it is newer, it is asked for, one at a time. */
+    /** Fetches the map from a node that reports a newer version. At most one fetch runs at a time. */
     public void fetchIfNewer(long version, MapSource source) {
         if (version > version() && !fetching) {
             fetching = true;
-            source.ask(new RpcRequest.GetMap()).onComplete(answer -> {
+            source.send(new RpcRequest.GetMap()).onComplete(fetched -> {
                 fetching = false;
-                if (answer.succeeded() && answer.result() instanceof RpcResponse.NewestMap response) {
+                if (fetched.succeeded() && fetched.result() instanceof RpcResponse.NewestMap response) {
                     response.map().ifPresent(this::offer);
                 }
             });

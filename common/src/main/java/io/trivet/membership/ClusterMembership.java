@@ -1,7 +1,10 @@
 package io.trivet.membership;
 
 import io.trivet.core.Scheduler;
-import io.trivet.server.NodeSettings;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.transport.message.EventBusAddresses;
@@ -32,8 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This process as a member of the cluster: its link, its desks, who else is there, and the newest map. It lives on the
- * main event loop of the process; the desks, the roster's view and the newest map may be used from others.
+ * Connects this node to the cluster. Owns the connection, the RPC endpoints, the node list and the newest map.
+ *
+ * <p>Runs on the node's main event loop. Other event loops may use their own endpoints, the directory, snapshots of the
+ * node list, and the newest map.
  */
 public final class ClusterMembership implements ClusterConnection.Listener, NodeList.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
@@ -53,28 +58,27 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private final RelayTransport relays;
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final List<BiConsumer<NodeInfo, Heartbeat>> heartbeatListeners = new ArrayList<>();
-    private volatile LocalLanes own = LocalLanes.NONE;
+    private volatile LocalLanes localLanes = LocalLanes.NONE;
     private Optional<RpcEndpoint> mainEndpoint = Optional.empty();
     private volatile boolean leaving;
     private boolean foreignNodeLogged;
 
-    public ClusterMembership(Vertx local, Scheduler scheduler, NodeSettings settings, ProcessExit processExit) {
-        this.vertx = local;
-        this.name = settings.name();
-        this.main = local.getOrCreateContext();
+    public ClusterMembership(
+            Vertx vertx, Scheduler scheduler, String name, ClusterSettings cluster, ProcessExit processExit) {
+        this.vertx = vertx;
+        this.name = name;
+        this.main = vertx.getOrCreateContext();
         this.scheduler = scheduler;
         this.processExit = processExit;
-        this.cluster = settings.cluster();
-        this.connection = new ClusterConnection(settings.name(), settings.cluster(), this);
+        this.cluster = cluster;
+        this.connection = new ClusterConnection(name, cluster, this);
         this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
         this.relayNodes = new NodeListRelayView(nodeList, this::receiveHeartbeat);
         this.relays = new RelayTransport(connection, relayNodes, scheduler, connection.memory());
         this.endpoints = new RpcEndpointRegistry(relays, RpcLimits.DEFAULT, connection.memory());
     }
 
-    // ---------------------------------------------------------------- before it joins
-
-    /** Opens a desk on an event loop, reachable in every session. */
+    /** Opens an RPC endpoint on the given event loop. It stays reachable across sessions. Call this before joining. */
     public RpcEndpoint openEndpoint(
             String name,
             Context context,
@@ -87,21 +91,21 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         return opened;
     }
 
-    /** Opens the main desk. */
+    /** Opens the node's main endpoint on the main event loop. */
     public RpcEndpoint openEndpoint(Supplier<MessageBatch.SenderState> self, RpcHandler handler) {
         RpcEndpoint opened = openEndpoint(EventBusAddresses.MAIN_ENDPOINT, main, scheduler, self, handler);
         mainEndpoint = Optional.of(opened);
         return opened;
     }
 
-    /** Is told of every heartbeat of the own cluster, on the main event loop. */
+    /** Calls the listener on the main event loop for every heartbeat from this cluster. */
     public void onHeartbeat(BiConsumer<NodeInfo, Heartbeat> listener) {
         heartbeatListeners.add(listener);
     }
 
     /**
-     * Fails when one of the cluster's ports is taken. To be asked before anything is done that others notice: a process
-     * that is started twice by mistake must not end the first one.
+     * Fails if a cluster port is in use. Call this before anything that other nodes can notice. Otherwise a node that
+     * is started twice by mistake would make its first instance exit.
      */
     public Future<Void> checkPorts() {
         return vertx.executeBlocking(() -> {
@@ -116,11 +120,15 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(cluster.host(), port));
         } catch (IOException taken) {
-            throw new PortUnavailableException(name + " " + port + " on " + cluster.host(), taken);
+            throw new PortUnavailableException(name, cluster.host(), port, taken);
         }
     }
 
-    /** Joins the cluster, and tells of this process twice a second from then on. */
+    /**
+     * Joins the cluster and starts to publish heartbeats.
+     *
+     * @param heartbeat builds this node's heartbeat for a session id
+     */
     public Future<Void> join(Function<String, Heartbeat> heartbeat) {
         connection.subscribe(EventBusAddresses.HEARTBEATS, main, this::receiveHeartbeat);
         connection.subscribe(EventBusAddresses.MAPS, main, maps::receivePublished);
@@ -138,89 +146,85 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         return connection.stop(vertx);
     }
 
-    // ---------------------------------------------------------------- heartbeats
-
     private void receiveHeartbeat(Buffer body) {
         try {
             receiveHeartbeat(HeartbeatCodec.decode(body));
         } catch (IllegalArgumentException malformed) {
-            LOG.debug("dropped what is no heartbeat: {}", malformed.getMessage());
+            LOG.debug("Dropped a malformed heartbeat: {}", malformed.getMessage());
         }
     }
 
-    private void receiveHeartbeat(Heartbeat beat) {
-        if (isFromOtherCluster(beat)) {
-            logForeignNode(beat);
+    private void receiveHeartbeat(Heartbeat heartbeat) {
+        if (isFromOtherCluster(heartbeat)) {
+            logForeignNode(heartbeat);
             return;
         }
-        nodeList.onHeartbeat(beat);
-        nodeList.snapshot().bySession(beat.node().session()).ifPresent(peer -> {
-            if (relays.wasRecentlyRelayed(peer.address(EventBusAddresses.RELAY_ENDPOINT))) {
-                connection.reportAlive(peer.session());
+        nodeList.onHeartbeat(heartbeat);
+        nodeList.snapshot().bySession(heartbeat.node().session()).ifPresent(node -> {
+            if (relays.wasRecentlyRelayed(node.address(EventBusAddresses.RELAY_ENDPOINT))) {
+                connection.reportAlive(node.session());
             }
-            heartbeatListeners.forEach(listener -> listener.accept(peer, beat));
+            heartbeatListeners.forEach(listener -> listener.accept(node, heartbeat));
             maps.fetchIfNewer(
-                    beat.mapVersion(),
-                    question -> mainEndpoint
+                    heartbeat.mapVersion(),
+                    request -> mainEndpoint
                             .orElseThrow()
-                            .send(peer.address(EventBusAddresses.MAIN_ENDPOINT), question, MAP_TIMEOUT_MILLIS));
+                            .send(node.address(EventBusAddresses.MAIN_ENDPOINT), request, MAP_TIMEOUT_MILLIS));
         });
     }
 
-    private boolean isFromOtherCluster(Heartbeat beat) {
-        Optional<UUID> own = maps.newest().map(map -> map.clusterId());
-        return own.isPresent() && beat.cluster().isPresent() && !own.equals(beat.cluster());
+    private boolean isFromOtherCluster(Heartbeat heartbeat) {
+        Optional<UUID> clusterId = maps.newest().map(ClusterMap::clusterId);
+        return clusterId.isPresent() && heartbeat.cluster().isPresent() && !clusterId.equals(heartbeat.cluster());
     }
 
-    private void logForeignNode(Heartbeat beat) {
+    private void logForeignNode(Heartbeat heartbeat) {
         if (!foreignNodeLogged) {
             foreignNodeLogged = true;
             LOG.warn(
-                    "{} belongs to another cluster ({}) and is ignored: give it another CLUSTER_NAME, or an empty "
-                            + "database",
-                    beat.node().name(),
-                    beat.cluster().orElseThrow());
+                    "Ignoring {}: it belongs to another cluster ({}). Give it another CLUSTER_NAME or an empty"
+                            + " database.",
+                    heartbeat.node().name(),
+                    heartbeat.cluster().orElseThrow());
         }
     }
 
-    // ---------------------------------------------------------------- who comes and goes
-
-    /** The ways to it are looked up now, while nobody waits for them. */
+    /** Resolves the routes to the new node now, so that the first request does not wait for the lookup. */
     @Override
-    public void onNodeJoined(NodeInfo peer) {
-        connection.warmUpRoute(peer.address(EventBusAddresses.MAIN_ENDPOINT));
-        connection.warmUpRoute(peer.address(EventBusAddresses.HEARTBEAT_ENDPOINT));
-        connection.warmUpRoute(peer.address(EventBusAddresses.RELAY_ENDPOINT));
-        for (int lane = 0; lane < peer.heartbeat().node().lanes(); lane++) {
-            connection.warmUpRoute(peer.address(EventBusAddresses.laneEndpoint(lane)));
+    public void onNodeJoined(NodeInfo node) {
+        connection.warmUpRoute(node.address(EventBusAddresses.MAIN_ENDPOINT));
+        connection.warmUpRoute(node.address(EventBusAddresses.HEARTBEAT_ENDPOINT));
+        connection.warmUpRoute(node.address(EventBusAddresses.RELAY_ENDPOINT));
+        for (int lane = 0; lane < node.heartbeat().node().lanes(); lane++) {
+            connection.warmUpRoute(node.address(EventBusAddresses.laneEndpoint(lane)));
         }
     }
 
     @Override
-    public void onNodeLeft(NodeInfo peer) {
-        endpoints.forgetSession(peer.name(), peer.session());
+    public void onNodeLeft(NodeInfo node) {
+        endpoints.forgetSession(node.name(), node.session());
     }
 
     @Override
     public void onSessionStarted(String session) {
         endpoints.onSessionStarted(name, session);
-        LOG.info("in the cluster, as session {}", session);
+        LOG.info("Joined the cluster with session {}", session);
     }
 
     @Override
     public void onSessionEnded(String session) {
         endpoints.onSessionEnded();
         if (!leaving) {
-            LOG.warn("session {} is over: joining the cluster again", session);
+            LOG.warn("Session {} has ended. Rejoining the cluster.", session);
         }
     }
 
     @Override
     public void onNodeExited(String session) {
-        // A firewall can close and refuse connections just as the end of a process does.
+        // A firewall that closes and refuses connections looks like an exit. A relayed node is known to be alive.
         main.runOnContext(turn -> nodeList.snapshot()
                 .bySession(session)
-                .map(peer -> peer.address(EventBusAddresses.RELAY_ENDPOINT))
+                .map(node -> node.address(EventBusAddresses.RELAY_ENDPOINT))
                 .filter(address -> !relays.isRelayed(address))
                 .ifPresent(address -> {
                     nodeList.markExited(session);
@@ -229,11 +233,9 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     }
 
     @Override
-    public void onRejoinFailed(String why) {
-        processExit.exit(ClusterConnection.REJOIN_FAILED_EXIT_CODE, why);
+    public void onRejoinFailed(String reason) {
+        processExit.exit(ClusterConnection.REJOIN_FAILED_EXIT_CODE, reason);
     }
-
-    // ---------------------------------------------------------------- what there is
 
     public RelayTransport relays() {
         return relays;
@@ -255,29 +257,50 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         return connection;
     }
 
-    /** Why clients had better go elsewhere, if so. */
+    /** Why this node cannot serve clients, or empty if it can. */
     public Optional<String> notReadyReason() {
         if (connection.session().isEmpty()) {
-            return Optional.of("this process is not in the cluster at the moment, and is joining it");
+            return Optional.of("this node is joining the cluster");
         }
         return maps.newest()
-                .map(map -> new QuorumReachability(nodeList).trouble(map, own.number()))
+                .map(map -> missingQuorumReason(nodeList, map, localLanes.number()))
                 .orElse(Optional.of("there is no cluster map yet"));
     }
 
-    /** Where others are reached; this process' own desks by a way that needs no session. */
-    public WorkerDirectory directory() {
-        return new NodeListDirectory(nodeList, () -> own);
+    /**
+     * Returns a reason if no partition has a quorum of reachable workers. Missing heartbeats show within two seconds
+     * that this node is cut off. Hazelcast needs several seconds more.
+     *
+     * @param self this worker's number, or a negative number if this node has none
+     */
+    static Optional<String> missingQuorumReason(NodeList nodeList, ClusterMap map, int self) {
+        WorkerSet reachable = WorkerSet.of(map.workers().stream()
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
+                .mapToInt(WorkerInfo::number)
+                .filter(number -> number == self || nodeList.liveWorker(number).isPresent())
+                .toArray());
+        boolean anyQuorum = map.partitions().stream()
+                .anyMatch(assignment -> Quorum.of(assignment.config()).isReachedBy(reachable));
+        return anyQuorum
+                ? Optional.empty()
+                : Optional.of(
+                        "only %d of the workers can be reached, too few to serve any key".formatted(reachable.size()));
     }
 
-    /** This process is that worker from now on. */
+    public WorkerDirectory directory() {
+        return new NodeListDirectory(nodeList, () -> localLanes);
+    }
+
+    /** Makes the directory resolve this worker's number to local addresses, which work without a session. */
     public void serveAs(int number, int lanes) {
-        own = new LocalLanes(number, lanes);
+        localLanes = new LocalLanes(number, lanes);
     }
 
     /**
-     * @param number of this worker, in the newest map
-     * @param endpoints of its lanes, by their addresses
+     * The lanes of this worker.
+     *
+     * @param number this worker's number in the cluster map
+     * @param endpoints the local address of each lane
      */
     public record LocalLanes(int number, List<String> endpoints) {
         public static final LocalLanes NONE = new LocalLanes(-1, 1);

@@ -8,9 +8,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How long somebody may be silent, in milliseconds. Nothing that a client waits for depends on it.
+ * The timeouts after which a silent node counts as suspect, down and lost. Leader failover does not wait for any of
+ * them.
  *
- * @param replaceAfterMillis how long a worker may be down before others are given what it holds
+ * @param replaceAfterMillis how long a worker may be down before its replicas are rebuilt on other workers
  */
 public record FailureDetectionSettings(long suspectAfterMillis, long downAfterMillis, long replaceAfterMillis) {
     private static final Setting<Duration> SUSPECT_AFTER = Setting.of(

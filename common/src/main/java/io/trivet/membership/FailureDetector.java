@@ -1,14 +1,16 @@
 package io.trivet.membership;
 
 /**
- * Tells who is up by how long it has been silent. A process that was frozen itself has heard nobody, which says nothing
- * about the others: after a gap in its own ticking everybody gets a full timeout.
+ * Classifies a node as up, suspect or down by the time since its last heartbeat.
+ *
+ * <p>Silence means nothing while this node is frozen itself. After a gap between two ticks, every node therefore gets a
+ * full timeout again.
  */
 public final class FailureDetector {
-    /** What was said to this process while it slept is heard within so long. */
+    /** The time that it takes to process the heartbeats that queued up during a freeze. */
     private static final long BACKLOG_MILLIS = 500;
 
-    /** Silent since before this process began to listen. */
+    /** The silence of a node from which no heartbeat has ever arrived. */
     public static final long NEVER_HEARD = Long.MAX_VALUE;
 
     private final long suspectAfterMillis;
@@ -24,7 +26,7 @@ public final class FailureDetector {
         this.tickedAt = now;
     }
 
-    /** To be called regularly, a few times within the shorter timeout. */
+    /** Must be called several times per suspect timeout. A longer gap counts as a freeze of this node. */
     void tick(long now) {
         if (now - tickedAt >= suspectAfterMillis) {
             listeningSince = now;
@@ -34,17 +36,16 @@ public final class FailureDetector {
     }
 
     /**
-     * Whether who seems to be up is. After a freeze of its own everybody does for a while: nobody has had the time to
-     * be missed, and what the dead said while this process slept is only heard now.
+     * Whether {@code UP} can be trusted. Right after a freeze all nodes look up: their timeouts have restarted, and old
+     * heartbeats of dead nodes are still arriving.
      */
     boolean isReliable(long now) {
         tick(now);
         return !wasFrozen || now - listeningSince >= suspectAfterMillis + BACKLOG_MILLIS;
     }
 
-    /** @param silenceMillis milliseconds since it was last heard */
     NodeHealth health(long silenceMillis, long now) {
-        // Whoever asks right after a freeze may come before the tick that would have noticed it.
+        // After a freeze, this call may run before the timer that would detect the freeze.
         tick(now);
         long counted = Math.min(silenceMillis, now - listeningSince);
         return counted >= downAfterMillis

@@ -10,37 +10,40 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Tells of this process twice a second: to everybody who listens, and once more straight to everybody who was heard
- * lately. Who listens is known to the event bus by Hazelcast, which may lose the news of a process that came while
- * another went; that one would hear nobody for half a minute, and take all of them for gone. But it is heard itself, so
- * the others know where to reach it.
+ * Publishes this node's heartbeat twice a second, and also sends it directly to every live node.
+ *
+ * <p>Publishing alone is not enough. Hazelcast can lose the subscription of a node that joins while another node
+ * leaves. That node would receive no heartbeats for half a minute and consider all others down. Its own heartbeats
+ * still arrive, so the others can address it directly.
  */
 final class HeartbeatPublisher {
     private static final long INTERVAL_MILLIS = 500;
 
     private final ClusterTransport transport;
-    private final NodeList roster;
-    private final Scheduler timing;
+    private final NodeList nodeList;
+    private final Scheduler scheduler;
 
-    HeartbeatPublisher(ClusterTransport transport, NodeList roster, Scheduler timing) {
+    HeartbeatPublisher(ClusterTransport transport, NodeList nodeList, Scheduler scheduler) {
         this.transport = transport;
-        this.roster = roster;
-        this.timing = timing;
+        this.nodeList = nodeList;
+        this.scheduler = scheduler;
     }
 
-    /** @param heartbeat of this process, while it is in the cluster */
+    /**
+     * @param heartbeat supplies the next heartbeat, or nothing while this node has no session
+     */
     void start(Supplier<Optional<Heartbeat>> heartbeat) {
-        // The next one first: whatever goes wrong with this one, the process is not to fall silent for good.
-        timing.schedule(INTERVAL_MILLIS, () -> start(heartbeat));
+        // Schedule first, so that an exception does not stop the heartbeats for good.
+        scheduler.schedule(INTERVAL_MILLIS, () -> start(heartbeat));
         heartbeat.get().ifPresent(this::publish);
     }
 
-    private void publish(Heartbeat beat) {
-        Buffer body = HeartbeatCodec.encode(beat);
+    private void publish(Heartbeat heartbeat) {
+        Buffer body = HeartbeatCodec.encode(heartbeat);
         transport.publish(EventBusAddresses.HEARTBEATS, body);
-        for (NodeInfo peer : roster.liveNodes()) {
-            if (!peer.session().equals(beat.node().session())) {
-                transport.send(peer.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body);
+        for (NodeInfo node : nodeList.liveNodes()) {
+            if (!node.session().equals(heartbeat.node().session())) {
+                transport.send(node.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body);
             }
         }
     }

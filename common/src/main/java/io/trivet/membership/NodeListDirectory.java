@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** The directory that heartbeats make. */
+/** Resolves addresses from the heartbeats in the node list. This worker's own lanes get local addresses. */
 public final class NodeListDirectory implements WorkerDirectory {
-    private final NodeList roster;
+    private final NodeList nodeList;
     private final Supplier<LocalLanes> localLanes;
 
-    public NodeListDirectory(NodeList roster, Supplier<LocalLanes> localLanes) {
-        this.roster = roster;
+    public NodeListDirectory(NodeList nodeList, Supplier<LocalLanes> localLanes) {
+        this.nodeList = nodeList;
         this.localLanes = localLanes;
     }
 
@@ -24,7 +24,7 @@ public final class NodeListDirectory implements WorkerDirectory {
         LocalLanes local = localLanes.get();
         return worker == local.number()
                 ? Optional.of(local.laneOf(partition))
-                : roster.liveWorker(worker).map(peer -> peer.addressForPartition(partition));
+                : nodeList.liveWorker(worker).map(node -> node.addressForPartition(partition));
     }
 
     @Override
@@ -32,25 +32,25 @@ public final class NodeListDirectory implements WorkerDirectory {
         LocalLanes local = localLanes.get();
         return worker == local.number()
                 ? local.endpoints()
-                : roster.liveWorker(worker).map(NodeInfo::laneAddresses).orElse(List.of());
+                : nodeList.liveWorker(worker).map(NodeInfo::laneAddresses).orElse(List.of());
     }
 
     @Override
     public Optional<String> mainAddress(UUID identity) {
-        return roster.liveNodes().stream()
-                .filter(peer -> peer.heartbeat()
+        return nodeList.liveNodes().stream()
+                .filter(node -> node.heartbeat()
                         .lineage()
                         .map(DatabaseLineage::identity)
                         .equals(Optional.of(identity)))
                 .max(Comparator.comparing(NodeInfo::firstSeenMillis))
-                .map(peer -> peer.address(EventBusAddresses.MAIN_ENDPOINT));
+                .map(node -> node.address(EventBusAddresses.MAIN_ENDPOINT));
     }
 
     @Override
     public Optional<String> newestMapAddress() {
-        return roster.liveNodes().stream()
-                .filter(peer -> peer.heartbeat().mapVersion() > 0)
-                .max(Comparator.comparing((NodeInfo peer) -> peer.heartbeat().mapVersion()))
-                .map(peer -> peer.address(EventBusAddresses.MAIN_ENDPOINT));
+        return nodeList.liveNodes().stream()
+                .filter(node -> node.heartbeat().mapVersion() > 0)
+                .max(Comparator.comparing((NodeInfo node) -> node.heartbeat().mapVersion()))
+                .map(node -> node.address(EventBusAddresses.MAIN_ENDPOINT));
     }
 }

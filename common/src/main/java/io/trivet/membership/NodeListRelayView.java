@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows the roster to the {@link RelayTransport}. */
+/** Adapts the node list and this node's heartbeat for the {@link RelayTransport}. */
 final class NodeListRelayView implements RelayTransport.Nodes {
-    private final NodeList roster;
+    private final NodeList nodeList;
     private final Consumer<Buffer> heartbeats;
     private Optional<Heartbeat> own = Optional.empty();
 
-    NodeListRelayView(NodeList roster, Consumer<Buffer> heartbeats) {
-        this.roster = roster;
+    NodeListRelayView(NodeList nodeList, Consumer<Buffer> heartbeats) {
+        this.nodeList = nodeList;
         this.heartbeats = heartbeats;
     }
 
@@ -39,10 +39,10 @@ final class NodeListRelayView implements RelayTransport.Nodes {
 
     @Override
     public Map<String, Long> heartbeatAges() {
-        Map<String, Long> silences = new HashMap<>();
-        roster.liveNodes().forEach(peer -> silences.put(prefix(peer.heartbeat()), roster.heartbeatAgeMillis(peer)));
-        self().ifPresent(silences::remove);
-        return silences;
+        Map<String, Long> ages = new HashMap<>();
+        nodeList.liveNodes().forEach(node -> ages.put(prefix(node.heartbeat()), nodeList.heartbeatAgeMillis(node)));
+        self().ifPresent(ages::remove);
+        return ages;
     }
 
     @Override

@@ -1,10 +1,18 @@
 package io.trivet.membership;
 
-/** How this process is ended when it must not go on: the sentence is for whoever looks why. */
+import org.slf4j.LoggerFactory;
+
+/** Ends the process when it is not safe to continue. */
 @FunctionalInterface
 public interface ProcessExit {
-    /** The exit code of a process that must not be started again before somebody has looked. */
+    /** The exit code for failures that a restart does not fix. */
     int NEEDS_OPERATOR = 3;
 
     void exit(int exitCode, String reason);
+
+    /** Logs the reason and halts the JVM. Shutdown hooks are skipped, because the node must not send anything more. */
+    static void halt(int exitCode, String reason) {
+        LoggerFactory.getLogger(ProcessExit.class).error("Exiting with code {}: {}", exitCode, reason);
+        Runtime.getRuntime().halt(exitCode);
+    }
 }

@@ -16,40 +16,40 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Which workers of the map are there, as this process has heard. To be there a worker has to serve from its own
- * database: one that only says that its PostgreSQL is away holds no copy that anybody can read.
+ * Tracks which workers in the cluster map are up, down or lost. Heartbeats count only while a worker serves from its
+ * database. Without its PostgreSQL, the worker's replicas cannot be read.
  */
 public final class WorkerAvailability {
     private static final long TICK_MILLIS = 500;
 
-    private final NodeList roster;
-    private final Scheduler timing;
+    private final NodeList nodeList;
+    private final Scheduler scheduler;
     private final FailureDetector detector;
     private final long replaceAfterMillis;
     private final Map<UUID, Long> lastServingAt = new HashMap<>();
     private final Map<UUID, Long> inMapSince = new HashMap<>();
     private final Map<UUID, Long> downSince = new HashMap<>();
 
-    public WorkerAvailability(NodeList roster, Scheduler timing, FailureDetectionSettings settings) {
-        this.roster = roster;
-        this.timing = timing;
+    public WorkerAvailability(NodeList nodeList, Scheduler scheduler, FailureDetectionSettings settings) {
+        this.nodeList = nodeList;
+        this.scheduler = scheduler;
         this.detector =
-                new FailureDetector(settings.suspectAfterMillis(), settings.downAfterMillis(), timing.nowMillis());
+                new FailureDetector(settings.suspectAfterMillis(), settings.downAfterMillis(), scheduler.nowMillis());
         this.replaceAfterMillis = settings.replaceAfterMillis();
     }
 
-    /** Looks again and again from now on: whoever is asked only now and then would take its own sleep for silence. */
+    /** Starts periodic updates. Without them, the detector would mistake the gap between two queries for a freeze. */
     public void start(ClusterMapTracker maps) {
-        timing.schedule(TICK_MILLIS, () -> start(maps));
-        detector.tick(timing.nowMillis());
+        scheduler.schedule(TICK_MILLIS, () -> start(maps));
+        detector.tick(scheduler.nowMillis());
         maps.newest().ifPresent(this::update);
     }
 
     private void update(ClusterMap map) {
-        long now = timing.nowMillis();
-        for (NodeInfo peer : roster.snapshot().nodes()) {
-            if (isServing(peer)) {
-                lastServingAt.merge(identity(peer).orElseThrow(), peer.lastSeenMillis(), Math::max);
+        long now = scheduler.nowMillis();
+        for (NodeInfo node : nodeList.snapshot().nodes()) {
+            if (isServing(node)) {
+                lastServingAt.merge(identity(node).orElseThrow(), node.lastSeenMillis(), Math::max);
             }
         }
         lastServingAt.keySet().removeIf(identity -> map.worker(identity).isEmpty());
@@ -65,22 +65,24 @@ public final class WorkerAvailability {
         }
     }
 
-    /** A worker can serve only after the map names it. Without this time its partitions would move away at once. */
+    /**
+     * A worker can serve only once it is in the map. Without a grace period, its partitions would move away at once.
+     */
     private boolean isStarting(WorkerInfo worker, long now) {
         Optional<UUID> identity = Optional.of(worker.identity());
         return detector.health(now - inMapSince.get(worker.identity()), now) != NodeHealth.DOWN
-                && roster.liveNodes().stream().anyMatch(peer -> identity(peer).equals(identity));
+                && nodeList.liveNodes().stream().anyMatch(node -> identity(node).equals(identity));
     }
 
-    private static boolean isServing(NodeInfo peer) {
-        return peer.role() == Role.WORKER
-                && peer.heartbeat().node().number().isPresent()
-                && peer.heartbeat().store().status() == Status.HEALTHY
-                && identity(peer).isPresent();
+    private static boolean isServing(NodeInfo node) {
+        return node.role() == Role.WORKER
+                && node.heartbeat().node().number().isPresent()
+                && node.heartbeat().store().status() == Status.HEALTHY
+                && identity(node).isPresent();
     }
 
-    private static Optional<UUID> identity(NodeInfo peer) {
-        return peer.heartbeat().lineage().map(DatabaseLineage::identity);
+    private static Optional<UUID> identity(NodeInfo node) {
+        return node.heartbeat().lineage().map(DatabaseLineage::identity);
     }
 
     private NodeHealth health(WorkerInfo worker, long now) {
@@ -90,20 +92,19 @@ public final class WorkerAvailability {
         return detector.health(silenceMillis, now);
     }
 
-    /** How this node, whatever it is, does by how long it has been silent. */
+    /** The health of a worker or controller that has been silent for the given time. */
     public NodeHealth health(long silenceMillis) {
-        return detector.health(silenceMillis, timing.nowMillis());
+        return detector.health(silenceMillis, scheduler.nowMillis());
     }
 
-    /** Whoever is down now counts as lost, however short its absence. */
+    /** Skips the rest of {@code REPLACE_AFTER} for all workers that are down now. */
     public void markDownWorkersLost() {
         downSince.replaceAll((identity, since) -> since - replaceAfterMillis);
     }
 
-    /** What a planner has to know beside the map. */
     public ClusterHealth clusterHealth(ClusterMap map) {
         update(map);
-        long now = timing.nowMillis();
+        long now = scheduler.nowMillis();
         WorkerSet up = detector.isReliable(now) ? workersMatching(map, worker -> isUp(worker, now)) : WorkerSet.empty();
         WorkerSet down = workersMatching(map, worker -> downSince.containsKey(worker.identity()));
         WorkerSet lost = workersMatching(
@@ -122,7 +123,7 @@ public final class WorkerAvailability {
                 .toArray());
     }
 
-    /** Its time is over, or a worker of its name has come with another database. */
+    /** A worker is lost after {@code REPLACE_AFTER}, or once a worker with its name and a new database is up. */
     private boolean isLost(WorkerInfo worker, List<WorkerInfo> all, WorkerSet up, long now) {
         boolean replaced = all.stream()
                 .anyMatch(other -> other.number() > worker.number()
@@ -133,8 +134,8 @@ public final class WorkerAvailability {
 
     private Map<Integer, Integer> synced() {
         Map<Integer, Integer> synced = new HashMap<>();
-        roster.liveNodes()
-                .forEach(peer -> peer.heartbeat()
+        nodeList.liveNodes()
+                .forEach(node -> node.heartbeat()
                         .partitions()
                         .syncedEpochs()
                         .forEach((partition, epoch) -> synced.merge(partition, epoch, Math::max)));

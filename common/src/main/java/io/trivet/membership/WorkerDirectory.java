@@ -4,17 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Where others are reached now. Any event loop may ask; nobody who was silent for long is in it. */
+/** Looks up the RPC addresses of nodes with a recent heartbeat. Any event loop may use it. */
 public interface WorkerDirectory {
-    /** The desk that a partition has at a worker. */
+    /** The address of the worker's lane that handles the partition. */
     Optional<String> laneAddress(int worker, int partition);
 
-    /** The desks of all lanes of a worker. */
     List<String> laneAddresses(int worker);
 
-    /** The main desk of the worker with this database, whether or not it serves yet. */
+    /** The main endpoint of the worker with this database, even if the worker does not serve yet. */
     Optional<String> mainAddress(UUID identity);
 
-    /** The desk of a process that has the newest map of all that were heard. */
+    /** The main endpoint of a node that reports the highest map version. */
     Optional<String> newestMapAddress();
 }

@@ -4,15 +4,15 @@ import io.trivet.core.planning.AdminCommand;
 import io.trivet.transport.message.RpcResponse.CommandResult;
 import io.vertx.core.Future;
 
-/** Who carries out an operator's orders: the controller that keeps the map. */
+/** Executes the admin commands that arrive at this node. Only the active controller accepts them. */
 @FunctionalInterface
 public interface AdminCommandHandler {
-    /** Never fails: what became of it is in the answer. */
-    Future<CommandResult> execute(AdminCommand order);
+    /** The future never fails. The result describes any failure. */
+    Future<CommandResult> execute(AdminCommand command);
 
-    /** Of a process that keeps no map. */
-    static Future<CommandResult> rejectAll(AdminCommand order) {
-        return Future.succeededFuture(notAccepted("This process keeps no map."));
+    /** The handler for workers. */
+    static Future<CommandResult> rejectAll(AdminCommand command) {
+        return Future.succeededFuture(notAccepted("This node is not a controller."));
     }
 
     static CommandResult notAccepted(String reason) {

@@ -19,24 +19,28 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Lists keys of the whole cluster: asks each lane that leads something. What is not answered for is asked again of
- * those who prove to lead it, until all is there.
+ * Lists keys across all partitions, with one request to each lane that leads any of them. For partitions without a
+ * response, it finds the actual leader and retries until the page is complete.
  */
 final class ClusterKeyListing implements KeyListing {
     private static final long RETRY_DELAY_MILLIS = 50;
-    /** How long the first round waits for a lane: one that is frozen is not to use up all the time there is. */
+    /** Short, so that a frozen worker does not use up the client's whole timeout. Doubles with each retry. */
     private static final long FIRST_TIMEOUT_MILLIS = 400;
 
-    private final RpcEndpoint desk;
-    private final Scheduler timing;
+    private final RpcEndpoint endpoint;
+    private final Scheduler scheduler;
     private final ClusterInfo cluster;
     private final WorkerDirectory directory;
     private final LeaderSearch search;
 
     ClusterKeyListing(
-            RpcEndpoint desk, Scheduler timing, ClusterInfo cluster, WorkerDirectory directory, LeaderSearch search) {
-        this.desk = desk;
-        this.timing = timing;
+            RpcEndpoint endpoint,
+            Scheduler scheduler,
+            ClusterInfo cluster,
+            WorkerDirectory directory,
+            LeaderSearch search) {
+        this.endpoint = endpoint;
+        this.scheduler = scheduler;
         this.cluster = cluster;
         this.directory = directory;
         this.search = search;
@@ -50,12 +54,12 @@ final class ClusterKeyListing implements KeyListing {
         }
         List<Integer> all =
                 IntStream.range(0, map.get().partitions().size()).boxed().toList();
-        PageRequest pageRequest = new PageRequest(query, timing.nowMillis() + query.timeoutMillis());
-        pageRequest.ask(all, Map.of());
+        PageRequest pageRequest = new PageRequest(query, scheduler.nowMillis() + query.timeoutMillis());
+        pageRequest.fetch(all, Map.of());
         return pageRequest.done.future();
     }
 
-    /** One page in the making. */
+    /** The state of one page across its retries. */
     private final class PageRequest {
         private final Query query;
         private final long deadline;
@@ -69,8 +73,10 @@ final class ClusterKeyListing implements KeyListing {
             this.merger = new PageMerger(query);
         }
 
-        /** @param confirmedLeaders who leads partitions, where that was found out */
-        void ask(List<Integer> partitions, Map<Integer, Integer> confirmedLeaders) {
+        /**
+         * @param confirmedLeaders the results of a leader search by partition, which override the presumed leaders
+         */
+        void fetch(List<Integer> partitions, Map<Integer, Integer> confirmedLeaders) {
             Map<String, List<Integer>> byAddress = new TreeMap<>();
             List<Integer> missing = new ArrayList<>();
             for (int partition : partitions) {
@@ -84,22 +90,22 @@ final class ClusterKeyListing implements KeyListing {
                                         .add(partition),
                                 () -> missing.add(partition));
             }
-            List<Future<Void>> answers = new ArrayList<>();
-            byAddress.forEach((address, asked) -> answers.add(ask(address, asked, missing)));
-            Future.join(answers).onComplete(all -> completeOrRetry(missing));
+            List<Future<Void>> responses = new ArrayList<>();
+            byAddress.forEach((address, lanePartitions) -> responses.add(fetch(address, lanePartitions, missing)));
+            Future.join(responses).onComplete(all -> completeOrRetry(missing));
         }
 
-        private Future<Void> ask(String address, List<Integer> partitions, List<Integer> missing) {
+        private Future<Void> fetch(String address, List<Integer> partitions, List<Integer> missing) {
             RpcRequest listing =
                     new RpcRequest.ListKeys(partitions, query.prefix(), query.after(), query.limit(), query.values());
-            return desk.send(address, listing, Math.min(timeoutMillis, deadline - timing.nowMillis()))
+            return endpoint.send(address, listing, Math.min(timeoutMillis, deadline - scheduler.nowMillis()))
                     .onSuccess(response -> {
                         KeyPage listed = (KeyPage) response;
                         merger.add(listed);
                         missing.addAll(listed.unservedPartitions());
                     })
                     .onFailure(cause -> {
-                        desk.suspect(address);
+                        endpoint.suspect(address);
                         missing.addAll(partitions);
                     })
                     .mapEmpty();
@@ -108,14 +114,14 @@ final class ClusterKeyListing implements KeyListing {
         private void completeOrRetry(List<Integer> missing) {
             if (missing.isEmpty()) {
                 done.complete(merger.page());
-            } else if (timing.nowMillis() + RETRY_DELAY_MILLIS >= deadline) {
+            } else if (scheduler.nowMillis() + RETRY_DELAY_MILLIS >= deadline) {
                 done.fail(new UnavailableException(
-                        missing.size() + " of the partitions have no leader that can list them yet."));
+                        "Cannot list keys: no leader is ready for " + missing.size() + " of the partitions."));
             } else {
                 timeoutMillis *= 2;
-                search.find(newestMap(), missing, deadline - timing.nowMillis())
+                search.find(newestMap(), missing, deadline - scheduler.nowMillis())
                         .onSuccess(confirmedLeaders ->
-                                timing.schedule(RETRY_DELAY_MILLIS, () -> ask(missing, confirmedLeaders)));
+                                scheduler.schedule(RETRY_DELAY_MILLIS, () -> fetch(missing, confirmedLeaders)));
             }
         }
     }

@@ -22,118 +22,121 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** What this process knows of the cluster, from heartbeats and the map. */
+/** Combines heartbeats and the cluster map into this node's view of the cluster. */
 final class ClusterStateView implements ClusterInfo {
-    private final NodeList roster;
+    private final NodeList nodeList;
     private final ClusterMapTracker maps;
-    private final WorkerAvailability attendance;
+    private final WorkerAvailability availability;
     private final String self;
     private final Role role;
 
     ClusterStateView(
-            NodeList roster, ClusterMapTracker maps, WorkerAvailability attendance, String self, Heartbeat.Role role) {
-        this.roster = roster;
+            NodeList nodeList,
+            ClusterMapTracker maps,
+            WorkerAvailability availability,
+            String self,
+            Heartbeat.Role role) {
+        this.nodeList = nodeList;
         this.maps = maps;
-        this.attendance = attendance;
+        this.availability = availability;
         this.self = self;
         this.role = role(role);
     }
 
-    /** Nothing before anybody was heard: what a database remembers may be long out of date, and nobody serves by it. */
+    /** Empty until the first heartbeat arrives. Before that, the map comes from the database and may be outdated. */
     @Override
     public Optional<ClusterMap> map() {
-        return roster.snapshot().nodes().isEmpty() ? Optional.empty() : maps.newest();
+        return nodeList.snapshot().nodes().isEmpty() ? Optional.empty() : maps.newest();
     }
 
-    /** Before its own first heartbeat it knows no more of itself than its name. */
     @Override
     public NodeStatus self() {
-        return roster.snapshot().byName(self).map(this::status).orElseGet(this::selfWithoutHeartbeat);
+        return nodeList.snapshot().byName(self).map(this::status).orElseGet(this::selfWithoutHeartbeat);
     }
 
     @Override
     public List<NodeStatus> nodes() {
         List<NodeStatus> nodes = new ArrayList<>();
-        List<NodeInfo> peers = roster.snapshot().nodes();
-        if (roster.snapshot().byName(self).isEmpty()) {
+        List<NodeInfo> known = nodeList.snapshot().nodes();
+        if (nodeList.snapshot().byName(self).isEmpty()) {
             nodes.add(selfWithoutHeartbeat());
         }
-        peers.stream().filter(peer -> !isRemovedAndSilent(peer)).forEach(peer -> nodes.add(status(peer)));
+        known.stream().filter(info -> !isRemovedAndSilent(info)).forEach(info -> nodes.add(status(info)));
         maps.newest()
                 .ifPresent(map -> map.workers().stream()
-                        .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && !hasHeartbeat(peers, worker))
+                        .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && !hasHeartbeat(known, worker))
                         .forEach(worker -> nodes.add(workerWithoutHeartbeat(
                                 worker.name(), OptionalInt.of(worker.number()), worker.address(), worker.zone()))));
         return nodes;
     }
 
-    /** It has fallen silent, and nothing is expected of it any more. Removed before it started, it has no number. */
-    private boolean isRemovedAndSilent(NodeInfo peer) {
-        return roster.isSilent(peer)
-                && peer.heartbeat()
+    /** Matches by database identity, because a worker that starts after its removal never reports a number. */
+    private boolean isRemovedAndSilent(NodeInfo info) {
+        return nodeList.isSilent(info)
+                && info.heartbeat()
                         .lineage()
-                        .flatMap(life -> maps.newest().flatMap(map -> map.worker(life.identity())))
+                        .flatMap(lineage -> maps.newest().flatMap(map -> map.worker(lineage.identity())))
                         .filter(worker -> worker.state() == WorkerInfo.State.REMOVED)
                         .isPresent();
     }
 
-    private static boolean hasHeartbeat(List<NodeInfo> peers, WorkerInfo worker) {
-        return peers.stream()
-                .flatMap(peer -> peer.heartbeat().lineage().stream())
-                .anyMatch(life -> life.identity().equals(worker.identity()));
+    private static boolean hasHeartbeat(List<NodeInfo> known, WorkerInfo worker) {
+        return known.stream()
+                .flatMap(info -> info.heartbeat().lineage().stream())
+                .anyMatch(lineage -> lineage.identity().equals(worker.identity()));
     }
 
     @Override
     public RebalanceProgress progress() {
         return maps.newest()
                 .map(map -> RebalanceProgress.of(
-                        map, attendance.clusterHealth(map), new Planner.Settings(map.replicationFactor(), 1)))
+                        map, availability.clusterHealth(map), new Planner.Settings(map.replicationFactor(), 1)))
                 .orElse(RebalanceProgress.DONE);
     }
 
     @Override
     public Optional<String> activeController() {
-        return ActiveController.find(roster).map(NodeInfo::name);
+        return ActiveController.find(nodeList).map(NodeInfo::name);
     }
 
-    /** The highest ballot of those that say they lead. */
+    /** If several workers claim the partition, the highest ballot wins. */
     @Override
     public OptionalInt leader(int partition) {
-        return roster.liveNodes().stream()
-                .flatMap(peer ->
+        return nodeList.liveNodes().stream()
+                .flatMap(info ->
                         Optional.ofNullable(
-                                peer.heartbeat().partitions().leaderBallots().get(partition))
+                                info.heartbeat().partitions().leaderBallots().get(partition))
                                 .stream())
                 .max(Comparator.naturalOrder())
                 .map(ballot -> OptionalInt.of(ballot.worker()))
                 .orElse(OptionalInt.empty());
     }
 
-    private NodeStatus status(NodeInfo peer) {
-        Heartbeat beat = peer.heartbeat();
-        Heartbeat.Node node = beat.node();
-        long silenceMillis = node.name().equals(self) ? 0 : roster.heartbeatAgeMillis(peer);
+    private NodeStatus status(NodeInfo info) {
+        Heartbeat heartbeat = info.heartbeat();
+        Heartbeat.Node node = heartbeat.node();
+        long silenceMillis = node.name().equals(self) ? 0 : nodeList.heartbeatAgeMillis(info);
         return new NodeStatus(
                 new NodeStatus.Node(node.name(), node.number(), node.httpUrl(), node.zone(), node.version()),
                 role(node.role()),
-                attendance.health(silenceMillis),
+                availability.health(silenceMillis),
                 silenceMillis,
-                vitals(beat, attendance.health(silenceMillis) == NodeHealth.DOWN));
+                stats(heartbeat, availability.health(silenceMillis) == NodeHealth.DOWN));
     }
 
-    /** Whoever is down leads nothing any more, whatever it said last. */
-    private static Stats vitals(Heartbeat beat, boolean down) {
-        Heartbeat.PartitionReport duties = down ? Heartbeat.PartitionReport.NONE : beat.partitions();
-        Heartbeat.StoreReport store = beat.store();
+    /** A worker that is down leads no partitions, regardless of its last heartbeat. */
+    private static Stats stats(Heartbeat heartbeat, boolean down) {
+        Heartbeat.PartitionReport partitions = down ? Heartbeat.PartitionReport.NONE : heartbeat.partitions();
+        Heartbeat.StoreReport store = heartbeat.store();
         return new Stats(
                 storeStatus(store),
                 store.commitMicros(),
                 store.keys(),
                 store.bytes(),
-                beat.mapVersion(),
-                duties.leaderBallots().size(),
-                duties.verifiedCount(),
-                duties.missedWrites());
+                heartbeat.mapVersion(),
+                partitions.leaderBallots().size(),
+                partitions.verifiedCount(),
+                partitions.missedWrites());
     }
 
     private static String storeStatus(Heartbeat.StoreReport store) {
@@ -156,7 +159,7 @@ final class ClusterStateView implements ClusterInfo {
         return new NodeStatus(
                 new NodeStatus.Node(name, number, url, zone, ""),
                 Role.WORKER,
-                attendance.health(FailureDetector.NEVER_HEARD),
+                availability.health(FailureDetector.NEVER_HEARD),
                 NodeStatus.NEVER_HEARD,
                 Stats.UNKNOWN);
     }

@@ -35,10 +35,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The part of a process that clients talk to: a gateway and its HTTP interface, on the process' main event loop. */
+/**
+ * Serves clients on every node: connects the HTTP API to a gateway, the watch hub and the RPC clients. Runs on the
+ * node's main event loop.
+ */
 public final class GatewayServer {
     private static final long MAP_TIMEOUT_MILLIS = 500;
-    /** So many seconds are given to it at the end. */
     private static final long SHUTDOWN_GRACE_SECONDS = 2;
 
     private static final String VERSION = "0.1.0";
@@ -62,7 +64,9 @@ public final class GatewayServer {
     private final Supplier<Future<Void>> handOver;
     private volatile boolean leaving;
 
-    /** @param handOver how others are given what rests on this process; fails while it has to stay */
+    /**
+     * @param handOver moves this node's duties to other nodes before a shutdown; fails if the node is still needed
+     */
     public GatewayServer(
             Vertx vertx,
             ServerSettings settings,
@@ -77,35 +81,34 @@ public final class GatewayServer {
         this.membership = membership;
         this.role = role;
         this.handOver = handOver;
-        this.metrics = new Metrics(settings.node().name());
+        this.metrics = new Metrics(settings.name());
         this.endpoint = membership.openEndpoint(
                 lineages::senderState, new NodeRpcHandler(membership.maps(), lineages, commandHandler));
-        this.gateway = gateway(new SplittableRandom(new SecureRandom().nextLong()));
+        this.gateway = createGateway(new SplittableRandom(new SecureRandom().nextLong()));
         this.availability = new WorkerAvailability(membership.nodeList(), membership.scheduler(), settings.detection());
-        this.cluster = new ClusterStateView(
-                membership.nodeList(),
-                membership.maps(),
-                availability,
-                settings.node().name(),
-                role);
+        this.cluster =
+                new ClusterStateView(membership.nodeList(), membership.maps(), availability, settings.name(), role);
         this.watchHub = createWatchHub();
         this.backend = createBackend();
         this.router = Router.router(vertx);
         this.server = createHttpServer();
         membership.maps().onNewer(gateway::updateMap);
-        membership.onHeartbeat((peer, beat) -> beat.node()
+        membership.onHeartbeat((node, heartbeat) -> heartbeat
+                .node()
                 .number()
-                .ifPresent(
-                        number -> gateway.onHeartbeat(number, beat.partitions().leaderBallots())));
+                .ifPresent(number ->
+                        gateway.onHeartbeat(number, heartbeat.partitions().leaderBallots())));
         startWarmUp();
         health.addReadinessCheck(
-                "staying", () -> leaving ? Optional.of("this process is about to end") : Optional.empty());
+                "shutdown", () -> leaving ? Optional.of("this node is shutting down") : Optional.empty());
         ServerMetrics.register(metrics, gateway, membership, endpoint);
-        metrics.gauge("watchers", "Streams of changes and long polls", watchHub, WatchHub::watchers);
+        metrics.gauge("watchers", "Open watch streams and long polls", watchHub, WatchHub::watchers);
     }
 
-    /** Its ids have to be distinct, not secret: whoever may write at all may write under any id. */
-    private Gateway gateway(SplittableRandom random) {
+    /**
+     * Operation ids must be unique but not secret, because any client may choose any id. A fast generator is enough.
+     */
+    private Gateway createGateway(SplittableRandom random) {
         return new Gateway(
                 random.nextInt(),
                 GatewaySettings.DEFAULTS.withDefaultTimeout(
@@ -126,17 +129,17 @@ public final class GatewayServer {
     }
 
     private Backend createBackend() {
-        Scheduler timing = membership.scheduler();
-        RpcStorageClient stores = new RpcStorageClient(endpoint, timing, cluster, membership.directory());
+        Scheduler scheduler = membership.scheduler();
+        RpcStorageClient storage = new RpcStorageClient(endpoint, scheduler, cluster, membership.directory());
         return new Backend(
                 this::submit,
                 new ClusterKeyListing(
-                        endpoint, timing, cluster, membership.directory(), new LeaderSearch(gateway::submit)),
-                stores,
+                        endpoint, scheduler, cluster, membership.directory(), new LeaderSearch(gateway::submit)),
+                storage,
                 cluster,
-                new RpcAdminClient(endpoint, membership.nodeList(), timing, this::leave, () -> leaving),
+                new RpcAdminClient(endpoint, membership.nodeList(), scheduler, this::leave, () -> leaving),
                 new NodeTelemetry(health, metrics),
-                timing::wallClockMillis);
+                scheduler::wallClockMillis);
     }
 
     private HttpServer createHttpServer() {
@@ -147,33 +150,31 @@ public final class GatewayServer {
                 settings.api(),
                 endpoint.memory());
         api.mount(router);
-        return api.createServer(
-                router, settings.node().http().host(), settings.node().http().port());
+        return api.createServer(router, settings.http().host(), settings.http().port());
     }
 
-    /** Whoever is asked by a load balancer is told at once that others had better be asked. */
+    /** Fails the readiness check as soon as the handover starts, so that load balancers stop sending requests. */
     private Future<Void> leave() {
         Future<Void> handedOver = handOver.get();
         leaving = !handedOver.failed();
         return handedOver.onFailure(refused -> leaving = false);
     }
 
-    private Future<OperationResult> submit(ClientOperation submission) {
-        return gateway.submit(submission)
-                .onSuccess(result -> operationListeners.forEach(listener -> listener.accept(submission, result)));
+    private Future<OperationResult> submit(ClientOperation operation) {
+        return gateway.submit(operation)
+                .onSuccess(result -> operationListeners.forEach(listener -> listener.accept(operation, result)));
     }
 
-    /** Is told of every operation that was seen through for a client of this process, on the main event loop. */
+    /** Calls the listener on the main event loop whenever a client operation has a result. */
     public void onOperation(BiConsumer<ClientOperation, OperationResult> listener) {
         operationListeners.add(listener);
     }
 
-    /** What has a route here before clients can connect is served by it, and everything else by the HTTP interface. */
+    /** Routes that are added before {@link #listen} take precedence over the HTTP API. */
     public Router router() {
         return router;
     }
 
-    /** What the HTTP interface goes by, for others that show the same. */
     public Backend backend() {
         return backend;
     }
@@ -183,9 +184,7 @@ public final class GatewayServer {
         availability.start(membership.maps());
         return server.listen()
                 .recover(cause -> Future.failedFuture(new PortUnavailableException(
-                        "HTTP_PORT " + settings.node().http().port() + " on "
-                                + settings.node().http().host(),
-                        cause)))
+                        "HTTP_PORT", settings.http().host(), settings.http().port(), cause)))
                 .mapEmpty();
     }
 
@@ -210,18 +209,17 @@ public final class GatewayServer {
         return IntStream.range(0, cluster.map().orElseThrow().partitions().size());
     }
 
-    /** What is under way is answered first; no more is taken. */
+    /** Stops accepting requests, and gives running requests a short time to finish. */
     public Future<Void> close() {
         watchHub.close();
         return server.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Where its own clients reach it. */
+    /** The URL at which this node reaches its own HTTP port. */
     public String localUrl() {
-        return settings.node().http().localUrl(server.actualPort());
+        return settings.http().localUrl(server.actualPort());
     }
 
-    /** Runs on the event loop that all this lives on. */
     public void runOnMainLoop(Runnable task) {
         main.runOnContext(turn -> task.run());
     }
@@ -246,16 +244,16 @@ public final class GatewayServer {
         return metrics;
     }
 
-    /** How this process names itself in its heartbeats. */
+    /** Describes this node for its heartbeats. */
     public Heartbeat.Node describeNode(String session, OptionalInt number, int lanes) {
         return new Heartbeat.Node(
                 role,
-                settings.node().name(),
+                settings.name(),
                 session,
                 number,
                 lanes,
-                settings.node().http().url(server.actualPort()),
-                settings.node().zone(),
+                settings.http().url(server.actualPort()),
+                settings.zone(),
                 VERSION);
     }
 }

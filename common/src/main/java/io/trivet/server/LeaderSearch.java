@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds out who leads a partition by reading some key there, which need not exist. That does more than ask: a leader
- * that is silent is taken over from, as for any client that reads.
+ * Finds the leaders of partitions by reading an arbitrary key in each. Like any client's read, this triggers a failover
+ * if a leader does not answer.
  */
 final class LeaderSearch {
-    /** Of so many keys for each partition none is in one of them with a probability below 1 in 10^27. */
+    /** The probability that this many tries find no key for a given partition is below 1 in 10^27. */
     private static final int MAX_TRIES_PER_PARTITION = 64;
 
     private final Backend.Operations gateway;
@@ -28,14 +28,14 @@ final class LeaderSearch {
         this.gateway = gateway;
     }
 
-    /** The leaders' numbers by partition, of all that were found in this time. */
+    /** Maps each partition to its leader's number. Partitions that do not answer in time are left out. */
     Future<Map<Integer, Integer>> find(ClusterMap map, Collection<Integer> partitions, long timeoutMillis) {
         Map<Integer, Integer> leaders = new HashMap<>();
         List<Future<?>> reads = new ArrayList<>();
         oneKeyPerPartition(map, Set.copyOf(partitions))
                 .forEach((partition, key) -> reads.add(read(key, timeoutMillis).onSuccess(result -> {
-                    if (result instanceof OperationResult.Served happened) {
-                        leaders.put(partition, happened.worker());
+                    if (result instanceof OperationResult.Served served) {
+                        leaders.put(partition, served.worker());
                     }
                 })));
         return Future.join(reads).map(leaders).otherwise(leaders);

@@ -7,17 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What a process knows of databases, its own and others'. */
+/** Exchanges database lineages with other nodes, so that a database that was restored from a backup is detected. */
 public interface LineageSource {
-    /** What to say of this process in each parcel. */
+    /** The state that this node attaches to every message batch. */
     MessageBatch.SenderState senderState();
 
-    /** The furthest life that was seen of this database. Fails while that cannot be said for sure. */
+    /** The most advanced lineage that this node has seen for a database. Fails while this node cannot be sure. */
     Future<Optional<DatabaseLineage>> latestLineage(UUID identity);
 
-    /** A database has lived so far. */
     void recordLineage(DatabaseLineage lineage);
 
-    /** An operator has given these databases up. Only who waits for what others have seen of its own need know. */
+    /** An operator has declared these databases lost, so a starting worker stops waiting for their workers. */
     default void markLost(List<UUID> databases) {}
 }

@@ -7,7 +7,7 @@ import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
 
-/** What any process is asked or told: the newest map, what was seen of somebody's database, an operator's order. */
+/** Handles the requests to a node's main endpoint: the newest map, database lineages, admin commands and pings. */
 final class NodeRpcHandler implements RpcHandler {
     private final ClusterMapTracker maps;
     private final LineageSource lineages;
@@ -20,24 +20,24 @@ final class NodeRpcHandler implements RpcHandler {
     }
 
     @Override
-    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest question) {
-        if (question instanceof RpcRequest.GetMap) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+        if (request instanceof RpcRequest.GetMap) {
             return Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
-        } else if (question instanceof RpcRequest.GetLineage testify) {
-            return lineages.latestLineage(testify.identity()).map(RpcResponse.Lineage::new);
-        } else if (question instanceof RpcRequest.DeclareLost givenUp) {
+        } else if (request instanceof RpcRequest.GetLineage getLineage) {
+            return lineages.latestLineage(getLineage.identity()).map(RpcResponse.Lineage::new);
+        } else if (request instanceof RpcRequest.DeclareLost declareLost) {
             if (maps.newest()
-                    .filter(map -> map.clusterId().equals(givenUp.cluster()))
+                    .filter(map -> map.clusterId().equals(declareLost.cluster()))
                     .isPresent()) {
-                lineages.markLost(givenUp.workers());
+                lineages.markLost(declareLost.workers());
             }
             return Future.succeededFuture(new RpcResponse.Ok());
-        } else if (question instanceof RpcRequest.RunCommand carryOut) {
-            return commandHandler.execute(carryOut.command()).map(ordered -> ordered);
-        } else if (question instanceof RpcRequest.Ping) {
+        } else if (request instanceof RpcRequest.RunCommand runCommand) {
+            return commandHandler.execute(runCommand.command()).map(result -> result);
+        } else if (request instanceof RpcRequest.Ping) {
             return Future.succeededFuture(new RpcResponse.Ok());
         }
-        return Future.failedFuture("this desk cannot answer that");
+        return Future.failedFuture("the main endpoint does not handle this type of request");
     }
 
     @Override

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Puts one page together from the pages of many. Where one of them was cut short, keys of the others beyond its end are
- * left out: some of its own may belong between them.
+ * Merges the key pages of several lanes into one sorted page. The result ends no later than any truncated page, because
+ * the keys after that point may have gaps.
  */
 final class PageMerger {
     private final Query query;
@@ -61,7 +61,7 @@ final class PageMerger {
         return new KeyListing.Page(page, lastCompleteKey.isPresent());
     }
 
-    static KeyListing.Item item(RpcResponse.ListedKey item) {
+    private static KeyListing.Item item(RpcResponse.ListedKey item) {
         return new KeyListing.Item(
                 item.key(),
                 item.etag(),

@@ -12,14 +12,14 @@ import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** The way from those who watch here to the lanes that lead, over the bus. */
+/** Polls the partition leaders for changes by RPC, on behalf of this node's watchers. */
 final class RpcChangeSource implements ChangeSource {
-    private final RpcEndpoint desk;
+    private final RpcEndpoint endpoint;
     private final ClusterInfo cluster;
     private final WorkerDirectory directory;
 
-    RpcChangeSource(RpcEndpoint desk, ClusterInfo cluster, WorkerDirectory directory) {
-        this.desk = desk;
+    RpcChangeSource(RpcEndpoint endpoint, ClusterInfo cluster, WorkerDirectory directory) {
+        this.endpoint = endpoint;
         this.cluster = cluster;
         this.directory = directory;
     }
@@ -38,8 +38,8 @@ final class RpcChangeSource implements ChangeSource {
     }
 
     @Override
-    public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
-        return desk.send(address, new RpcRequest.PollChanges(poll), limitMillis)
+    public Future<ChangeBatch> poll(String address, ChangePoll poll, long timeoutMillis) {
+        return endpoint.send(address, new RpcRequest.PollChanges(poll), timeoutMillis)
                 .map(response -> ((RpcResponse.PolledChanges) response).changes());
     }
 }

@@ -21,22 +21,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What single workers store, asked of them over the bus. */
+/** Reads the stored rows of individual workers by RPC. This bypasses consensus, so the rows may be stale. */
 final class RpcStorageClient implements WorkerStorageClient {
     private static final long POLL_INTERVAL_MILLIS = 20;
-    /** One that does not answer by then is asked again together with those that had nothing yet. */
+    /** A worker that does not answer within this time is polled again in the next round. */
     private static final long POLL_TIMEOUT_MILLIS = 500;
 
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
-    private final RpcEndpoint desk;
-    private final Scheduler timing;
+    private final RpcEndpoint endpoint;
+    private final Scheduler scheduler;
     private final ClusterInfo cluster;
     private final WorkerDirectory directory;
 
-    RpcStorageClient(RpcEndpoint desk, Scheduler timing, ClusterInfo cluster, WorkerDirectory directory) {
-        this.desk = desk;
-        this.timing = timing;
+    RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, ClusterInfo cluster, WorkerDirectory directory) {
+        this.endpoint = endpoint;
+        this.scheduler = scheduler;
         this.cluster = cluster;
         this.directory = directory;
     }
@@ -44,7 +44,7 @@ final class RpcStorageClient implements WorkerStorageClient {
     @Override
     public Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {
         return partition(key)
-                .compose(partition -> ask(
+                .compose(partition -> send(
                         directory.laneAddress(worker, partition),
                         new RpcRequest.GetStoredRow(partition, key),
                         timeoutMillis))
@@ -57,37 +57,35 @@ final class RpcStorageClient implements WorkerStorageClient {
                 .orElseGet(() -> Future.failedFuture(new UnavailableException("There is no cluster map yet.")));
     }
 
-    private Future<RpcResponse> ask(Optional<String> address, RpcRequest question, long limit) {
-        return address.map(to -> desk.send(to, question, limit))
-                .orElseGet(() -> Future.failedFuture("it was not heard of lately"))
+    private Future<RpcResponse> send(Optional<String> address, RpcRequest request, long timeoutMillis) {
+        return address.map(to -> endpoint.send(to, request, timeoutMillis))
+                .orElseGet(() -> Future.failedFuture("no recent heartbeat"))
                 .recover(cause -> Future.failedFuture(
                         new UnavailableException("The worker does not answer: " + cause.getMessage() + ".")));
     }
 
-    /** Every lane gives a page, and these make one. */
     @Override
     public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
         PageMerger merger = new PageMerger(new Query(Bytes.EMPTY, after, limit, values, MAX_PAGE_BYTES, timeoutMillis));
         RpcRequest stored = new RpcRequest.ListStoredKeys(after, limit, values);
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {
-            pages.add(ask(Optional.of(address), stored, timeoutMillis)
+            pages.add(send(Optional.of(address), stored, timeoutMillis)
                     .onSuccess(response -> merger.add((KeyPage) response))
                     .mapEmpty());
         }
         return pages.isEmpty()
-                ? Future.failedFuture(new UnavailableException("The worker was not heard of lately."))
+                ? Future.failedFuture(new UnavailableException("The worker has not sent a heartbeat recently."))
                 : Future.all(pages).map(all -> merger.page());
     }
-
-    // ---------------------------------------------------------------- who has a write
 
     @Override
     public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
         Promise<WorkerSet> holders = Promise.promise();
         partition(key)
                 .onSuccess(partition -> poll(
-                        new ReplicaSearch(key, partition, atLeast, enough, timing.nowMillis() + timeoutMillis, holders),
+                        new ReplicaSearch(
+                                key, partition, atLeast, enough, scheduler.nowMillis() + timeoutMillis, holders),
                         WorkerSet.empty()))
                 .onFailure(noMap -> holders.complete(WorkerSet.empty()));
         return holders.future();
@@ -98,10 +96,10 @@ final class RpcStorageClient implements WorkerStorageClient {
 
     private void poll(ReplicaSearch search, WorkerSet known) {
         WorkerSet[] found = {known};
-        long remainingMillis = search.deadline() - timing.nowMillis();
+        long remainingMillis = search.deadline() - scheduler.nowMillis();
         List<Future<Void>> requests = new ArrayList<>();
         cluster.map().orElseThrow().config(search.partition()).replicas().minus(known).stream()
-                .forEach(worker -> requests.add(ask(
+                .forEach(worker -> requests.add(send(
                                 directory.laneAddress(worker, search.partition()),
                                 new RpcRequest.GetStoredRow(search.partition(), search.key()),
                                 Math.max(1, Math.min(POLL_TIMEOUT_MILLIS, remainingMillis)))
@@ -114,22 +112,22 @@ final class RpcStorageClient implements WorkerStorageClient {
                         .mapEmpty()));
         Future.join(requests).onComplete(all -> {
             completeIfEnough(search, found[0]);
-            if (timing.nowMillis() + POLL_INTERVAL_MILLIS >= search.deadline()) {
+            if (scheduler.nowMillis() + POLL_INTERVAL_MILLIS >= search.deadline()) {
                 search.holders().tryComplete(found[0]);
             } else if (!search.holders().future().isComplete()) {
-                timing.schedule(POLL_INTERVAL_MILLIS, () -> poll(search, found[0]));
+                scheduler.schedule(POLL_INTERVAL_MILLIS, () -> poll(search, found[0]));
             }
         });
     }
 
-    /** At once: a worker that is frozen may leave its question open for long. */
+    /** Does not wait for the rest of the round, because a frozen worker would delay the result. */
     private static void completeIfEnough(ReplicaSearch search, WorkerSet found) {
         if (found.size() >= search.enough()) {
             search.holders().tryComplete(found);
         }
     }
 
-    /** A row that was restamped since keeps the ETag of its write. */
+    /** A higher stamp also counts: a new leader may have restamped the same write. */
     private static boolean holds(RpcResponse.StoredRow found, Stamp atLeast) {
         return found.row().filter(row -> row.stamp().compareTo(atLeast) >= 0).isPresent();
     }

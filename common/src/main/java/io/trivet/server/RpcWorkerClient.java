@@ -13,32 +13,32 @@ import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** The way from a gateway to the workers' lanes, over the bus. */
+/** Sends a gateway's operations to the workers' lanes by RPC. */
 final class RpcWorkerClient implements WorkerClient {
-    /** An answer may still say that nothing was done when its operation is long over: that is worth a short wait. */
+    /** Extra time after an operation's deadline. A late response can still prove that the operation was not applied. */
     private static final long GRACE_MILLIS = 1_000;
 
-    private final RpcEndpoint desk;
-    private final Scheduler timing;
+    private final RpcEndpoint endpoint;
+    private final Scheduler scheduler;
     private final WorkerDirectory directory;
     private final long mapTimeoutMillis;
 
-    RpcWorkerClient(RpcEndpoint desk, Scheduler timing, WorkerDirectory directory, long mapTimeoutMillis) {
-        this.desk = desk;
-        this.timing = timing;
+    RpcWorkerClient(RpcEndpoint endpoint, Scheduler scheduler, WorkerDirectory directory, long mapTimeoutMillis) {
+        this.endpoint = endpoint;
+        this.scheduler = scheduler;
         this.directory = directory;
         this.mapTimeoutMillis = mapTimeoutMillis;
     }
 
     @Override
-    public Future<OperationResponse> send(int worker, OperationRequest send) {
-        Optional<String> address = directory.laneAddress(worker, send.partition());
+    public Future<OperationResponse> send(int worker, OperationRequest request) {
+        Optional<String> address = directory.laneAddress(worker, request.partition());
         if (address.isEmpty()) {
             return Future.failedFuture(
-                    new WorkerClient.NeverSentException("worker " + worker + " was not heard of lately"));
+                    new WorkerClient.NeverSentException("worker " + worker + " has no recent heartbeat"));
         }
-        long timeoutMillis = send.deadlineMillis() - timing.nowMillis() + GRACE_MILLIS;
-        return desk.send(address.get(), new RpcRequest.Execute(send), timeoutMillis)
+        long timeoutMillis = request.deadlineMillis() - scheduler.nowMillis() + GRACE_MILLIS;
+        return endpoint.send(address.get(), new RpcRequest.Execute(request), timeoutMillis)
                 .map(response -> ((RpcResponse.Executed) response).outcome())
                 .recover(cause -> Future.failedFuture(
                         cause instanceof RpcException.NotSent notSent
@@ -48,15 +48,15 @@ final class RpcWorkerClient implements WorkerClient {
 
     @Override
     public void onTimeout(int worker) {
-        directory.laneAddress(worker, 0).ifPresent(desk::suspect);
+        directory.laneAddress(worker, 0).ifPresent(endpoint::suspect);
     }
 
     @Override
     public Future<ClusterMap> fetchNewestMap() {
         return directory
                 .newestMapAddress()
-                .map(address -> desk.send(address, new RpcRequest.GetMap(), mapTimeoutMillis))
-                .orElseGet(() -> Future.failedFuture("nobody is known to have a map"))
+                .map(address -> endpoint.send(address, new RpcRequest.GetMap(), mapTimeoutMillis))
+                .orElseGet(() -> Future.failedFuture("no live node has a cluster map"))
                 .map(response -> ((RpcResponse.NewestMap) response).map().orElseThrow());
     }
 }

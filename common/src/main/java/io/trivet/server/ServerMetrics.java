@@ -1,49 +1,109 @@
 package io.trivet.server;
 
 import io.trivet.core.routing.Gateway;
+import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.NodeList;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.telemetry.Metrics;
+import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.rpc.RelayTransport;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import java.util.Locale;
 
-/** The figures that every process has. */
+/** Registers the metrics that workers and controllers have in common. */
 public final class ServerMetrics {
     private ServerMetrics() {}
 
-    static void register(Metrics metrics, Gateway gateway, ClusterMembership membership, RpcEndpoint desk) {
+    static void register(Metrics metrics, Gateway gateway, ClusterMembership membership, RpcEndpoint endpoint) {
+        metrics.gauge("operations.active", "Client operations in progress", gateway, Gateway::inFlight);
         metrics.gauge(
-                "operations.active", "Operations of clients that wait for their answer", gateway, Gateway::inFlight);
-        metrics.gauge("map.version", "The newest cluster map seen", membership.maps(), maps -> maps.version());
+                "map.version",
+                "Version of the newest cluster map on this node",
+                membership.maps(),
+                ClusterMapTracker::version);
         metrics.gauge(
                 "memory.budget.bytes",
                 "Bytes that this node may hold for clients and other nodes",
-                desk.memory(),
+                endpoint.memory(),
                 MemoryBudget::limit);
         metrics.gauge(
-                "memory.used.bytes", "Bytes of the memory budget that are in use", desk.memory(), MemoryBudget::used);
+                "memory.used.bytes",
+                "Bytes of the memory budget that are in use",
+                endpoint.memory(),
+                MemoryBudget::used);
         metrics.gauge(
                 "cluster.relayed.nodes",
                 "Nodes that this node reaches only through a third node",
                 membership.relays(),
                 RelayTransport::relayedNodes);
-        ClusterMetrics.bind(metrics, membership.connection(), membership.nodeList());
-        registerEndpoint(metrics, "main", desk.metrics());
+        registerCluster(metrics, membership.connection(), membership.nodeList());
+        registerEndpoint(metrics, "main", endpoint.metrics());
     }
 
-    /** What a desk has counted. */
+    private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
+        ClusterConnection.Counters counters = connection.counters();
+        metrics.functionCounter(
+                "cluster.joins",
+                "Times that this node has joined the cluster",
+                counters,
+                ClusterConnection.Counters::sessions);
+        metrics.functionCounter(
+                "cluster.messages.sent", "Messages sent to other nodes", counters, ClusterConnection.Counters::sent);
+        metrics.functionCounter(
+                "cluster.messages.received",
+                "Messages received from other nodes",
+                counters,
+                ClusterConnection.Counters::received);
+        metrics.functionCounter(
+                "cluster.messages.dropped",
+                "Received messages that were dropped as late, malformed or too many",
+                counters,
+                ClusterConnection.Counters::dropped);
+        metrics.gauge(
+                "cluster.hazelcast.members",
+                "Nodes that Hazelcast counts; 0 while this node is joining",
+                connection,
+                ClusterConnection::memberCount);
+        metrics.gauge(
+                "cluster.reachable.nodes",
+                "Nodes with a recent heartbeat, including this node",
+                nodeList,
+                nodes -> nodes.liveNodes().size());
+    }
+
     public static void registerEndpoint(Metrics metrics, String name, RpcMetrics counters) {
         for (Count count : Count.values()) {
             metrics.functionCounter(
-                    "bus." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),
-                    "What was said to other desks and heard of them",
+                    "rpc." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),
+                    describe(count),
                     counters,
                     all -> all.get(count),
-                    "desk",
+                    "endpoint",
                     name);
         }
+    }
+
+    private static String describe(Count count) {
+        return switch (count) {
+            case PARCELS_SENT -> "Message batches sent to other nodes; each chunk of a large batch counts";
+            case BYTES_SENT -> "Bytes sent to other nodes";
+            case PARCELS_RECEIVED -> "Message batches received from other nodes";
+            case BYTES_RECEIVED -> "Bytes received from other nodes";
+            case FOREIGN -> "Received batches dropped because they use another wire format";
+            case MALFORMED -> "Received batches dropped because they could not be decoded";
+            case ASKED -> "Outgoing requests";
+            case NOT_SENT -> "Outgoing requests that could not be sent";
+            case UNANSWERED -> "Outgoing requests that got no response";
+            case STRAY -> "Responses that arrived too late or did not match their request";
+            case QUESTIONS -> "Incoming requests";
+            case LATE -> "Incoming requests dropped because their deadline had passed";
+            case OVERLOADED -> "Incoming requests rejected because too many were in progress";
+            case FAILED -> "Incoming requests whose handler failed";
+            case DROPPED -> "Responses and large batches dropped for lack of memory, time or a recipient";
+            case BROKEN -> "Unexpected exceptions in request or response handlers; each indicates a bug";
+        };
     }
 }

@@ -4,28 +4,64 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.settings.Configuration;
+import io.trivet.settings.HttpSettings;
+import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
+import io.trivet.telemetry.Logging;
+import io.trivet.transport.cluster.ClusterSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What every process is told, whatever it is for. */
+/** The settings that workers and controllers have in common. */
 public record ServerSettings(
-        NodeSettings node, HttpApiSettings api, WatchSettings watch, FailureDetectionSettings detection) {
-    /** These settings, and those of one kind of process. */
-    public static List<SettingGroup> groupsWith(SettingGroup... own) {
-        List<SettingGroup> groups = new ArrayList<>(NodeSettings.GROUPS);
-        groups.add(HttpApiSettings.GROUP);
-        groups.add(WatchSettings.GROUP);
-        groups.add(FailureDetectionSettings.GROUP);
-        groups.addAll(List.of(own));
+        String name,
+        String zone,
+        Logging.Format logFormat,
+        HttpSettings http,
+        ClusterSettings cluster,
+        HttpApiSettings api,
+        WatchSettings watch,
+        FailureDetectionSettings detection) {
+    private static final Setting<String> NAME = Setting.required(
+            "NAME", SettingType.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
+    private static final Setting<String> ZONE = Setting.of(
+            "ZONE",
+            SettingType.NAME,
+            "default",
+            "The failure domain of this node, such as a rack. The replicas of a key are spread over the zones.");
+    private static final Setting<Logging.Format> LOG_FORMAT = Setting.of(
+            "LOG_FORMAT",
+            SettingType.oneOf(Logging.Format.class),
+            "text",
+            "The format of the log: lines of text, or one JSON object per line.");
+
+    private static final SettingGroup GROUP =
+            new SettingGroup("Every node", List.of(NAME, ZONE, LOG_FORMAT), List.of());
+
+    /** The common setting groups, followed by the groups of a worker or a controller. */
+    public static List<SettingGroup> groupsWith(SettingGroup... roleGroups) {
+        List<SettingGroup> groups = new ArrayList<>(List.of(
+                GROUP,
+                HttpSettings.GROUP,
+                ClusterSettings.GROUP,
+                HttpApiSettings.GROUP,
+                WatchSettings.GROUP,
+                FailureDetectionSettings.GROUP));
+        groups.addAll(List.of(roleGroups));
         return List.copyOf(groups);
     }
 
     public static ServerSettings read(Configuration configuration) {
-        NodeSettings node = NodeSettings.read(configuration);
+        ClusterSettings cluster = ClusterSettings.read(configuration);
+        HttpSettings http = HttpSettings.read(configuration, cluster.host());
         return new ServerSettings(
-                node,
-                HttpApiSettings.read(configuration, node.http()),
+                configuration.get(NAME),
+                configuration.get(ZONE),
+                configuration.get(LOG_FORMAT),
+                http,
+                cluster,
+                HttpApiSettings.read(configuration, http),
                 WatchSettings.read(configuration),
                 FailureDetectionSettings.read(configuration));
     }

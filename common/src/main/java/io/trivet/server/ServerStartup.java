@@ -11,38 +11,37 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is looked at before a process begins: how it was started, and its settings. */
+/** Validates the launch options and the settings before a node starts. */
 public final class ServerStartup {
     private static final Logger LOG = LoggerFactory.getLogger(ServerStartup.class);
 
     private ServerStartup() {}
 
     /**
-     * Reads all settings of a process.
+     * Reads and validates all settings, and applies the log format.
      *
-     * @throws InvalidSettingsException with everything that is wrong, which has been logged by then, a line each
+     * @throws InvalidSettingsException after logging each problem on its own line
      */
     public static Configuration readConfiguration(
             Vertx vertx, JsonObject json, Map<String, String> environment, List<SettingGroup> groups) {
         try {
             rejectClusteredVertx(vertx);
             Configuration configuration = Configuration.read(json, environment, groups);
-            Logging.setFormat(NodeSettings.read(configuration).logFormat());
+            Logging.setFormat(ServerSettings.read(configuration).logFormat());
             LOG.info("settings: {}", configuration.explicitValues(groups));
             return configuration;
-        } catch (InvalidSettingsException bad) {
-            bad.problems().forEach(problem -> LOG.error("cannot start: {}", problem));
-            throw bad;
+        } catch (InvalidSettingsException invalid) {
+            invalid.problems().forEach(problem -> LOG.error("cannot start: {}", problem));
+            throw invalid;
         }
     }
 
-    /** A cluster that the launcher has joined cannot be left and joined again, as has to be done after a pause. */
+    /** A node must rejoin the cluster after a pause, which is impossible with the launcher's clustered Vert.x. */
     private static void rejectClusteredVertx(Vertx vertx) {
         if (vertx.isClustered()) {
             throw new InvalidSettingsException(
-                    List.of("It was started with -cluster. Trivet joins its cluster by itself, so that "
-                            + "it can come back after a pause: leave -cluster out, and set SEED_NODES, CLUSTER_HOST and "
-                            + "CLUSTER_PORT."));
+                    List.of("The option -cluster is not supported, because Trivet joins the cluster itself. To fix"
+                            + " this, leave -cluster out and set SEED_NODES, CLUSTER_HOST and CLUSTER_PORT."));
         }
     }
 }

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * The timers of one event loop. Each operation has several, and nearly all are called off before they are due: so those
- * that are due at about the same time share one of Vert.x, and setting one is putting it into a list.
+ * Lets tasks that are due at about the same time share one Vert.x timer. Every operation sets several timers and
+ * cancels nearly all of them, so both must be cheap.
  */
 final class SharedTimers {
-    /** A timer is late by no more than this part of its time, */
+    /** Sharing postpones a task by at most its delay divided by this number, up to {@link #MAX_LATENESS_MILLIS}. */
     private static final int DELAY_DIVISOR = 32;
-    /** and by no more than so many milliseconds. */
+
     private static final long MAX_LATENESS_MILLIS = 32;
 
     private final Vertx vertx;
@@ -24,7 +24,7 @@ final class SharedTimers {
         this.vertx = vertx;
     }
 
-    /** After at least a millisecond: a timer of Vert.x cannot be shorter. */
+    /** The delay is at least one millisecond, the minimum of a Vert.x timer. */
     Cancellable after(long now, long millis, Runnable task) {
         long delay = Math.max(1, millis);
         long granularity = Math.max(1, Math.min(delay / DELAY_DIVISOR, MAX_LATENESS_MILLIS));
@@ -32,7 +32,7 @@ final class SharedTimers {
         return slots.computeIfAbsent(due, at -> new Slot(at, at - now)).add(task);
     }
 
-    /** All that is due at one moment. */
+    /** The tasks that share one timer. */
     private final class Slot {
         private final long due;
         private final long timer;
@@ -51,7 +51,7 @@ final class SharedTimers {
             return entry;
         }
 
-        /** Those that follow one that throws are run in a turn of their own. */
+        /** If a task throws, the remaining tasks run in a later turn of the event loop. */
         private void fire() {
             slots.remove(due, this);
             try {

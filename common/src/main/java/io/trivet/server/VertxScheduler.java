@@ -11,7 +11,10 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** The time of one event loop. Only that event loop may use it: what runs on it shares state without locks. */
+/**
+ * The clock and the timers of one Vert.x event loop. Only that event loop may schedule tasks, because the tasks share
+ * state without locks.
+ */
 public final class VertxScheduler implements Scheduler {
     private final SharedTimers timers;
     private final Context context;
@@ -23,7 +26,7 @@ public final class VertxScheduler implements Scheduler {
         this.timers = new SharedTimers(vertx);
         this.context = context;
         this.loop = Thread.currentThread();
-        // Without this, Vert.x drops what a listener throws if its future has no context, like Promise.promise().
+        // Otherwise Vert.x swallows exceptions from listeners of futures without a context, like Promise.promise().
         FutureBase.exceptionHandler(loop, VertxScheduler::report);
     }
 
@@ -34,12 +37,11 @@ public final class VertxScheduler implements Scheduler {
                         () -> LoggerFactory.getLogger(VertxScheduler.class).error("Unhandled exception", bug));
     }
 
-    /** The time of the event loop that calls this. */
     public static VertxScheduler forCurrentEventLoop(Vertx vertx) {
         return Optional.ofNullable(Vertx.currentContext())
                 .filter(context -> context.isEventLoopContext() && Context.isOnEventLoopThread())
                 .map(context -> new VertxScheduler(vertx, context))
-                .orElseThrow(() -> new IllegalStateException("not on an event loop"));
+                .orElseThrow(() -> new IllegalStateException("A scheduler must be created on an event loop"));
     }
 
     @Override
@@ -52,7 +54,7 @@ public final class VertxScheduler implements Scheduler {
         return System.currentTimeMillis();
     }
 
-    /** After at least a millisecond, and up to a thirtieth later than asked for. */
+    /** The task may run up to 1/32 of the delay late. See {@link SharedTimers}. */
     @Override
     public Cancellable schedule(long millis, Runnable task) {
         checkEventLoop();
@@ -73,7 +75,9 @@ public final class VertxScheduler implements Scheduler {
         }
     }
 
-    /** What is added meanwhile waits for the next turn, or turns that feed each other would let nothing else run. */
+    /**
+     * Tasks that are added meanwhile wait for the next turn. Otherwise a chain of tasks could starve the event loop.
+     */
     private void runEndOfTurnTasks() {
         int due = endOfTurnTasks.size();
         try {
@@ -82,7 +86,7 @@ public final class VertxScheduler implements Scheduler {
                 endOfTurnTasks.remove().run();
             }
         } finally {
-            // Also when a task has thrown: the others are not to blame.
+            // The remaining tasks must run even if a task has thrown.
             runScheduled = false;
             scheduleRun();
         }
@@ -90,7 +94,7 @@ public final class VertxScheduler implements Scheduler {
 
     private void checkEventLoop() {
         if (Thread.currentThread() != loop) {
-            throw new IllegalStateException("the time of " + loop.getName() + ", used by another thread");
+            throw new IllegalStateException("The scheduler of " + loop.getName() + " was used by another thread");
         }
     }
 }

@@ -7,26 +7,26 @@ import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
 /**
- * Keeps a node from reporting that it is ready while a cluster that has just started is too slow to be useful. The node
- * waits until the partitions have leaders, and then reads from all of them until that is fast. The reads load what
- * leaders need before their first write, and make Java compile the code. A node that joins a running cluster skips
- * all this.
+ * Delays readiness while a cluster that has just started is too slow to be useful.
+ *
+ * <p>The node waits until all partitions have leaders, and then reads from them until the reads are fast. This loads
+ * the state that leaders need for their first write, and warms up the JIT compiler. A node that joins a running cluster
+ * skips the warm-up.
  */
 final class WarmUp {
-    /** The first round is small. A cold leader would be so slow with more that it would be replaced. */
+    /** The first round is small. More reads would slow a cold leader down enough to trigger a failover. */
     private static final int FIRST_READS = 8;
 
     private static final int MAX_READS = 128;
 
     private static final long POLL_INTERVAL_MILLIS = 100;
 
-    /** After this many milliseconds a slow cluster is better than none. */
+    /** After this time the node reports ready even if the cluster is still slow. */
     private static final long TIME_LIMIT_MILLIS = 8_000;
 
-    /** One read from each partition is fast if all are done within this many milliseconds. */
     private static final long FAST_ROUND_MILLIS = 300;
 
-    private final Scheduler timing;
+    private final Scheduler scheduler;
     private final BooleanSupplier inCluster;
     private final DoubleSupplier fractionWithLeader;
     private final Reader reader;
@@ -34,14 +34,13 @@ final class WarmUp {
     private long deadline;
     private int reads = FIRST_READS;
 
-    /** Reads one key from each of so many partitions. */
+    /** Reads one key from each of the given number of partitions. */
     interface Reader {
         Future<?> read(int partitions, long timeoutMillis);
     }
 
-    /** @param fractionWithLeader the share of the partitions that have a leader, from 0 to 1 */
-    WarmUp(Scheduler timing, BooleanSupplier inCluster, DoubleSupplier fractionWithLeader, Reader reader) {
-        this.timing = timing;
+    WarmUp(Scheduler scheduler, BooleanSupplier inCluster, DoubleSupplier fractionWithLeader, Reader reader) {
+        this.scheduler = scheduler;
         this.inCluster = inCluster;
         this.fractionWithLeader = fractionWithLeader;
         this.reader = reader;
@@ -49,26 +48,26 @@ final class WarmUp {
 
     void start() {
         if (!inCluster.getAsBoolean()) {
-            timing.schedule(POLL_INTERVAL_MILLIS, this::start);
+            scheduler.schedule(POLL_INTERVAL_MILLIS, this::start);
         } else if (fractionWithLeader.getAsDouble() > 0.5) {
             finished = true;
         } else {
-            deadline = timing.nowMillis() + TIME_LIMIT_MILLIS;
+            deadline = scheduler.nowMillis() + TIME_LIMIT_MILLIS;
             nextRound();
         }
     }
 
     private void nextRound() {
-        long startedAt = timing.nowMillis();
+        long startedAt = scheduler.nowMillis();
         finished |= startedAt >= deadline;
         if (finished) {
             return;
         }
         if (fractionWithLeader.getAsDouble() < 1) {
-            timing.schedule(POLL_INTERVAL_MILLIS, this::nextRound);
+            scheduler.schedule(POLL_INTERVAL_MILLIS, this::nextRound);
         } else {
             reader.read(reads, deadline - startedAt).onComplete(read -> {
-                finished = reads == MAX_READS && timing.nowMillis() - startedAt <= FAST_ROUND_MILLIS;
+                finished = reads == MAX_READS && scheduler.nowMillis() - startedAt <= FAST_ROUND_MILLIS;
                 reads = Math.min(MAX_READS, 2 * reads);
                 nextRound();
             });

@@ -53,6 +53,8 @@ public final class Configuration {
     /** Reads settings and collects all their problems, so that an operator can fix them in one go. */
     static final class Reader {
         private static final Map<String, String> RENAMED = Map.ofEntries(
+                Map.entry("CONSOLE_SWITCHBOARD", "CONSOLE_FAULT_SERVER"),
+                Map.entry("CONSOLE_SWITCHBOARD_KEY", "CONSOLE_FAULT_SERVER_KEY"),
                 Map.entry("ELECTORS", "MAP_VOTERS"),
                 Map.entry("FIRST_WORKERS", "BOOTSTRAP_WORKERS"),
                 Map.entry("FOUND_AFTER", "BOOTSTRAP_TIMEOUT"),

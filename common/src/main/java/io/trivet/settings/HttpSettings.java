@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where and for whom a process answers HTTP.
+ * The address on which a node listens for HTTP, and its access rules.
  *
- * @param advertisedHost the host by which others reach it
- * @param publicUrl under which others reach it, if that is not simply its host and port
- * @param token that a request has to bear, if one is wanted
- * @param allowedHosts names that a request may give as its host, besides addresses and {@code localhost}
+ * @param advertisedHost the host at which other machines reach this node
+ * @param publicUrl overrides the URL that is built from the advertised host and the port
+ * @param token the bearer token that requests need, if any
+ * @param allowedHosts the names allowed in the Host header, besides IP addresses and {@code localhost}
  */
 public record HttpSettings(
         String host,
@@ -25,7 +25,7 @@ public record HttpSettings(
             "HTTP_HOST",
             SettingType.TEXT,
             "127.0.0.1",
-            "The address that HTTP listens on. The default allows only this machine; `0.0.0.0`" + " allows all.");
+            "The address that HTTP listens on. The default allows only this machine; `0.0.0.0` allows all.");
     private static final Setting<Integer> HTTP_PORT =
             Setting.of("HTTP_PORT", SettingType.PORT_OR_ANY, "8000", "The port that HTTP listens on.");
     private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
@@ -47,7 +47,9 @@ public record HttpSettings(
     public static final SettingGroup GROUP =
             new SettingGroup("HTTP", List.of(HTTP_HOST, HTTP_PORT, PUBLIC_URL, TOKEN, ALLOWED_HOSTS), List.of());
 
-    /** @param clusterHost by which others reach a process that listens everywhere */
+    /**
+     * @param clusterHost the host to advertise if HTTP listens on a wildcard address
+     */
     public static HttpSettings read(Configuration configuration, String clusterHost) {
         String host = configuration.get(HTTP_HOST);
         return new HttpSettings(
@@ -59,12 +61,12 @@ public record HttpSettings(
                 configuration.get(ALLOWED_HOSTS));
     }
 
-    /** Under which others reach a process that listens on this port. */
+    /** The URL that this node advertises to clients. */
     public String url(int actualPort) {
         return publicUrl.map(URI::toString).orElse(url(advertisedHost, actualPort));
     }
 
-    /** Under which it reaches itself: in a container that may be another. */
+    /** The URL at which this node reaches itself. In a container, the advertised URL may not work for that. */
     public String localUrl(int actualPort) {
         return url(WILDCARD_ADDRESSES.contains(host) ? "127.0.0.1" : host, actualPort);
     }

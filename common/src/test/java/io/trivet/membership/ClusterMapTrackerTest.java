@@ -21,49 +21,49 @@ final class ClusterMapTrackerTest {
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final ClusterMap first = MembershipSamples.map(4);
     private final ClusterMap second = first.withWorker(MembershipSamples.worker(3));
-    private final List<ClusterMap> told = new ArrayList<>();
-    private final List<Promise<RpcResponse>> asked = new ArrayList<>();
+    private final List<ClusterMap> notified = new ArrayList<>();
+    private final List<Promise<RpcResponse>> requests = new ArrayList<>();
 
-    private Future<RpcResponse> ask(RpcRequest question) {
-        assertEquals(new RpcRequest.GetMap(), question);
-        asked.add(Promise.promise());
-        return asked.get(asked.size() - 1).future();
+    private Future<RpcResponse> ask(RpcRequest request) {
+        assertEquals(new RpcRequest.GetMap(), request);
+        requests.add(Promise.promise());
+        return requests.get(requests.size() - 1).future();
     }
 
     @Test
-    void onlyANewerMapCountsAndEachIsToldOnce() {
-        maps.onNewer(told::add);
+    void notifiesOnceForEachNewerMap() {
+        maps.onNewer(notified::add);
         maps.offer(second);
         maps.offer(first);
         maps.offer(second);
-        assertEquals(List.of(second), told);
+        assertEquals(List.of(second), notified);
         assertEquals(Optional.of(second), maps.newest());
         assertEquals(second.version(), maps.version());
     }
 
     @Test
-    void whoListensLateIsToldThePresentMapAtOnce() {
+    void aNewListenerGetsTheCurrentMap() {
         maps.offer(first);
-        maps.onNewer(told::add);
-        assertEquals(List.of(first), told);
+        maps.onNewer(notified::add);
+        assertEquals(List.of(first), notified);
     }
 
     @Test
-    void aMapOfAnotherClusterIsRefusedHoweverNewItIs() {
+    void ignoresAMapOfAnotherCluster() {
         maps.offer(first);
         maps.offer(MembershipSamples.map(new UUID(8, 8), 4).withWorker(MembershipSamples.worker(3)));
         assertEquals(Optional.of(first), maps.newest());
     }
 
     @Test
-    void whatIsPublishedIsSeenAndWhatIsNoMapIsDropped() {
+    void adoptsAPublishedMapAndDropsMalformedBytes() {
         maps.receivePublished(Buffer.buffer("no map"));
         maps.receivePublished(MapCodec.encode(first));
         assertEquals(Optional.of(first), maps.newest());
     }
 
     @Test
-    void aDifferenceIsSeenByWhoeverHasTheVersionBefore() {
+    void aDiffAppliesOnlyToThePreviousVersion() {
         Buffer difference = MapCodec.encode(ClusterMapDiff.between(first, second));
         maps.receivePublished(difference);
         assertEquals(Optional.empty(), maps.newest());
@@ -75,26 +75,26 @@ final class ClusterMapTrackerTest {
     }
 
     @Test
-    void aNewerVersionIsAskedForOneQuestionAtATime() {
+    void fetchesANewerMapWithOneRequestAtATime() {
         maps.offer(first);
         maps.fetchIfNewer(first.version(), this::ask);
-        assertTrue(asked.isEmpty());
+        assertTrue(requests.isEmpty());
         maps.fetchIfNewer(second.version(), this::ask);
         maps.fetchIfNewer(second.version(), this::ask);
-        assertEquals(1, asked.size());
+        assertEquals(1, requests.size());
 
-        asked.get(0).complete(new RpcResponse.NewestMap(Optional.of(second)));
+        requests.get(0).complete(new RpcResponse.NewestMap(Optional.of(second)));
         assertEquals(Optional.of(second), maps.newest());
     }
 
     @Test
-    void whoDoesNotAnswerOrHasNoMapIsNotWaitedForForEver() {
+    void fetchesAgainAfterAFailedOrEmptyResponse() {
         maps.fetchIfNewer(1, this::ask);
-        asked.get(0).fail("no answer in time");
+        requests.get(0).fail("no answer in time");
         maps.fetchIfNewer(1, this::ask);
-        asked.get(1).complete(new RpcResponse.NewestMap(Optional.empty()));
+        requests.get(1).complete(new RpcResponse.NewestMap(Optional.empty()));
         maps.fetchIfNewer(1, this::ask);
-        assertEquals(3, asked.size());
+        assertEquals(3, requests.size());
         assertEquals(0, maps.version());
     }
 }

@@ -11,37 +11,41 @@ import org.junit.jupiter.api.Test;
 final class ClusterMembershipTest {
     private static final int CONTROLLER = -1;
 
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final InMemoryNode here = street.addNode("here", 5_000);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode localNode = network.addNode("here", 5_000);
     private final ClusterMap map = MembershipSamples.map(6);
-    private final QuorumReachability reach = new QuorumReachability(here.nodeList());
 
-    private void hears(int worker) {
-        here.nodeList()
+    private Optional<String> missingQuorum(int self) {
+        return ClusterMembership.missingQuorumReason(localNode.nodeList(), map, self);
+    }
+
+    private void receiveHeartbeat(int worker) {
+        localNode
+                .nodeList()
                 .onHeartbeat(MembershipSamples.worker(
-                        street.addNode("w" + worker, 100L * worker), worker, 1, map.version(), Map.of()));
+                        network.addNode("w" + worker, 100L * worker), worker, 1, map.version(), Map.of()));
     }
 
     @Test
     void aControllerNeedsTwoOfThreeWorkersToServeAKey() {
-        hears(1);
-        assertTrue(reach.trouble(map, CONTROLLER).orElse("").contains("only 1 "));
-        hears(2);
-        assertEquals(Optional.empty(), reach.trouble(map, CONTROLLER));
+        receiveHeartbeat(1);
+        assertTrue(missingQuorum(CONTROLLER).orElse("").contains("only 1 "));
+        receiveHeartbeat(2);
+        assertEquals(Optional.empty(), missingQuorum(CONTROLLER));
     }
 
     @Test
     void aWorkerCountsItself() {
-        assertTrue(reach.trouble(map, 0).orElse("").contains("only 1 "));
-        hears(1);
-        assertEquals(Optional.empty(), reach.trouble(map, 0));
+        assertTrue(missingQuorum(0).orElse("").contains("only 1 "));
+        receiveHeartbeat(1);
+        assertEquals(Optional.empty(), missingQuorum(0));
     }
 
     @Test
-    void whoIsCutOffNoticesByTheSilence() {
-        hears(1);
-        hears(2);
-        street.advance(2_001);
-        assertTrue(reach.trouble(map, 0).isPresent());
+    void anIsolatedNodeNoticesMissingHeartbeats() {
+        receiveHeartbeat(1);
+        receiveHeartbeat(2);
+        network.advance(2_001);
+        assertTrue(missingQuorum(0).isPresent());
     }
 }

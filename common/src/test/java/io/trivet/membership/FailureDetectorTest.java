@@ -20,7 +20,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void silenceMakesASuspectAndMoreOfItIsDown() {
+    void aSilentNodeBecomesSuspectAndThenDown() {
         tickUntil(10_000);
         assertEquals(NodeHealth.UP, state(1_999, 10_000));
         assertEquals(NodeHealth.SUSPECT, state(2_000, 10_000));
@@ -29,7 +29,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void whoWasNeverHeardIsUpUntilItHadTheTimeToBeHeard() {
+    void aNodeWithoutAnyHeartbeatGetsAFullTimeout() {
         assertEquals(NodeHealth.UP, state(FailureDetector.NEVER_HEARD, 0));
         tickUntil(2_000);
         assertEquals(NodeHealth.SUSPECT, state(FailureDetector.NEVER_HEARD, 2_000));
@@ -38,7 +38,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void afterAFreezeOfItsOwnEverybodyGetsAFullTimeout() {
+    void timeoutsRestartAfterALocalFreeze() {
         tickUntil(10_000);
         detector.tick(START + 40_000);
         assertEquals(NodeHealth.UP, state(30_000, 40_000));
@@ -49,7 +49,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void whoAsksBeforeTheFirstTickAfterAFreezeIsNotToldThatAllAreDown() {
+    void detectsALocalFreezeBeforeTheNextTick() {
         tickUntil(10_000);
         assertEquals(NodeHealth.UP, state(30_000, 40_000));
     }

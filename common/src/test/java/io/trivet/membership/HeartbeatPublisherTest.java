@@ -12,59 +12,59 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A controller, and two workers that it may have heard; what is published reaches nobody here. */
+/** Tests the heartbeats of a controller. Only direct messages reach the two workers in this setup. */
 final class HeartbeatPublisherTest {
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final InMemoryNode here = street.addNode("c1", 5_000);
-    private final InMemoryNode one = street.addNode("w1", 0);
-    private final InMemoryNode two = street.addNode("w2", 0);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode localNode = network.addNode("c1", 5_000);
+    private final InMemoryNode one = network.addNode("w1", 0);
+    private final InMemoryNode two = network.addNode("w2", 0);
     private final List<String> reached = new ArrayList<>();
-    private Optional<Heartbeat> own = Optional.of(MembershipSamples.controller(here, "c1", 0));
+    private Optional<Heartbeat> own = Optional.of(MembershipSamples.controller(localNode, "c1", 0));
 
     HeartbeatPublisherTest() {
-        street.open(one.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w1 " + name(body)));
-        street.open(two.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w2 " + name(body)));
-        street.open(here.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("c1 " + name(body)));
-        new HeartbeatPublisher(here, here.nodeList(), here.scheduler()).start(() -> own);
+        network.open(one.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w1 " + name(body)));
+        network.open(two.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w2 " + name(body)));
+        network.open(localNode.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("c1 " + name(body)));
+        new HeartbeatPublisher(localNode, localNode.nodeList(), localNode.scheduler()).start(() -> own);
     }
 
     private static String name(Buffer body) {
         return HeartbeatCodec.decode(body).node().name();
     }
 
-    private void hear(InMemoryNode whom, int number) {
-        here.nodeList().onHeartbeat(MembershipSamples.worker(whom, number, 1, 1, Map.of()));
+    private void receiveHeartbeat(InMemoryNode sender, int number) {
+        localNode.nodeList().onHeartbeat(MembershipSamples.worker(sender, number, 1, 1, Map.of()));
     }
 
     @Test
-    void whoeverWasHeardIsToldEvenIfNothingThatIsPublishedReachesHim() {
-        hear(one, 1);
-        here.nodeList().onHeartbeat(own.orElseThrow());
-        street.advance(600);
-        assertEquals(List.of("w1 c1"), reached, "not who was not heard, and not itself");
-        hear(two, 2);
-        street.advance(500);
+    void sendsDirectlyToEveryLiveNode() {
+        receiveHeartbeat(one, 1);
+        localNode.nodeList().onHeartbeat(own.orElseThrow());
+        network.advance(600);
+        assertEquals(List.of("w1 c1"), reached, "neither unknown nodes nor the sender get a heartbeat");
+        receiveHeartbeat(two, 2);
+        network.advance(500);
         assertEquals(List.of("w1 c1", "w1 c1", "w2 c1"), reached);
     }
 
     @Test
-    void whoHasFallenSilentIsNotToldUntilHeIsHeardAgain() {
-        hear(one, 1);
-        street.advance(4_000);
-        int told = reached.size();
-        street.advance(2_000);
-        assertEquals(told, reached.size());
-        hear(one, 1);
-        street.advance(600);
-        assertEquals(told + 1, reached.size());
+    void skipsASilentNodeUntilItsNextHeartbeat() {
+        receiveHeartbeat(one, 1);
+        network.advance(4_000);
+        int sent = reached.size();
+        network.advance(2_000);
+        assertEquals(sent, reached.size());
+        receiveHeartbeat(one, 1);
+        network.advance(600);
+        assertEquals(sent + 1, reached.size());
     }
 
     @Test
-    void itIsPublishedToo() {
-        street.advance(1_100);
-        assertEquals(3, here.published().size());
+    void publishesOnlyWhileThereIsASession() {
+        network.advance(1_100);
+        assertEquals(3, localNode.published().size());
         own = Optional.empty();
-        street.advance(2_000);
-        assertEquals(3, here.published().size(), "nothing is told outside of the cluster");
+        network.advance(2_000);
+        assertEquals(3, localNode.published().size(), "no heartbeats without a session");
     }
 }

@@ -9,27 +9,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Processes with real desks and rosters, and nothing but memory between them, in one virtual time. */
+/** Connects test nodes in memory and runs them in virtual time. */
 public final class InMemoryNetwork {
     private final VirtualTime virtualTime = new VirtualTime();
     private final Map<String, Consumer<Buffer>> inboxes = new HashMap<>();
     private final List<InMemoryNode> all = new ArrayList<>();
 
-    /** @param clock what its monotonic clock shows at the beginning: no two have anything in common */
+    /**
+     * @param clock the initial value of the node's monotonic clock, which is unrelated to those of other nodes
+     */
     public InMemoryNode addNode(String name, long clock) {
-        InMemoryNode neighbour = new InMemoryNode(this, name, clock);
-        all.add(neighbour);
-        return neighbour;
+        InMemoryNode node = new InMemoryNode(this, name, clock);
+        all.add(node);
+        return node;
     }
 
     public void advance(long millis) {
         virtualTime.runUntil(virtualTime.now() + millis);
     }
 
-    /** All hear this a moment later, whoever says it too. */
-    public void broadcast(Heartbeat beat) {
+    /** Delivers a heartbeat to all nodes, including its sender, after one millisecond. */
+    public void broadcast(Heartbeat heartbeat) {
         all.forEach(one -> virtualTime.schedule(
-                1, () -> one.scheduler().deliver(() -> one.nodeList().onHeartbeat(beat))));
+                1, () -> one.scheduler().deliver(() -> one.nodeList().onHeartbeat(heartbeat))));
     }
 
     VirtualTime virtualTime() {
@@ -40,8 +42,8 @@ public final class InMemoryNetwork {
         inboxes.put(address, inbox);
     }
 
-    void send(String address, Buffer parcel) {
+    void send(String address, Buffer batch) {
         virtualTime.schedule(
-                1, () -> inboxes.getOrDefault(address, nobody -> {}).accept(parcel));
+                1, () -> inboxes.getOrDefault(address, nobody -> {}).accept(batch));
     }
 }

@@ -17,25 +17,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One process among its neighbours: in the cluster, until it leaves. */
+/** A test node with real RPC endpoints and a real node list. */
 public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
     private static final long SILENT_AFTER_MILLIS = 2_000;
     private static final long HEARTBEAT_INTERVAL_MILLIS = 500;
 
-    private final InMemoryNetwork street;
+    private final InMemoryNetwork network;
     private final String name;
     private final SimScheduler scheduler;
-    private final RpcEndpointRegistry desks = new RpcEndpointRegistry(this, RpcLimits.DEFAULT, MemoryBudget.ofHeap());
+    private final RpcEndpointRegistry endpoints =
+            new RpcEndpointRegistry(this, RpcLimits.DEFAULT, MemoryBudget.ofHeap());
     private final NodeList nodeList;
     private final List<Buffer> published = new ArrayList<>();
     private boolean connected = true;
 
-    InMemoryNode(InMemoryNetwork street, String name, long clock) {
-        this.street = street;
+    InMemoryNode(InMemoryNetwork network, String name, long clock) {
+        this.network = network;
         this.name = name;
-        this.scheduler = new SimScheduler(street.virtualTime(), clock, SimWallClock.exact());
+        this.scheduler = new SimScheduler(network.virtualTime(), clock, SimWallClock.exact());
         this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
-        desks.onSessionStarted(name, session());
+        endpoints.onSessionStarted(name, session());
     }
 
     public String session() {
@@ -46,8 +47,8 @@ public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
         return connected ? Optional.of(session()) : Optional.empty();
     }
 
-    public String address(String desk) {
-        return EventBusAddresses.remote(name, session(), desk);
+    public String address(String endpoint) {
+        return EventBusAddresses.remote(name, session(), endpoint);
     }
 
     public SimScheduler scheduler() {
@@ -58,40 +59,39 @@ public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
         return nodeList;
     }
 
-    /** What it has published, the oldest first. */
+    /** The messages that this node has published, oldest first. */
     public List<Buffer> published() {
         return published;
     }
 
-    public RpcEndpoint openEndpoint(String desk, RpcHandler answering) {
+    public RpcEndpoint openEndpoint(String endpoint, RpcHandler handler) {
         RpcEndpoint opened =
-                desks.open(desk, scheduler, scheduler::deliver, () -> MessageBatch.SenderState.NONE, answering);
-        street.open(address(desk), parcel -> scheduler.deliver(() -> opened.receive(parcel)));
+                endpoints.open(endpoint, scheduler, scheduler::deliver, () -> MessageBatch.SenderState.NONE, handler);
+        network.open(address(endpoint), batch -> scheduler.deliver(() -> opened.receive(batch)));
         return opened;
     }
 
-    /** Tells of itself twice a second, as long as it is not frozen. */
     public void startHeartbeats(Supplier<Heartbeat> heartbeat) {
         scheduler.schedule(HEARTBEAT_INTERVAL_MILLIS, () -> startHeartbeats(heartbeat));
         if (connected) {
-            street.broadcast(heartbeat.get());
+            network.broadcast(heartbeat.get());
         }
     }
 
-    /** It does nothing for so long, and then all that it has missed. */
+    /** Pauses the node. Afterwards it runs all timers and messages that queued up. */
     public void freeze(long millis) {
-        scheduler.pause(street.virtualTime().now() + millis);
+        scheduler.pause(network.virtualTime().now() + millis);
     }
 
     public void leave() {
         connected = false;
-        desks.onSessionEnded();
+        endpoints.onSessionEnded();
     }
 
     @Override
-    public boolean send(String address, Buffer parcel) {
+    public boolean send(String address, Buffer batch) {
         if (connected) {
-            street.send(address, parcel);
+            network.send(address, batch);
         }
         return connected;
     }
@@ -102,8 +102,8 @@ public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
     }
 
     @Override
-    public void onNodeJoined(NodeInfo peer) {}
+    public void onNodeJoined(NodeInfo node) {}
 
     @Override
-    public void onNodeLeft(NodeInfo peer) {}
+    public void onNodeLeft(NodeInfo node) {}
 }

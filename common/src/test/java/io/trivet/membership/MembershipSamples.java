@@ -33,11 +33,11 @@ public final class MembershipSamples {
         return new UUID(7, worker);
     }
 
-    public static DatabaseLineage lineage(int worker, long incarnation, long beat) {
-        return new DatabaseLineage(identity(worker), incarnation, 100 * worker + incarnation, 1, beat);
+    public static DatabaseLineage lineage(int worker, long incarnation, long commitCount) {
+        return new DatabaseLineage(identity(worker), incarnation, 100 * worker + incarnation, 1, commitCount);
     }
 
-    /** Workers 0, 1 and 2, of whom each has each partition; the primary of partition p is p modulo 3. */
+    /** Workers 0, 1 and 2 hold every partition. The preferred leader of partition p is p modulo 3. */
     public static ClusterMap map(int partitions) {
         return map(CLUSTER, partitions);
     }
@@ -61,7 +61,7 @@ public final class MembershipSamples {
         return new Heartbeat.Node(role, name, session, number, lanes, "http://" + name, "z", "1");
     }
 
-    /** Of a worker that is in the map and serves. */
+    /** The heartbeat of a worker that is in the map and serves. */
     public static Heartbeat worker(
             InMemoryNode sender, int number, int lanes, long mapVersion, Map<Integer, Ballot> leads) {
         return new Heartbeat(
@@ -75,7 +75,7 @@ public final class MembershipSamples {
                 0);
     }
 
-    /** Of a worker that is in no map. */
+    /** The heartbeat of a worker that has no number yet. */
     public static Heartbeat newWorker(InMemoryNode sender, int number, Optional<UUID> cluster) {
         return new Heartbeat(
                 node(Role.WORKER, "w" + number, sender.session(), OptionalInt.empty(), 1),
@@ -88,7 +88,7 @@ public final class MembershipSamples {
                 0);
     }
 
-    public static Heartbeat controller(InMemoryNode sender, String name, long activeFor) {
+    public static Heartbeat controller(InMemoryNode sender, String name, long eligibleForMillis) {
         return new Heartbeat(
                 node(Role.CONTROLLER, name, sender.session(), OptionalInt.empty(), 0),
                 Optional.empty(),
@@ -96,7 +96,7 @@ public final class MembershipSamples {
                 0,
                 PartitionReport.NONE,
                 StoreReport.NONE,
-                activeFor,
+                eligibleForMillis,
                 0);
     }
 

@@ -15,26 +15,26 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Of workers 0, 1 and 2 the first two are heard all the time, unless a test says otherwise. */
+/** Workers 0 and 1 send heartbeats and worker 2 is silent, unless a test changes that. */
 final class WorkerAvailabilityTest {
     private static final long GRACE = 30_000;
 
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final InMemoryNode here = street.addNode("c1", 5_000);
-    private final InMemoryNode zero = street.addNode("w0", 0);
-    private final InMemoryNode one = street.addNode("w1", 0);
-    private final InMemoryNode two = street.addNode("w2", 0);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode localNode = network.addNode("c1", 5_000);
+    private final InMemoryNode zero = network.addNode("w0", 0);
+    private final InMemoryNode one = network.addNode("w1", 0);
+    private final InMemoryNode two = network.addNode("w2", 0);
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final WorkerAvailability attendance = new WorkerAvailability(
-            here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, GRACE));
-    private Status ofOne = Status.HEALTHY;
+    private final WorkerAvailability availability = new WorkerAvailability(
+            localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, GRACE));
+    private Status workerOneStatus = Status.HEALTHY;
     private ClusterMap map = MembershipSamples.map(4);
 
     WorkerAvailabilityTest() {
         maps.offer(map);
-        attendance.start(maps);
+        availability.start(maps);
         zero.startHeartbeats(() -> MembershipSamples.worker(zero, 0, 1, 1, Map.of()));
-        one.startHeartbeats(() -> worker(one, 1, OptionalInt.of(1), ofOne, Map.of(3, 7)));
+        one.startHeartbeats(() -> worker(one, 1, OptionalInt.of(1), workerOneStatus, Map.of(3, 7)));
     }
 
     private static Heartbeat worker(
@@ -50,8 +50,8 @@ final class WorkerAvailabilityTest {
                 0);
     }
 
-    private ClusterHealth situation() {
-        return attendance.clusterHealth(map);
+    private ClusterHealth health() {
+        return availability.clusterHealth(map);
     }
 
     private static WorkerSet workers(int... numbers) {
@@ -59,115 +59,115 @@ final class WorkerAvailabilityTest {
     }
 
     @Test
-    void whoIsHeardAndWellIsUp() {
-        street.advance(1_000);
-        assertEquals(workers(0, 1), situation().up());
-        assertEquals(workers(), situation().down());
+    void aHealthyWorkerIsUp() {
+        network.advance(1_000);
+        assertEquals(workers(0, 1), health().up());
+        assertEquals(workers(), health().down());
     }
 
     @Test
-    void whoStaysSilentIsDownAndAfterTheGraceLost() {
-        street.advance(5_900);
-        assertEquals(workers(), situation().down());
-        street.advance(600);
-        assertEquals(workers(2), situation().down());
-        assertEquals(workers(), situation().lost());
-        street.advance(GRACE);
-        assertEquals(workers(2), situation().lost());
+    void aSilentWorkerIsDownAndThenLost() {
+        network.advance(5_900);
+        assertEquals(workers(), health().down());
+        network.advance(600);
+        assertEquals(workers(2), health().down());
+        assertEquals(workers(), health().lost());
+        network.advance(GRACE);
+        assertEquals(workers(2), health().lost());
     }
 
     @Test
-    void whoComesBackIsUpAndItsGraceBeginsAnew() {
-        street.advance(GRACE);
+    void theGracePeriodRestartsWhenAWorkerReturns() {
+        network.advance(GRACE);
         two.startHeartbeats(() -> MembershipSamples.worker(two, 2, 1, 1, Map.of()));
-        street.advance(2_000);
-        assertEquals(workers(0, 1, 2), situation().up());
+        network.advance(2_000);
+        assertEquals(workers(0, 1, 2), health().up());
         two.freeze(GRACE);
-        street.advance(GRACE - 1_000);
-        assertEquals(workers(2), situation().down());
-        assertEquals(workers(), situation().lost());
+        network.advance(GRACE - 1_000);
+        assertEquals(workers(2), health().down());
+        assertEquals(workers(), health().lost());
     }
 
     @Test
     void aWorkerWithoutItsDatabaseCountsAsSilent() {
-        street.advance(1_000);
-        ofOne = Status.UNAVAILABLE;
-        street.advance(3_000);
-        assertEquals(workers(0), situation().up());
-        street.advance(4_000);
-        assertEquals(workers(1, 2), situation().down());
+        network.advance(1_000);
+        workerOneStatus = Status.UNAVAILABLE;
+        network.advance(3_000);
+        assertEquals(workers(0), health().up());
+        network.advance(4_000);
+        assertEquals(workers(1, 2), health().down());
     }
 
     @Test
-    void aWorkerThatNobodyHasVouchedForDoesNotCount() {
+    void aWorkerBeforeItsLineageCheckCountsAsSilent() {
         two.startHeartbeats(() -> worker(two, 2, OptionalInt.empty(), Status.HEALTHY, Map.of()));
-        street.advance(7_000);
-        assertEquals(workers(2), situation().down());
+        network.advance(7_000);
+        assertEquals(workers(2), health().down());
     }
 
     @Test
-    void afterAFreezeOfItsOwnNobodyIsDownBeforeAFullTimeout() {
-        street.advance(1_000);
-        here.freeze(60_000);
-        street.advance(60_000);
-        assertEquals(workers(), situation().down());
-        street.advance(5_900);
-        assertEquals(workers(), situation().down());
-        street.advance(700);
-        assertEquals(workers(2), situation().down());
-        assertEquals(workers(), situation().lost());
+    void afterALocalFreezeNoWorkerIsDownBeforeAFullTimeout() {
+        network.advance(1_000);
+        localNode.freeze(60_000);
+        network.advance(60_000);
+        assertEquals(workers(), health().down());
+        network.advance(5_900);
+        assertEquals(workers(), health().down());
+        network.advance(700);
+        assertEquals(workers(2), health().down());
+        assertEquals(workers(), health().lost());
     }
 
     @Test
-    void afterAFreezeOfItsOwnNobodyIsUpBeforeTheDeadCouldBeMissed() {
+    void afterALocalFreezeNoWorkerIsUpUntilOldHeartbeatsExpire() {
         two.startHeartbeats(() -> MembershipSamples.worker(two, 2, 1, 1, Map.of()));
-        street.advance(1_000);
-        assertEquals(workers(0, 1, 2), situation().up());
-        here.freeze(60_000);
-        street.advance(1_000);
+        network.advance(1_000);
+        assertEquals(workers(0, 1, 2), health().up());
+        localNode.freeze(60_000);
+        network.advance(1_000);
         two.freeze(GRACE * 10);
-        street.advance(59_000);
-        assertEquals(workers(), situation().up());
-        street.advance(2_400);
-        assertEquals(workers(), situation().up(), "what it said before may be heard only now");
-        street.advance(200);
-        assertEquals(workers(0, 1), situation().up());
+        network.advance(59_000);
+        assertEquals(workers(), health().up());
+        network.advance(2_400);
+        assertEquals(workers(), health().up(), "old heartbeats may still be arriving");
+        network.advance(200);
+        assertEquals(workers(0, 1), health().up());
     }
 
     @Test
-    void whoWasReplacedUnderItsNameIsLostAtOnce() {
+    void aReplacedWorkerIsLostAtOnce() {
         map = map.withWorker(
                 new WorkerInfo(3, MembershipSamples.identity(9), "w2", 1, 0, WorkerInfo.State.ACTIVE, "", ""));
         maps.offer(map);
-        street.advance(7_000);
-        assertEquals(workers(), situation().lost());
+        network.advance(7_000);
+        assertEquals(workers(), health().lost());
         two.startHeartbeats(() -> worker(two, 9, OptionalInt.of(3), Status.HEALTHY, Map.of()));
-        street.advance(1_000);
-        assertEquals(workers(2), situation().lost());
+        network.advance(1_000);
+        assertEquals(workers(2), health().lost());
     }
 
     @Test
-    void anOperatorMayGiveUpOnTheDown() {
-        street.advance(7_000);
-        attendance.markDownWorkersLost();
-        assertEquals(workers(2), situation().lost());
+    void anOperatorCanMarkDownWorkersLost() {
+        network.advance(7_000);
+        availability.markDownWorkersLost();
+        assertEquals(workers(2), health().lost());
     }
 
     @Test
-    void whatLeadersSayIsSyncedIsKnown() {
-        street.advance(1_000);
-        assertEquals(Map.of(3, 7), situation().syncedEpochs());
+    void collectsSyncedEpochsFromHeartbeats() {
+        network.advance(1_000);
+        assertEquals(Map.of(3, 7), health().syncedEpochs());
     }
 
     @Test
-    void aWorkerThatTheMapHasJustNamedGetsTimeToStart() {
+    void aNewWorkerGetsTimeToStart() {
         WorkerAvailability beforeBootstrap = new WorkerAvailability(
-                here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
+                localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
         beforeBootstrap.start(new ClusterMapTracker());
-        ofOne = Status.UNAVAILABLE;
-        street.advance(10_000);
+        workerOneStatus = Status.UNAVAILABLE;
+        network.advance(10_000);
         assertEquals(workers(2), beforeBootstrap.clusterHealth(map).lost());
-        street.advance(7_000);
+        network.advance(7_000);
         assertEquals(workers(1, 2), beforeBootstrap.clusterHealth(map).lost());
     }
 }

@@ -18,20 +18,20 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ClusterKeyListingTest {
-    private static final long LIMIT = 10_000;
+    private static final long TIMEOUT_MILLIS = 10_000;
 
-    private final RpcClientFixture gate = new RpcClientFixture();
+    private final RpcClientFixture fixture = new RpcClientFixture();
 
     private Future<KeyListing.Page> list() {
-        return list(submission -> Future.succeededFuture(
+        return list(operation -> Future.succeededFuture(
                 new OperationResult.NotApplied(OperationId.NONE, OperationResult.Reason.DEADLINE)));
     }
 
     private Future<KeyListing.Page> list(Backend.Operations reads) {
         LeaderSearch search = new LeaderSearch(reads);
-        ClusterKeyListing lister =
-                new ClusterKeyListing(gate.desk, gate.here.scheduler(), gate.cluster, gate.directory, search);
-        return lister.page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, LIMIT));
+        ClusterKeyListing listing = new ClusterKeyListing(
+                fixture.endpoint, fixture.localNode.scheduler(), fixture.cluster, fixture.directory, search);
+        return listing.page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, TIMEOUT_MILLIS));
     }
 
     private static List<String> keys(Future<KeyListing.Page> page) {
@@ -42,64 +42,64 @@ final class ClusterKeyListingTest {
 
     @Test
     void eachLaneIsAskedOnceForAllItsPartitions() {
-        gate.leadAll();
-        gate.lanes.get(0).store("b", 1);
-        gate.lanes.get(1).store("a", 1);
+        fixture.leadAll();
+        fixture.lanes.get(0).store("b", 1);
+        fixture.lanes.get(1).store("a", 1);
         Future<KeyListing.Page> page = list();
-        gate.street.advance(10);
+        fixture.network.advance(10);
         assertEquals(List.of("a", "b"), keys(page));
-        gate.lanes.forEach(lane -> assertEquals(1, lane.asked.size()));
+        fixture.lanes.forEach(lane -> assertEquals(1, lane.requests.size()));
     }
 
     @Test
-    void whatHasNoVerifiedLeaderYetIsAskedForAgain() {
-        gate.leadAll();
-        gate.lanes.get(2).store("late", 1);
-        gate.lanes.get(2).verified.clear();
+    void retriesPartitionsWithoutAVerifiedLeader() {
+        fixture.leadAll();
+        fixture.lanes.get(2).store("late", 1);
+        fixture.lanes.get(2).verified.clear();
         Future<KeyListing.Page> page = list();
-        gate.street.advance(500);
+        fixture.network.advance(500);
         assertFalse(page.isComplete());
-        gate.leadAll();
-        gate.street.advance(200);
+        fixture.leadAll();
+        fixture.network.advance(200);
         assertEquals(List.of("late"), keys(page));
-        assertEquals(1, gate.lanes.get(0).asked.size());
+        assertEquals(1, fixture.lanes.get(0).requests.size());
     }
 
     @Test
-    void aLeaderThatFreezesIsNotWaitedForUntilTheEnd() {
-        gate.leadAll();
-        gate.workers.get(0).freeze(60_000);
+    void aFrozenLeaderDoesNotUseUpTheTimeout() {
+        fixture.leadAll();
+        fixture.workers.get(0).freeze(60_000);
         Future<KeyListing.Page> page = list();
-        gate.street.advance(2_500);
-        gate.lanes.get(1).verified.addAll(gate.lanes.get(0).verified);
-        gate.lanes.get(1).store("taken over", 1);
-        gate.street.advance(2_500);
+        fixture.network.advance(2_500);
+        fixture.lanes.get(1).verified.addAll(fixture.lanes.get(0).verified);
+        fixture.lanes.get(1).store("taken over", 1);
+        fixture.network.advance(2_500);
         assertTrue(page.succeeded());
         assertEquals(List.of("taken over"), keys(page));
     }
 
     @Test
-    void aLeaderThatFreezesIsTakenOverFrom() {
-        gate.leadAll();
-        gate.workers.get(0).freeze(60_000);
-        gate.lanes.get(1).store("taken over", 1);
+    void aFrozenLeaderTriggersAFailover() {
+        fixture.leadAll();
+        fixture.workers.get(0).freeze(60_000);
+        fixture.lanes.get(1).store("taken over", 1);
         Future<KeyListing.Page> page = list(read -> {
-            gate.lanes.get(1).verified.add(gate.map.partitionOf(read.key().array()));
+            fixture.lanes.get(1).verified.add(fixture.map.partitionOf(read.key().array()));
             return Future.succeededFuture(new OperationResult.Found(OperationId.NONE, 1, Optional.empty()));
         });
-        gate.street.advance(LIMIT / 10);
+        fixture.network.advance(TIMEOUT_MILLIS / 10);
         assertEquals(List.of("taken over"), keys(page));
-        assertEquals(1, gate.lanes.get(2).asked.size());
+        assertEquals(1, fixture.lanes.get(2).requests.size());
     }
 
     @Test
-    void aListWithAHoleIsNoList() {
-        gate.leadAll();
-        gate.lanes.get(1).verified.clear();
+    void failsInsteadOfReturningAnIncompletePage() {
+        fixture.leadAll();
+        fixture.lanes.get(1).verified.clear();
         Future<KeyListing.Page> page = list();
-        gate.street.advance(LIMIT);
+        fixture.network.advance(TIMEOUT_MILLIS);
         assertEquals(
-                "2 of the partitions have no leader that can list them yet.",
+                "Cannot list keys: no leader is ready for 2 of the partitions.",
                 assertInstanceOf(UnavailableException.class, page.cause()).getMessage());
     }
 }

@@ -25,18 +25,18 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 final class ClusterStateViewTest {
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final InMemoryNode here = street.addNode("c1", 5_000);
-    private final InMemoryNode one = street.addNode("w1", 0);
-    private final InMemoryNode two = street.addNode("w2", 0);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode localNode = network.addNode("c1", 5_000);
+    private final InMemoryNode one = network.addNode("w1", 0);
+    private final InMemoryNode two = network.addNode("w2", 0);
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final WorkerAvailability attendance =
-            new WorkerAvailability(here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
+    private final WorkerAvailability availability = new WorkerAvailability(
+            localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
     private final ClusterStateView view =
-            new ClusterStateView(here.nodeList(), maps, attendance, "c1", Role.CONTROLLER);
+            new ClusterStateView(localNode.nodeList(), maps, availability, "c1", Role.CONTROLLER);
 
-    private void hear(InMemoryNode whom, int number, Map<Integer, Ballot> leads) {
-        here.nodeList().onHeartbeat(MembershipSamples.worker(whom, number, 1, 1, leads));
+    private void receiveHeartbeat(InMemoryNode sender, int number, Map<Integer, Ballot> leads) {
+        localNode.nodeList().onHeartbeat(MembershipSamples.worker(sender, number, 1, 1, leads));
     }
 
     private List<String> names() {
@@ -52,103 +52,103 @@ final class ClusterStateViewTest {
     }
 
     @Test
-    void beforeAnybodyIsHeardThereIsThisNodeItself() {
+    void listsThisNodeBeforeAnyHeartbeat() {
         assertEquals("c1", view.self().node().name());
         assertEquals(List.of(view.self()), view.nodes());
     }
 
     @Test
-    void aMapThatWasRememberedCountsWhenSomebodyIsHeard() {
+    void hidesTheStoredMapUntilTheFirstHeartbeat() {
         maps.offer(MembershipSamples.map(4));
         assertEquals(Optional.empty(), view.map());
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
         assertEquals(maps.newest(), view.map());
     }
 
     @Test
-    void theControllerThatKeepsTheMapIsKnownByName() {
+    void namesTheActiveController() {
         assertEquals(Optional.empty(), view.activeController());
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 1));
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 1));
         assertEquals(Optional.of("c1"), view.activeController());
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
         assertEquals(Optional.empty(), view.activeController(), "it has left");
     }
 
     @Test
-    void workersOfTheMapThatWereNeverHeardAreShownToo() {
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
+    void listsWorkersThatNeverSentAHeartbeat() {
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
         maps.offer(MembershipSamples.map(4));
-        hear(one, 1, Map.of());
+        receiveHeartbeat(one, 1, Map.of());
         assertEquals(List.of("w1", "c1", "w0", "w2"), names());
         assertEquals(NodeStatus.NEVER_HEARD, view.nodes().get(2).heartbeatAgeMillis());
     }
 
     @Test
-    void aRemovedWorkerIsShownAsLongAsItIsHeard() {
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
-        hear(one, 1, Map.of());
+    void hidesARemovedWorkerOnceItIsSilent() {
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
+        receiveHeartbeat(one, 1, Map.of());
         ClusterMap map = MembershipSamples.map(4);
         maps.offer(map.nextVersion()
                 .worker(map.worker(1).orElseThrow().withState(WorkerInfo.State.REMOVED))
                 .build());
         assertEquals(NodeHealth.UP, health("w1"));
-        street.advance(2_001);
+        network.advance(2_001);
         assertEquals(List.of("c1", "w0", "w2"), names());
     }
 
-    /** Started again by mistake, it has ended itself as soon as it knew. */
+    /** A removed worker that is started by mistake exits as soon as it sees the map. */
     @Test
-    void soIsOneThatWasRemovedBeforeItStarted() {
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
-        here.nodeList().onHeartbeat(MembershipSamples.newWorker(one, 1, Optional.of(MembershipSamples.CLUSTER)));
+    void hidesASilentWorkerThatStartedAfterItsRemoval() {
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
+        localNode.nodeList().onHeartbeat(MembershipSamples.newWorker(one, 1, Optional.of(MembershipSamples.CLUSTER)));
         ClusterMap map = MembershipSamples.map(4);
         maps.offer(map.nextVersion()
                 .worker(map.worker(1).orElseThrow().withState(WorkerInfo.State.REMOVED))
                 .build());
-        street.advance(2_001);
+        network.advance(2_001);
         assertEquals(List.of("c1", "w0", "w2"), names());
     }
 
     @Test
-    void aWorkerThatLeavesIsKnownByWhatItsStoreSays() {
+    void reportsAWorkerThatIsShuttingDown() {
         Heartbeat beat = MembershipSamples.worker(one, 1, 1, 1, Map.of());
         StoreReport leaves = new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0);
         Heartbeat last = new Heartbeat(beat.node(), beat.cluster(), beat.lineage(), 1, beat.partitions(), leaves, 0, 0);
-        here.nodeList().onHeartbeat(last);
+        localNode.nodeList().onHeartbeat(last);
         assertEquals(Stats.LEAVING, view.nodes().get(1).stats().database());
     }
 
     @Test
-    void silenceShowsAndTheNodeItselfIsNeverSilent() {
-        attendance.start(maps);
-        here.nodeList().onHeartbeat(MembershipSamples.controller(here, "c1", 0));
-        hear(one, 1, Map.of());
-        street.advance(2_000);
+    void onlyOtherNodesBecomeSuspectOrDown() {
+        availability.start(maps);
+        localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
+        receiveHeartbeat(one, 1, Map.of());
+        network.advance(2_000);
         assertEquals(NodeHealth.SUSPECT, health("w1"));
-        street.advance(4_000);
+        network.advance(4_000);
         assertEquals(NodeHealth.DOWN, health("w1"));
         assertEquals(NodeHealth.UP, view.self().health());
         assertEquals(0, view.self().heartbeatAgeMillis());
     }
 
     @Test
-    void afterAFreezeOfItsOwnNobodyIsDownAtOnce() {
-        attendance.start(maps);
-        hear(one, 1, Map.of());
-        street.advance(1_000);
-        here.freeze(30_000);
-        street.advance(30_000);
+    void noNodeIsDownRightAfterALocalFreeze() {
+        availability.start(maps);
+        receiveHeartbeat(one, 1, Map.of());
+        network.advance(1_000);
+        localNode.freeze(30_000);
+        network.advance(30_000);
         assertEquals(NodeHealth.UP, health("w1"));
     }
 
     @Test
-    void theHighestBallotLeadsAndWhoIsSilentDoesNot() {
-        hear(one, 1, Map.of(0, Ballot.of(0, 9, 1)));
-        hear(two, 2, Map.of(0, Ballot.of(0, 8, 2)));
+    void theLiveWorkerWithTheHighestBallotIsTheLeader() {
+        receiveHeartbeat(one, 1, Map.of(0, Ballot.of(0, 9, 1)));
+        receiveHeartbeat(two, 2, Map.of(0, Ballot.of(0, 8, 2)));
         assertEquals(OptionalInt.of(1), view.leader(0));
         assertEquals(OptionalInt.empty(), view.leader(1));
-        street.advance(2_001);
-        hear(two, 2, Map.of(0, Ballot.of(0, 8, 2)));
+        network.advance(2_001);
+        receiveHeartbeat(two, 2, Map.of(0, Ballot.of(0, 8, 2)));
         assertEquals(OptionalInt.of(2), view.leader(0));
     }
 }

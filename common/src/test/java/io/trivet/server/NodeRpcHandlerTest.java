@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Test;
 
 final class NodeRpcHandlerTest {
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final Memory memory = new Memory();
-    private final NodeRpcHandler desk = new NodeRpcHandler(maps, memory, AdminCommandHandler::rejectAll);
-    private final MessageBatch.Sender somebody = new MessageBatch.Sender(
+    private final StubLineages lineages = new StubLineages();
+    private final NodeRpcHandler handler = new NodeRpcHandler(maps, lineages, AdminCommandHandler::rejectAll);
+    private final MessageBatch.Sender sender = new MessageBatch.Sender(
             "somebody", new MessageBatch.SenderState(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
 
-    private Future<RpcResponse> ask(RpcRequest question) {
-        return desk.handle(somebody, question);
+    private Future<RpcResponse> ask(RpcRequest request) {
+        return handler.handle(sender, request);
     }
 
     @Test
-    void theNewestMapIsTold() {
+    void returnsTheNewestMap() {
         assertEquals(
                 new RpcResponse.NewestMap(Optional.empty()),
                 ask(new RpcRequest.GetMap()).result());
@@ -42,44 +42,44 @@ final class NodeRpcHandlerTest {
     }
 
     @Test
-    void whatWasHeardOfADatabaseIsTestified() {
-        RpcRequest testify = new RpcRequest.GetLineage(MembershipSamples.identity(1));
-        assertEquals(new RpcResponse.Lineage(Optional.empty()), ask(testify).result());
-        desk.onResponseBatch(somebody);
+    void returnsTheRecordedLineage() {
+        RpcRequest getLineage = new RpcRequest.GetLineage(MembershipSamples.identity(1));
+        assertEquals(new RpcResponse.Lineage(Optional.empty()), ask(getLineage).result());
+        handler.onResponseBatch(sender);
         assertEquals(
                 new RpcResponse.Lineage(Optional.of(MembershipSamples.lineage(1, 2, 3))),
-                ask(testify).result());
+                ask(getLineage).result());
     }
 
     @Test
-    void whoDoesNotKnowYetWhatItHasSeenDoesNotSayThatItWasNothing() {
-        memory.loaded = false;
+    void aLineageRequestFailsUntilTheLineagesAreLoaded() {
+        lineages.loaded = false;
         assertTrue(ask(new RpcRequest.GetLineage(MembershipSamples.identity(1))).failed());
     }
 
     @Test
-    void whoIsGivenUpIsPassedOnIfItIsOfThisCluster() {
+    void acceptsLostWorkersOnlyForThisCluster() {
         List<UUID> lost = List.of(MembershipSamples.identity(1));
         ask(new RpcRequest.DeclareLost(MembershipSamples.CLUSTER, lost));
         maps.offer(MembershipSamples.map(4));
         ask(new RpcRequest.DeclareLost(new UUID(6, 6), lost));
-        assertEquals(List.of(), memory.givenUp);
+        assertEquals(List.of(), lineages.declaredLost);
         assertEquals(
                 new RpcResponse.Ok(),
                 ask(new RpcRequest.DeclareLost(MembershipSamples.CLUSTER, lost)).result());
-        assertEquals(lost, memory.givenUp);
+        assertEquals(lost, lineages.declaredLost);
     }
 
     @Test
-    void itIsThereAndAnswersNothingThatALaneIsFor() {
+    void answersPingsAndRejectsLaneRequests() {
         assertEquals(new RpcResponse.Ok(), ask(new RpcRequest.Ping()).result());
         assertTrue(ask(new RpcRequest.TakeLeadership(1)).failed());
     }
 
-    private static final class Memory implements LineageSource {
+    private static final class StubLineages implements LineageSource {
         private final Map<UUID, DatabaseLineage> seen = new HashMap<>();
         private boolean loaded = true;
-        private List<UUID> givenUp = List.of();
+        private List<UUID> declaredLost = List.of();
 
         @Override
         public MessageBatch.SenderState senderState() {
@@ -94,13 +94,13 @@ final class NodeRpcHandlerTest {
         }
 
         @Override
-        public void recordLineage(DatabaseLineage life) {
-            seen.put(life.identity(), life);
+        public void recordLineage(DatabaseLineage lineage) {
+            seen.put(lineage.identity(), lineage);
         }
 
         @Override
         public void markLost(List<UUID> databases) {
-            givenUp = databases;
+            declaredLost = databases;
         }
     }
 }

@@ -37,9 +37,9 @@ final class PageMergerTest {
     }
 
     private static KeyListing.Page page(Query query, KeyPage... pages) {
-        PageMerger merging = new PageMerger(query);
-        Stream.of(pages).forEach(merging::add);
-        return merging.page();
+        PageMerger merger = new PageMerger(query);
+        Stream.of(pages).forEach(merger::add);
+        return merger.page();
     }
 
     private static List<String> keys(KeyListing.Page page) {
@@ -47,7 +47,7 @@ final class PageMergerTest {
     }
 
     @Test
-    void keysOfAllComeInOrder() {
+    void sortsTheKeysOfAllPages() {
         KeyListing.Page page =
                 page(query(10, false, PLENTY), listed(false, "b", "d"), listed(false, "a", "c"), listed(false));
         assertEquals(List.of("a", "b", "c", "d"), keys(page));
@@ -55,7 +55,7 @@ final class PageMergerTest {
     }
 
     @Test
-    void nothingBeyondTheEndOfAPageThatWasCutShort() {
+    void stopsAtTheEndOfATruncatedPage() {
         KeyListing.Page page = page(
                 query(10, false, PLENTY), listed(true, "a", "c"), listed(false, "b", "d"), listed(true, "a2", "e"));
         assertEquals(List.of("a", "a2", "b", "c"), keys(page));
@@ -63,28 +63,28 @@ final class PageMergerTest {
     }
 
     @Test
-    void thereIsMoreWhenOnlyTheLastPageWasCutShortAtItsVeryEnd() {
+    void aTruncatedPageMeansThatThereIsMore() {
         KeyListing.Page page = page(query(10, false, PLENTY), listed(true, "a", "b"));
         assertEquals(List.of("a", "b"), keys(page));
         assertTrue(page.more());
     }
 
     @Test
-    void noMoreThanWereAskedFor() {
+    void respectsTheLimit() {
         KeyListing.Page page = page(query(2, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
         assertEquals(List.of("a", "b"), keys(page));
         assertTrue(page.more());
     }
 
     @Test
-    void exactlyAsManyAsWereAskedForAndNoMore() {
+    void anExactlyFullPageHasNoMore() {
         KeyListing.Page page = page(query(3, false, PLENTY), listed(false, "a", "c"), listed(false, "b"));
         assertEquals(3, page.items().size());
         assertFalse(page.more());
     }
 
     @Test
-    void valuesCountByTheirSizeButOneItemIsAlwaysThere() {
+    void respectsTheByteLimitButReturnsAtLeastOneItem() {
         assertEquals(List.of("a", "b"), keys(page(query(10, true, 22), listed(false, "a", "b", "c"))));
         KeyListing.Page page = page(query(10, true, 3), listed(false, "a", "b"));
         assertEquals(List.of("a"), keys(page));

@@ -20,50 +20,51 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Orders given at worker w1, with controllers c1, which is active, and c2. */
+/** Sends commands from worker w1 to the active controller c1, with c2 on standby. */
 final class RpcAdminClientTest {
-    private static final AdminCommand ORDER = new AdminCommand.Drain(1);
+    private static final AdminCommand COMMAND = new AdminCommand.Drain(1);
 
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final InMemoryNode here = street.addNode("w1", 5_000);
-    private final RpcAdminClient commands = new RpcAdminClient(
-            here.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, question) -> Future.failedFuture("asks only")),
-            here.nodeList(),
-            here.scheduler(),
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode localNode = network.addNode("w1", 5_000);
+    private final RpcAdminClient client = new RpcAdminClient(
+            localNode.openEndpoint(
+                    EventBusAddresses.MAIN_ENDPOINT, (from, request) -> Future.failedFuture("asks only")),
+            localNode.nodeList(),
+            localNode.scheduler(),
             () -> Future.failedFuture(new AdminCommand.RefusedException("It has to stay.")),
             () -> false);
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> requests = new ArrayList<>();
     private Future<RpcResponse> answer = Future.succeededFuture(new CommandResult(Status.DONE, 7, ""));
 
     private InMemoryNode controller(String name, long activeFor) {
-        InMemoryNode controller = street.addNode(name, 100);
-        controller.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, question) -> {
-            asked.add(name + " " + ((RpcRequest.RunCommand) question).command());
+        InMemoryNode controller = network.addNode(name, 100);
+        controller.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, request) -> {
+            requests.add(name + " " + ((RpcRequest.RunCommand) request).command());
             return answer;
         });
         controller.startHeartbeats(() -> MembershipSamples.controller(controller, name, activeFor));
         return controller;
     }
 
-    private Future<Long> give() {
+    private Future<Long> executeCommand() {
         controller("c1", 90_000);
         controller("c2", 10_000);
-        street.advance(1_000);
-        Future<Long> given = commands.execute(ORDER, 2_000);
-        street.advance(3_000);
-        return given;
+        network.advance(1_000);
+        Future<Long> result = client.execute(COMMAND, 2_000);
+        network.advance(3_000);
+        return result;
     }
 
     private Throwable failure() {
-        Future<Long> given = give();
-        assertTrue(given.failed());
-        return given.cause();
+        Future<Long> result = executeCommand();
+        assertTrue(result.failed());
+        return result.cause();
     }
 
     @Test
-    void theActiveControllerIsToldAndSaysWhichMapHoldsIt() {
-        assertEquals(7, give().result());
-        assertEquals(List.of("c1 " + ORDER), asked);
+    void sendsToTheActiveControllerAndReturnsTheMapVersion() {
+        assertEquals(7, executeCommand().result());
+        assertEquals(List.of("c1 " + COMMAND), requests);
     }
 
     @Test
@@ -75,61 +76,60 @@ final class RpcAdminClientTest {
     }
 
     @Test
-    void whatNobodyTookWasNotDone() {
-        answer = Future.succeededFuture(
-                AdminCommandHandler.notAccepted("This controller does not keep the map at the moment."));
+    void aCommandThatIsNeverAcceptedFailsAsUnavailable() {
+        answer = Future.succeededFuture(AdminCommandHandler.notAccepted("This controller is not active."));
         assertInstanceOf(UnavailableException.class, failure());
     }
 
     @Test
-    void toLeaveIsUpToThisProcessAlone() {
+    void leavingNeedsNoController() {
         controller("c1", 90_000);
-        street.advance(1_000);
-        assertEquals("It has to stay.", commands.leave().cause().getMessage());
-        assertEquals(List.of(), asked);
+        network.advance(1_000);
+        assertEquals("It has to stay.", client.leave().cause().getMessage());
+        assertEquals(List.of(), requests);
     }
 
     @Test
-    void withoutAControllerNothingIsDone() {
-        street.advance(1_000);
-        Future<Long> given = commands.execute(ORDER, 2_000);
-        street.advance(3_000);
-        assertInstanceOf(UnavailableException.class, given.cause());
+    void failsAsUnavailableWithoutAController() {
+        network.advance(1_000);
+        Future<Long> result = client.execute(COMMAND, 2_000);
+        network.advance(3_000);
+        assertInstanceOf(UnavailableException.class, result.cause());
     }
 
     @Test
-    void whoeverTakesThePlaceOfAFrozenControllerIsToldInstead() {
+    void retriesAtTheSuccessorOfAFrozenController() {
         InMemoryNode frozen = controller("c1", 90_000);
         controller("c2", 10_000);
-        street.advance(1_000);
+        network.advance(1_000);
         frozen.freeze(60_000);
-        Future<Long> given = commands.execute(ORDER, 5_000);
-        street.advance(5_000);
-        assertEquals(7, given.result());
-        assertEquals(List.of("c2 " + ORDER), asked);
+        Future<Long> result = client.execute(COMMAND, 5_000);
+        network.advance(5_000);
+        assertEquals(7, result.result());
+        assertEquals(List.of("c2 " + COMMAND), requests);
     }
 
     @Test
-    void whatOneMayHaveDoneIsNotSaidToBeUndoneBecauseNobodyTakesItAgain() {
+    void anUnknownOutcomeStaysUnknownIfNoRetryIsAccepted() {
         InMemoryNode last = controller("c1", 90_000);
         answer = Future.future(never -> {});
-        street.advance(1_000);
-        Future<Long> given = commands.execute(ORDER, 5_000);
-        street.advance(100);
-        assertEquals(List.of("c1 " + ORDER), asked);
+        network.advance(1_000);
+        Future<Long> result = client.execute(COMMAND, 5_000);
+        network.advance(100);
+        assertEquals(List.of("c1 " + COMMAND), requests);
         last.leave();
-        street.advance(5_000);
-        assertInstanceOf(AdminClient.OutcomeUnknownException.class, given.cause());
+        network.advance(5_000);
+        assertInstanceOf(AdminClient.OutcomeUnknownException.class, result.cause());
     }
 
     @Test
-    void whatIsNotAnsweredMayHaveBeenDone() {
+    void anUnansweredCommandHasAnUnknownOutcome() {
         answer = Future.future(never -> {});
         assertInstanceOf(AdminClient.OutcomeUnknownException.class, failure());
     }
 
     @Test
-    void whatTheControllerDoesNotKnowIsUnknown() {
+    void anUnknownOutcomeIsPassedOn() {
         answer = Future.succeededFuture(new CommandResult(Status.UNKNOWN, 0, "the leadership is over"));
         assertInstanceOf(AdminClient.OutcomeUnknownException.class, failure());
     }

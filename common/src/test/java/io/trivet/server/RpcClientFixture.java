@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A controller's gateway before three workers of one lane each, which are heard of by their heartbeats. */
+/** A controller's RPC endpoint, and three workers that send heartbeats and have one stub lane each. */
 final class RpcClientFixture {
     static final int PARTITIONS = 6;
 
-    final InMemoryNetwork street = new InMemoryNetwork();
-    final InMemoryNode here = street.addNode("c1", 5_000);
-    final RpcEndpoint desk = here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
+    final InMemoryNetwork network = new InMemoryNetwork();
+    final InMemoryNode localNode = network.addNode("c1", 5_000);
+    final RpcEndpoint endpoint = localNode.openEndpoint("desk", (from, request) -> Future.failedFuture("asks only"));
     final ClusterMapTracker maps = new ClusterMapTracker();
-    final NodeListDirectory directory = new NodeListDirectory(here.nodeList(), () -> LocalLanes.NONE);
-    final WorkerAvailability attendance =
-            new WorkerAvailability(here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
+    final NodeListDirectory directory = new NodeListDirectory(localNode.nodeList(), () -> LocalLanes.NONE);
+    final WorkerAvailability availability = new WorkerAvailability(
+            localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
     final ClusterStateView cluster =
-            new ClusterStateView(here.nodeList(), maps, attendance, "c1", Heartbeat.Role.CONTROLLER);
+            new ClusterStateView(localNode.nodeList(), maps, availability, "c1", Heartbeat.Role.CONTROLLER);
     final List<InMemoryNode> workers = new ArrayList<>();
     final List<StubLane> lanes = new ArrayList<>();
     final ClusterMap map = MembershipSamples.map(PARTITIONS);
@@ -38,7 +38,7 @@ final class RpcClientFixture {
     RpcClientFixture() {
         maps.offer(map);
         for (int number = 0; number < 3; number++) {
-            InMemoryNode worker = street.addNode("w" + number, 100_000L * number);
+            InMemoryNode worker = network.addNode("w" + number, 100_000L * number);
             StubLane lane = new StubLane();
             worker.openEndpoint("lane0", lane);
             workers.add(worker);
@@ -46,7 +46,7 @@ final class RpcClientFixture {
             int self = number;
             worker.startHeartbeats(() -> MembershipSamples.worker(worker, self, 1, map.version(), leads(self, lane)));
         }
-        street.advance(10);
+        network.advance(10);
     }
 
     private static Map<Integer, Ballot> leads(int worker, StubLane lane) {
@@ -55,7 +55,7 @@ final class RpcClientFixture {
         return leads;
     }
 
-    /** Each primary leads its partitions. */
+    /** Makes every partition's preferred leader its leader. */
     void leadAll() {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             lanes.get(map.assignment(partition).preferredLeader()).verified.add(partition);

@@ -18,74 +18,75 @@ import org.junit.jupiter.api.Test;
 
 final class RpcStorageClientTest {
     private static final Bytes KEY = Bytes.utf8("key");
-    private static final long LIMIT = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
-    private final RpcClientFixture gate = new RpcClientFixture();
-    private final RpcStorageClient stores =
-            new RpcStorageClient(gate.desk, gate.here.scheduler(), gate.cluster, gate.directory);
+    private final RpcClientFixture fixture = new RpcClientFixture();
+    private final RpcStorageClient storage =
+            new RpcStorageClient(fixture.endpoint, fixture.localNode.scheduler(), fixture.cluster, fixture.directory);
 
     private Future<WorkerSet> holders(long step, int enough) {
-        return stores.holders(KEY, MembershipSamples.stamp(step), enough, LIMIT);
+        return storage.holders(KEY, MembershipSamples.stamp(step), enough, TIMEOUT_MILLIS);
     }
 
     @Test
-    void aWorkersOwnRowIsReadAtTheLaneOfItsPartition() {
-        gate.lanes.get(1).store("key", 4);
-        Future<Optional<Row>> row = stores.row(1, KEY, LIMIT);
-        gate.street.advance(10);
+    void readsARowFromTheLaneOfItsPartition() {
+        fixture.lanes.get(1).store("key", 4);
+        Future<Optional<Row>> row = storage.row(1, KEY, TIMEOUT_MILLIS);
+        fixture.network.advance(10);
         assertEquals(Optional.of(MembershipSamples.row(4, "value")), row.result());
-        int partition = gate.map.partitionOf(KEY.array());
+        int partition = fixture.map.partitionOf(KEY.array());
         assertEquals(
                 new RpcRequest.GetStoredRow(partition, KEY),
-                gate.lanes.get(1).asked.get(0));
+                fixture.lanes.get(1).requests.get(0));
     }
 
     @Test
-    void aWorkerThatWasNotHeardIsUnavailableAtOnce() {
-        assertInstanceOf(UnavailableException.class, stores.row(9, KEY, LIMIT).cause());
+    void anUnknownWorkerIsUnavailableAtOnce() {
+        assertInstanceOf(
+                UnavailableException.class, storage.row(9, KEY, TIMEOUT_MILLIS).cause());
         assertInstanceOf(
                 UnavailableException.class,
-                stores.page(9, Bytes.EMPTY, 10, false, LIMIT).cause());
+                storage.page(9, Bytes.EMPTY, 10, false, TIMEOUT_MILLIS).cause());
     }
 
     @Test
-    void aWorkerThatDoesNotAnswerIsUnavailableAtItsLimit() {
-        gate.workers.get(1).freeze(60_000);
-        Future<KeyListing.Page> page = stores.page(1, Bytes.EMPTY, 10, false, 1_000);
-        gate.street.advance(1_100);
+    void aFrozenWorkerIsUnavailableAfterTheTimeout() {
+        fixture.workers.get(1).freeze(60_000);
+        Future<KeyListing.Page> page = storage.page(1, Bytes.EMPTY, 10, false, 1_000);
+        fixture.network.advance(1_100);
         assertInstanceOf(UnavailableException.class, page.cause());
     }
 
     @Test
-    void enoughHoldersEndTheSearchAlthoughOneWorkerIsFrozen() {
-        gate.lanes.forEach(lane -> lane.store("key", 3));
-        gate.workers.get(0).freeze(60_000);
+    void enoughReplicasEndTheSearchDespiteAFrozenWorker() {
+        fixture.lanes.forEach(lane -> lane.store("key", 3));
+        fixture.workers.get(0).freeze(60_000);
         Future<WorkerSet> holders = holders(3, 2);
-        gate.street.advance(10);
+        fixture.network.advance(10);
         assertEquals(WorkerSet.of(1, 2), holders.result());
     }
 
     @Test
-    void anOlderRowIsNoCopyAndIsLookedAtAgain() {
-        gate.lanes.get(0).store("key", 3);
-        gate.lanes.get(1).store("key", 2);
-        gate.lanes.get(2).store("key", 5);
+    void pollsAgainWhileAReplicaHasAnOlderRow() {
+        fixture.lanes.get(0).store("key", 3);
+        fixture.lanes.get(1).store("key", 2);
+        fixture.lanes.get(2).store("key", 5);
         Future<WorkerSet> holders = holders(3, 3);
-        gate.street.advance(100);
+        fixture.network.advance(100);
         assertFalse(holders.isComplete());
-        gate.lanes.get(1).store("key", 3);
-        gate.street.advance(100);
+        fixture.lanes.get(1).store("key", 3);
+        fixture.network.advance(100);
         assertEquals(WorkerSet.of(0, 1, 2), holders.result());
-        long looks = gate.lanes.get(0).asked.size();
-        assertEquals(1, looks, "who has it is not asked again");
+        long polls = fixture.lanes.get(0).requests.size();
+        assertEquals(1, polls, "a worker that has the write is not polled again");
     }
 
     @Test
-    void whenTheTimeIsOverItSaysWhoWasSeen() {
-        gate.lanes.get(2).store("key", 3);
-        gate.workers.get(0).freeze(60_000);
+    void returnsTheReplicasFoundSoFarAtTheDeadline() {
+        fixture.lanes.get(2).store("key", 3);
+        fixture.workers.get(0).freeze(60_000);
         Future<WorkerSet> holders = holders(3, 3);
-        gate.street.advance(LIMIT + 600);
+        fixture.network.advance(TIMEOUT_MILLIS + 600);
         assertTrue(holders.succeeded());
         assertEquals(WorkerSet.of(2), holders.result());
     }

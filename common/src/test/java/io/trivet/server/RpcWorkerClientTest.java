@@ -21,10 +21,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RpcWorkerClientTest {
-    private final RpcClientFixture gate = new RpcClientFixture();
-    private final RpcWorkerClient workers = new RpcWorkerClient(gate.desk, gate.here.scheduler(), gate.directory, 500);
+    private final RpcClientFixture fixture = new RpcClientFixture();
+    private final RpcWorkerClient workers =
+            new RpcWorkerClient(fixture.endpoint, fixture.localNode.scheduler(), fixture.directory, 500);
 
-    private Future<OperationResponse> perform(int worker, long millisLeft) {
+    private Future<OperationResponse> send(int worker, long millisLeft) {
         Operation read = new Operation(
                 OperationId.NONE,
                 Bytes.utf8("key"),
@@ -36,49 +37,48 @@ final class RpcWorkerClientTest {
         return workers.send(
                 worker,
                 new OperationRequest(
-                        0, read, false, false, gate.here.scheduler().nowMillis() + millisLeft, 1));
+                        0, read, false, false, fixture.localNode.scheduler().nowMillis() + millisLeft, 1));
     }
 
     @Test
-    void toWhomNobodyKnowsTheWayNothingWasSent() {
-        assertInstanceOf(
-                WorkerClient.NeverSentException.class, perform(9, 1_000).cause());
+    void nothingIsSentToAnUnknownWorker() {
+        assertInstanceOf(WorkerClient.NeverSentException.class, send(9, 1_000).cause());
     }
 
     @Test
-    void withoutASessionNothingWasSent() {
-        gate.here.leave();
-        Future<OperationResponse> performed = perform(1, 1_000);
-        gate.street.advance(10);
-        assertInstanceOf(WorkerClient.NeverSentException.class, performed.cause());
+    void nothingIsSentWithoutASession() {
+        fixture.localNode.leave();
+        Future<OperationResponse> response = send(1, 1_000);
+        fixture.network.advance(10);
+        assertInstanceOf(WorkerClient.NeverSentException.class, response.cause());
     }
 
     @Test
-    void anOperationWhoseTimeIsOverIsNotSent() {
-        assertInstanceOf(WorkerClient.NeverSentException.class, perform(1, 0).cause());
+    void nothingIsSentAfterTheDeadline() {
+        assertInstanceOf(WorkerClient.NeverSentException.class, send(1, 0).cause());
     }
 
     @Test
-    void silenceLeavesTheOutcomeOpenAndLastsALittleBeyondTheDeadline() {
-        gate.workers.get(1).freeze(60_000);
-        Future<OperationResponse> performed = perform(1, 1_000);
-        gate.street.advance(1_900);
-        assertFalse(performed.isComplete());
-        gate.street.advance(200);
-        assertInstanceOf(RpcException.NoResponse.class, performed.cause());
+    void waitsForAResponseUntilShortlyAfterTheDeadline() {
+        fixture.workers.get(1).freeze(60_000);
+        Future<OperationResponse> response = send(1, 1_000);
+        fixture.network.advance(1_900);
+        assertFalse(response.isComplete());
+        fixture.network.advance(200);
+        assertInstanceOf(RpcException.NoResponse.class, response.cause());
     }
 
     @Test
-    void theNewestMapComesFromWhoSaysThatItHasIt() {
-        gate.workers
+    void fetchesTheMapFromTheNodeWithTheHighestVersion() {
+        fixture.workers
                 .get(2)
                 .openEndpoint(
                         "desk",
-                        (from, question) -> Future.succeededFuture(new RpcResponse.NewestMap(Optional.of(gate.map))));
-        gate.street.advance(2_001);
-        gate.here.nodeList().onHeartbeat(MembershipSamples.worker(gate.workers.get(2), 2, 1, 9, Map.of()));
+                        (from, request) -> Future.succeededFuture(new RpcResponse.NewestMap(Optional.of(fixture.map))));
+        fixture.network.advance(2_001);
+        fixture.localNode.nodeList().onHeartbeat(MembershipSamples.worker(fixture.workers.get(2), 2, 1, 9, Map.of()));
         Future<ClusterMap> map = workers.fetchNewestMap();
-        gate.street.advance(10);
-        assertEquals(gate.map, map.result());
+        fixture.network.advance(10);
+        assertEquals(fixture.map, map.result());
     }
 }

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A lane as others see it: what it leads, what it stores, and what it was asked. */
+/** Answers listing and storage requests from a map of rows, and records all requests. */
 final class StubLane implements RpcHandler {
-    final List<RpcRequest> asked = new ArrayList<>();
+    final List<RpcRequest> requests = new ArrayList<>();
     final Set<Integer> verified = new HashSet<>();
     final Map<Bytes, Row> stored = new TreeMap<>();
 
@@ -29,20 +29,20 @@ final class StubLane implements RpcHandler {
     }
 
     @Override
-    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest question) {
-        asked.add(question);
-        if (question instanceof RpcRequest.ListKeys listing) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+        requests.add(request);
+        if (request instanceof RpcRequest.ListKeys listing) {
             List<Integer> notHere = listing.partitions().stream()
                     .filter(partition -> !verified.contains(partition))
                     .toList();
             boolean some = notHere.size() < listing.partitions().size();
             return Future.succeededFuture(new KeyPage(some ? items() : List.of(), false, notHere));
-        } else if (question instanceof RpcRequest.ListStoredKeys) {
+        } else if (request instanceof RpcRequest.ListStoredKeys) {
             return Future.succeededFuture(new KeyPage(items(), false, List.of()));
-        } else if (question instanceof RpcRequest.GetStoredRow one) {
+        } else if (request instanceof RpcRequest.GetStoredRow one) {
             return Future.succeededFuture(new RpcResponse.StoredRow(Optional.ofNullable(stored.get(one.key()))));
         }
-        return Future.failedFuture("not asked in these tests");
+        return Future.failedFuture("unexpected request");
     }
 
     private List<RpcResponse.ListedKey> items() {

@@ -28,11 +28,11 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void theEndOfATurnComesAfterEverythingInIt(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+    void endOfTurnTasksRunAfterTheCurrentHandler(Vertx vertx, VertxTestContext test) {
+        onLoop(vertx, scheduler -> {
                     Promise<Void> end = Promise.promise();
-                    timing.runAtEndOfTurn(() -> done.add("first"));
-                    timing.runAtEndOfTurn(end::complete);
+                    scheduler.runAtEndOfTurn(() -> done.add("first"));
+                    scheduler.runAtEndOfTurn(end::complete);
                     done.add("turn");
                     return end.future();
                 })
@@ -43,18 +43,18 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void whatIsAddedAtTheEndOfATurnWaitsForTheNextOne(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+    void aTaskAddedAtTheEndOfATurnWaitsForTheNextTurn(Vertx vertx, VertxTestContext test) {
+        onLoop(vertx, scheduler -> {
                     Promise<Void> end = Promise.promise();
-                    timing.runAtEndOfTurn(() -> {
+                    scheduler.runAtEndOfTurn(() -> {
                         done.add("one");
-                        timing.runAtEndOfTurn(() -> {
+                        scheduler.runAtEndOfTurn(() -> {
                             done.add("three");
                             end.complete();
                         });
                         Vertx.currentContext().runOnContext(turn -> done.add("two and a half"));
                     });
-                    timing.runAtEndOfTurn(() -> done.add("two"));
+                    scheduler.runAtEndOfTurn(() -> done.add("two"));
                     Vertx.currentContext().runOnContext(turn -> done.add("between"));
                     return end.future();
                 })
@@ -66,13 +66,13 @@ final class VertxSchedulerTest {
 
     @Test
     void aTaskThatThrowsDoesNotStopTheOthers(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+        onLoop(vertx, scheduler -> {
                     Promise<Void> end = Promise.promise();
                     Vertx.currentContext().exceptionHandler(failure -> done.add(failure.getMessage()));
-                    timing.runAtEndOfTurn(() -> {
+                    scheduler.runAtEndOfTurn(() -> {
                         throw new IllegalStateException("broken");
                     });
-                    timing.runAtEndOfTurn(end::complete);
+                    scheduler.runAtEndOfTurn(end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -82,12 +82,12 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void aTaskThatIsCalledOffDoesNotRun(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+    void aCancelledTaskDoesNotRun(Vertx vertx, VertxTestContext test) {
+        onLoop(vertx, scheduler -> {
                     Promise<Void> end = Promise.promise();
-                    timing.schedule(0, () -> done.add("called off")).cancel();
-                    timing.schedule(0, () -> done.add("run"));
-                    timing.schedule(20, end::complete);
+                    scheduler.schedule(0, () -> done.add("cancelled")).cancel();
+                    scheduler.schedule(0, () -> done.add("run"));
+                    scheduler.schedule(20, end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -97,18 +97,18 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void whatIsDueAtOneTimeRunsInTheOrderInWhichItWasAskedFor(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+    void tasksWithTheSameDelayRunInOrder(Vertx vertx, VertxTestContext test) {
+        onLoop(vertx, scheduler -> {
                     Promise<Void> end = Promise.promise();
-                    timing.schedule(50, () -> done.add("one"));
-                    timing.schedule(50, () -> done.add("called off")).cancel();
+                    scheduler.schedule(50, () -> done.add("one"));
+                    scheduler.schedule(50, () -> done.add("cancelled")).cancel();
                     Scheduler.Cancellable[] third = new Scheduler.Cancellable[1];
-                    timing.schedule(50, () -> {
+                    scheduler.schedule(50, () -> {
                         done.add("two");
                         third[0].cancel();
                     });
-                    third[0] = timing.schedule(50, () -> done.add("called off at the last moment"));
-                    timing.schedule(60, end::complete);
+                    third[0] = scheduler.schedule(50, () -> done.add("cancelled at the last moment"));
+                    scheduler.schedule(60, end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -119,14 +119,14 @@ final class VertxSchedulerTest {
 
     @Test
     void aTimerThatThrowsDoesNotStopThoseThatAreDueWithIt(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+        onLoop(vertx, scheduler -> {
                     Promise<Void> end = Promise.promise();
                     Vertx.currentContext().exceptionHandler(failure -> done.add(failure.getMessage()));
-                    timing.schedule(1_000, () -> done.add("called off")).cancel();
-                    timing.schedule(20, () -> {
+                    scheduler.schedule(1_000, () -> done.add("cancelled")).cancel();
+                    scheduler.schedule(20, () -> {
                         throw new IllegalStateException("broken");
                     });
-                    timing.schedule(20, end::complete);
+                    scheduler.schedule(20, end::complete);
                     return end.future();
                 })
                 .onComplete(test.succeeding(nothing -> test.verify(() -> {
@@ -136,13 +136,13 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void noTimerComesTooEarly(Vertx vertx, VertxTestContext test) {
-        onLoop(vertx, timing -> {
+    void noTimerFiresEarly(Vertx vertx, VertxTestContext test) {
+        onLoop(vertx, scheduler -> {
                     List<Future<Long>> early = new ArrayList<>();
                     for (long millis : new long[] {1, 2, 3, 31, 32, 33, 63, 64, 65, 100, 333}) {
                         Promise<Long> missing = Promise.promise();
                         long due = System.nanoTime() / 1_000_000 + millis;
-                        timing.schedule(millis, () -> missing.complete(due - System.nanoTime() / 1_000_000));
+                        scheduler.schedule(millis, () -> missing.complete(due - System.nanoTime() / 1_000_000));
                         early.add(missing.future());
                     }
                     return Future.all(early).<List<Long>>map(all -> all.list());
@@ -156,13 +156,13 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void noOtherThreadMayUseIt(Vertx vertx, VertxTestContext test) {
+    void rejectsOtherThreads(Vertx vertx, VertxTestContext test) {
         assertThrows(IllegalStateException.class, () -> VertxScheduler.forCurrentEventLoop(vertx));
         onLoop(vertx, Future::succeededFuture)
-                .onComplete(test.succeeding(timing -> test.verify(() -> {
+                .onComplete(test.succeeding(scheduler -> test.verify(() -> {
                     Thread other = new Thread(() -> test.verify(() -> {
-                        assertThrows(IllegalStateException.class, () -> timing.runAtEndOfTurn(() -> {}));
-                        assertThrows(IllegalStateException.class, () -> timing.schedule(1, () -> {}));
+                        assertThrows(IllegalStateException.class, () -> scheduler.runAtEndOfTurn(() -> {}));
+                        assertThrows(IllegalStateException.class, () -> scheduler.schedule(1, () -> {}));
                         test.completeNow();
                     }));
                     other.start();
@@ -170,7 +170,7 @@ final class VertxSchedulerTest {
     }
 
     @Test
-    void reportsWhatAListenerOfAPlainPromiseThrows(Vertx vertx, VertxTestContext test) {
+    void reportsExceptionsFromListenersOfAPlainPromise(Vertx vertx, VertxTestContext test) {
         vertx.exceptionHandler(bug ->
                 test.verify(() -> assertEquals("a bug", bug.getMessage())).completeNow());
         vertx.runOnContext(turn -> {

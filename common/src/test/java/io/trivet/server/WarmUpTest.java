@@ -9,22 +9,22 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
-    private final ManualScheduler timing = new ManualScheduler();
+    private final ManualScheduler scheduler = new ManualScheduler();
     private final List<Integer> rounds = new ArrayList<>();
-    private double ledShare;
+    private double fractionWithLeader;
     private long roundMillis = 100;
-    private final WarmUp warmUp = new WarmUp(timing, () -> true, () -> ledShare, (partitions, timeout) -> {
+    private final WarmUp warmUp = new WarmUp(scheduler, () -> true, () -> fractionWithLeader, (partitions, timeout) -> {
         rounds.add(partitions);
-        return timing.delay(Math.min(timeout, roundMillis));
+        return scheduler.delay(Math.min(timeout, roundMillis));
     });
 
     @Test
     void waitsForLeadersAndThenForFastReads() {
         warmUp.start();
-        timing.advance(2_000);
+        scheduler.advance(2_000);
         assertTrue(warmUp.notReadyReason().isPresent() && rounds.isEmpty());
-        ledShare = 1;
-        timing.advance(1_000);
+        fractionWithLeader = 1;
+        scheduler.advance(1_000);
         assertEquals(List.of(8, 16, 32, 64, 128), rounds);
         assertTrue(warmUp.notReadyReason().isEmpty());
     }
@@ -32,17 +32,17 @@ class WarmUpTest {
     @Test
     void aClusterThatStaysSlowIsReadyAfterTheTimeLimit() {
         warmUp.start();
-        ledShare = 1;
+        fractionWithLeader = 1;
         roundMillis = 500;
-        timing.advance(7_000);
+        scheduler.advance(7_000);
         assertTrue(warmUp.notReadyReason().isPresent());
-        timing.advance(1_000);
+        scheduler.advance(1_000);
         assertTrue(warmUp.notReadyReason().isEmpty());
     }
 
     @Test
     void aNodeThatJoinsARunningClusterIsReadyAtOnce() {
-        ledShare = 0.75;
+        fractionWithLeader = 0.75;
         warmUp.start();
         assertTrue(warmUp.notReadyReason().isEmpty());
     }

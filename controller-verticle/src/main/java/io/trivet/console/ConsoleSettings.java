@@ -18,25 +18,25 @@ import java.util.Optional;
  */
 public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultServerKey, Optional<String> command) {
     private static final Setting<Optional<URI>> SWITCHBOARD = Setting.optional(
-            "CONSOLE_SWITCHBOARD",
+            "CONSOLE_FAULT_SERVER",
             SettingType.URL,
             "The URL of the service that pauses, kills and starts nodes for the console's"
                     + " buttons. `deploy/local` sets it.");
     private static final Setting<Optional<String>> SWITCHBOARD_KEY = Setting.optional(
-                    "CONSOLE_SWITCHBOARD_KEY",
+                    "CONSOLE_FAULT_SERVER_KEY",
                     SettingType.TEXT,
-                    "The secret for `CONSOLE_SWITCHBOARD`. Every user of this controller's console" + " receives it.")
+                    "The secret for `CONSOLE_FAULT_SERVER`. Every user of this controller's console" + " receives it.")
             .asSecret();
     private static final Setting<Optional<String>> COMMAND = Setting.optional(
             "CONSOLE_COMMAND",
             SettingType.TEXT,
-            "Without `CONSOLE_SWITCHBOARD`, the console shows commands instead of buttons. This"
+            "Without `CONSOLE_FAULT_SERVER`, the console shows commands instead of buttons. This"
                     + " is their prefix, such as `docker compose`.");
     private static final SettingGroup.Rule KEY_FITS = new SettingGroup.Rule(
             List.of(SWITCHBOARD, SWITCHBOARD_KEY),
             settings -> settings.get(SWITCHBOARD).isPresent()
                     == settings.get(SWITCHBOARD_KEY).isPresent(),
-            "CONSOLE_SWITCHBOARD and CONSOLE_SWITCHBOARD_KEY belong together. Set both or neither.");
+            "CONSOLE_FAULT_SERVER and CONSOLE_FAULT_SERVER_KEY belong together. Set both or neither.");
 
     public static final SettingGroup GROUP =
             new SettingGroup("Console", List.of(SWITCHBOARD, SWITCHBOARD_KEY, COMMAND), List.of(KEY_FITS));

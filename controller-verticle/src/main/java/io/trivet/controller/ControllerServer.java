@@ -35,7 +35,8 @@ final class ControllerServer implements LineageSource {
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
         this.timing = VertxScheduler.forCurrentEventLoop(vertx);
-        this.membership = new ClusterMembership(vertx, timing, settings.server().node(), processExit);
+        this.membership = new ClusterMembership(
+                vertx, timing, settings.server().name(), settings.server().cluster(), processExit);
         this.server = new GatewayServer(
                 vertx, settings.server(), membership, Heartbeat.Role.CONTROLLER, this, this::execute, this::leave);
         this.seat = new ActiveControllerCandidacy(server.endpoint(), timing);

@@ -1,6 +1,6 @@
 package io.trivet.controller;
 
-import io.trivet.membership.HaltingExit;
+import io.trivet.membership.ProcessExit;
 import io.trivet.server.ServerStartup;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
@@ -21,7 +21,7 @@ public final class ControllerVerticle extends VerticleBase {
     public Future<?> start() {
         Configuration configuration =
                 ServerStartup.readConfiguration(vertx, config(), System.getenv(), ControllerSettings.GROUPS);
-        controller = new ControllerServer(vertx, ControllerSettings.read(configuration), new HaltingExit());
+        controller = new ControllerServer(vertx, ControllerSettings.read(configuration), ProcessExit::halt);
         return controller.start();
     }
 

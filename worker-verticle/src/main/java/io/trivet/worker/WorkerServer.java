@@ -73,8 +73,8 @@ final class WorkerServer implements LineageSource {
         this.settings = settings;
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         this.exit = new WorkerExit(processExit);
-        this.membership =
-                new ClusterMembership(vertx, scheduler, settings.server().node(), processExit);
+        this.membership = new ClusterMembership(
+                vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.gateway = new GatewayServer(
                 vertx,
                 settings.server(),

@@ -1,6 +1,6 @@
 package io.trivet.worker;
 
-import io.trivet.membership.HaltingExit;
+import io.trivet.membership.ProcessExit;
 import io.trivet.server.ServerStartup;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
@@ -21,7 +21,7 @@ public final class WorkerVerticle extends VerticleBase {
     public Future<?> start() {
         Configuration configuration =
                 ServerStartup.readConfiguration(vertx, config(), System.getenv(), WorkerSettings.GROUPS);
-        worker = new WorkerServer(vertx, WorkerSettings.read(configuration), new HaltingExit());
+        worker = new WorkerServer(vertx, WorkerSettings.read(configuration), ProcessExit::halt);
         return worker.start();
     }
 

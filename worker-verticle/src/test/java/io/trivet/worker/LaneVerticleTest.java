@@ -41,7 +41,8 @@ class LaneVerticleTest {
             ClusterMembership membership = new ClusterMembership(
                     vertx,
                     VertxScheduler.forCurrentEventLoop(vertx),
-                    settings.server().node(),
+                    settings.server().name(),
+                    settings.server().cluster(),
                     (code, why) -> {});
             return vertx.deployVerticle(new LaneVerticle(
                     0,

@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.server.NodeSettings;
+import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
-import io.trivet.settings.SettingGroup;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,11 +18,8 @@ class HttpApiSettingsTest {
     private static HttpApiSettings read(Map<String, String> environment) {
         Map<String, String> named = new HashMap<>(environment);
         named.put("TRIVET_NAME", "w1");
-        List<SettingGroup> groups = new ArrayList<>(NodeSettings.GROUPS);
-        groups.add(HttpApiSettings.GROUP);
-        Configuration configuration = Configuration.read(new JsonObject(), named, groups);
-        return HttpApiSettings.read(
-                configuration, NodeSettings.read(configuration).http());
+        return ServerSettings.read(Configuration.read(new JsonObject(), named, ServerSettings.groupsWith()))
+                .api();
     }
 
     @Test

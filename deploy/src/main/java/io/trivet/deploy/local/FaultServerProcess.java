@@ -33,8 +33,8 @@ record FaultServerProcess(ClusterDirectory home, ClusterSpec plan) {
     JsonObject settings() {
         JsonObject settings = new JsonObject();
         key().ifPresent(key -> settings.put(
-                        "CONSOLE_SWITCHBOARD", "http://" + NodeSpec.HOST + ":" + plan.switchboardPort())
-                .put("CONSOLE_SWITCHBOARD_KEY", key));
+                        "CONSOLE_FAULT_SERVER", "http://" + NodeSpec.HOST + ":" + plan.switchboardPort())
+                .put("CONSOLE_FAULT_SERVER_KEY", key));
         return settings;
     }
 

@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class NodeSettingsTest {
-    private static NodeSettings read(Map<String, String> environment) {
-        return NodeSettings.read(Configuration.read(new JsonObject(), environment, NodeSettings.GROUPS));
+final class ServerSettingsTest {
+    private static ServerSettings read(Map<String, String> environment) {
+        return ServerSettings.read(Configuration.read(new JsonObject(), environment, ServerSettings.groupsWith()));
     }
 
     @Test
-    void aNameIsAllThatAProcessNeeds() {
-        NodeSettings settings = read(Map.of("TRIVET_NAME", "w1"));
+    void onlyTheNameIsRequired() {
+        ServerSettings settings = read(Map.of("TRIVET_NAME", "w1"));
         assertEquals("w1", settings.name());
         assertEquals("default", settings.zone());
         assertEquals(Logging.Format.TEXT, settings.logFormat());
@@ -53,7 +53,7 @@ final class NodeSettingsTest {
     }
 
     @Test
-    void isReachedByItsPublicUrlOrElseByWhatItListensOn() {
+    void advertisesThePublicUrlOrTheListenAddress() {
         assertEquals(
                 "http://127.0.0.1:8001",
                 read(Map.of("TRIVET_NAME", "w1")).http().url(8001));
