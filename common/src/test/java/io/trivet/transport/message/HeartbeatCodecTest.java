@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.core.codec.CodecFuzzing;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.KeyHash;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
@@ -28,6 +29,16 @@ class HeartbeatCodecTest {
             Heartbeat beat = heartbeat();
             assertEquals(beat, HeartbeatCodec.decode(HeartbeatCodec.encode(beat)));
         }
+    }
+
+    @Test
+    void theFormatDoesNotChange() {
+        Buffer all = Buffer.buffer();
+        for (int i = 0; i < 100; i++) {
+            all.appendBuffer(HeartbeatCodec.encode(heartbeat()));
+        }
+
+        assertEquals("8696146ff17dd12c", Long.toHexString(KeyHash.hash(all.getBytes())));
     }
 
     @Test

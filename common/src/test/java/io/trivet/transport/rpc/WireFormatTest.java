@@ -1,0 +1,58 @@
+package io.trivet.transport.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.core.data.KeyHash;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.transport.message.MapCodec;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Pins the bytes that nodes exchange. A change of an existing encoding needs a new format number. */
+class WireFormatTest {
+    private final MessageBatchSamples samples = new MessageBatchSamples(1);
+
+    @Test
+    void batchesKeepTheirBytes() {
+        assertHash(
+                "7cdefe2bb1bc2b43",
+                Stream.generate(() -> MessageBatchCodecTest.seal(samples.batch(8)))
+                        .limit(1_000));
+    }
+
+    @Test
+    void publishedMapsKeepTheirBytes() {
+        ClusterMap map = samples.map();
+        ClusterMap.Assignment assignment = map.partitions().get(0);
+        ClusterMapDiff diff = new ClusterMapDiff(
+                map.clusterId(),
+                300,
+                new ClusterMapDiff.Header(301, 3, 9, 200),
+                map.workers(),
+                WorkerSet.of(1, 7),
+                List.of(
+                        new ClusterMapDiff.ChangedPartition(2, assignment),
+                        new ClusterMapDiff.ChangedPartition(500, assignment)),
+                samples.config());
+
+        assertHash("e6b880a2104c965a", Stream.of(MapCodec.encode(map), MapCodec.encode(diff)));
+    }
+
+    @Test
+    void chunksKeepTheirBytes() {
+        assertHash(
+                "a179381e8506c97e",
+                Stream.of(BatchChunk.of("sender", 7, Buffer.buffer("abc".repeat(30_000)), 1)
+                        .encode()));
+    }
+
+    private static void assertHash(String expected, Stream<Buffer> messages) {
+        Buffer all = Buffer.buffer();
+        messages.forEach(all::appendBuffer);
+        assertEquals(expected, Long.toHexString(KeyHash.hash(all.getBytes())));
+    }
+}
