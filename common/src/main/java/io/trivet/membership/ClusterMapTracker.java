@@ -1,7 +1,7 @@
 package io.trivet.membership;
 
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.transport.message.MapCodec;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
@@ -71,7 +71,7 @@ public final class ClusterMapTracker {
     /** Handles a published map or diff. If a diff does not apply, a later heartbeat triggers {@link #fetchIfNewer}. */
     public void receivePublished(Buffer body) {
         try {
-            MapCodec.decode(body, newest).ifPresent(this::offer);
+            ClusterMapCodec.decodeUpdate(body.getBytes(), newest).ifPresent(this::offer);
         } catch (IllegalArgumentException malformed) {
             LOG.debug("Dropped a malformed cluster map: {}", malformed.getMessage());
         }

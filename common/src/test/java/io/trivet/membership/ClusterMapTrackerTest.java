@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
-import io.trivet.transport.message.MapCodec;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
@@ -58,13 +58,13 @@ final class ClusterMapTrackerTest {
     @Test
     void adoptsAPublishedMapAndDropsMalformedBytes() {
         maps.receivePublished(Buffer.buffer("no map"));
-        maps.receivePublished(MapCodec.encode(first));
+        maps.receivePublished(Buffer.buffer(ClusterMapCodec.encodeUpdate(first)));
         assertEquals(Optional.of(first), maps.newest());
     }
 
     @Test
     void aDiffAppliesOnlyToThePreviousVersion() {
-        Buffer difference = MapCodec.encode(ClusterMapDiff.between(first, second));
+        Buffer difference = Buffer.buffer(ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(first, second)));
         maps.receivePublished(difference);
         assertEquals(Optional.empty(), maps.newest());
         maps.offer(first);

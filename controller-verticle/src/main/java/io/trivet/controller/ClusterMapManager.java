@@ -10,6 +10,7 @@ import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.AdminCommandPlanner;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
@@ -17,12 +18,12 @@ import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.NodeInfo;
 import io.trivet.server.AdminCommandHandler;
 import io.trivet.transport.message.EventBusAddresses;
-import io.trivet.transport.message.MapCodec;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse.CommandResult;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import io.trivet.transport.rpc.ClusterTransport;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -150,10 +151,11 @@ final class ClusterMapManager {
             logChange(before, map);
             maps.offer(map);
             // Who lacks the version before hears of this one by heartbeats, and asks for it.
-            before.map(known -> MapCodec.encode(ClusterMapDiff.between(known, map)))
+            before.map(known -> Buffer.buffer(ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(known, map))))
                     .ifPresentOrElse(
                             difference -> transport.publish(EventBusAddresses.MAPS, difference),
-                            () -> transport.publish(EventBusAddresses.MAPS, MapCodec.encode(map)));
+                            () -> transport.publish(
+                                    EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map))));
             publishedAt = timing.nowMillis();
         }
     }
@@ -190,7 +192,7 @@ final class ClusterMapManager {
 
     private void publish(ClusterMap map) {
         publishedAt = timing.nowMillis();
-        transport.publish(EventBusAddresses.MAPS, MapCodec.encode(map));
+        transport.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map)));
     }
 
     // ---------------------------------------------------------------- orders

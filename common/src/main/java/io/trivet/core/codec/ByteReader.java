@@ -16,20 +16,22 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Reads bytes of unknown origin: whatever they are, it throws nothing but {@link IllegalArgumentException}, and it
- * allocates no more than a small multiple of what it was given. Each value has one encoding only.
+ * Reads untrusted bytes. Malformed input causes only an {@link IllegalArgumentException}, and the reader allocates at
+ * most a small multiple of the input size.
+ *
+ * <p>Each value has exactly one valid encoding, so equal values have equal bytes.
  */
 public final class ByteReader {
     private final byte[] bytes;
     private int position;
 
-    /** Only reads the array; nothing that is returned shares it. */
+    /** The reader does not modify the array, and the values it returns do not share it. */
     public ByteReader(byte[] bytes) {
         this.bytes = bytes;
     }
 
     public int readByte() {
-        require(position < bytes.length, "too short");
+        require(position < bytes.length, "unexpected end of input");
         return bytes[position++] & 0xFF;
     }
 
@@ -39,7 +41,7 @@ public final class ByteReader {
 
     public int readByte(int max) {
         int value = readByte();
-        require(value <= max, "an octet above its limit");
+        require(value <= max, "byte out of range");
         return value;
     }
 
@@ -49,17 +51,17 @@ public final class ByteReader {
             int octet = readByte();
             value |= (long) (octet & 0x7F) << shift;
             if (octet < 0x80) {
-                require(octet != 0 || shift == 0, "a number with superfluous bytes");
-                require(octet <= 1 || shift < 63, "a number of more than 64 bits");
+                require(octet != 0 || shift == 0, "varint with redundant bytes");
+                require(octet <= 1 || shift < 63, "varint longer than 64 bits");
                 return value;
             }
         }
-        throw new IllegalArgumentException("malformed: a number without end");
+        throw malformed("unterminated varint");
     }
 
     public int readVarint(int max) {
         long value = readVarint();
-        require(value >= 0 && value <= max, "a number above its limit");
+        require(value >= 0 && value <= max, "number out of range");
         return (int) value;
     }
 
@@ -72,24 +74,22 @@ public final class ByteReader {
         return readVarint(Integer.MAX_VALUE) - 1;
     }
 
-    /** How many elements follow, each of them at least so many bytes. */
+    /** Reads the size of a list. Rejects a size that the remaining input is too short for. */
     public int readCount(int minElementBytes) {
         long count = readVarint();
-        require(
-                count >= 0 && count <= (bytes.length - position) / minElementBytes,
-                "too short for its number of elements");
+        require(count >= 0 && count <= (bytes.length - position) / minElementBytes, "length exceeds the input");
         return (int) count;
     }
 
     public long readFixedLong() {
-        require(bytes.length - position >= Long.BYTES, "too short");
+        require(bytes.length - position >= Long.BYTES, "unexpected end of input");
         long value = (long) ByteWriter.LONGS.get(bytes, position);
         position += Long.BYTES;
         return value;
     }
 
     public int readFixedInt() {
-        require(bytes.length - position >= Integer.BYTES, "too short");
+        require(bytes.length - position >= Integer.BYTES, "unexpected end of input");
         int value = (int) ByteWriter.INTS.get(bytes, position);
         position += Integer.BYTES;
         return value;
@@ -114,6 +114,7 @@ public final class ByteReader {
                 return decodeUtf8(from, length);
             }
         }
+        // The string is pure ASCII, for which this charset is the fastest.
         return new String(bytes, from, length, StandardCharsets.ISO_8859_1);
     }
 
@@ -124,7 +125,7 @@ public final class ByteReader {
                     .decode(ByteBuffer.wrap(bytes, from, length))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("malformed: not UTF-8", e);
+            throw new IllegalArgumentException("Malformed data: invalid UTF-8", e);
         }
     }
 
@@ -138,7 +139,7 @@ public final class ByteReader {
 
     public Ballot readBallot() {
         long bits = readFixedLong();
-        require(bits >= 0, "a ballot of more than 63 bits");
+        require(bits >= 0, "negative ballot");
         return bits == 0 ? Ballot.NONE : new Ballot(bits);
     }
 
@@ -160,13 +161,17 @@ public final class ByteReader {
     }
 
     public void requireEnd() {
-        require(position == bytes.length, "too long");
+        require(position == bytes.length, "unexpected bytes at the end");
     }
 
-    /** For what the codecs themselves find wrong. */
+    /** Rejects the input as malformed unless the condition holds. */
     public static void require(boolean condition, String problem) {
         if (!condition) {
-            throw new IllegalArgumentException("malformed: " + problem);
+            throw malformed(problem);
         }
+    }
+
+    public static IllegalArgumentException malformed(String problem) {
+        return new IllegalArgumentException("Malformed data: " + problem);
     }
 }

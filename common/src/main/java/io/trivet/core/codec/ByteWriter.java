@@ -4,7 +4,6 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Stamp;
-import io.vertx.core.buffer.Buffer;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -15,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/** Writes what {@link ByteReader} reads, into one array that grows and is used again. */
+/** Writes values to a growing array, in the format that {@link ByteReader} reads. */
 public final class ByteWriter {
     static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -30,21 +29,17 @@ public final class ByteWriter {
         return length;
     }
 
-    /** Takes back all that was written after this length. */
     public void truncate(int newLength) {
         length = newLength;
     }
 
-    public byte[] writeBytes() {
+    public byte[] toByteArray() {
         return Arrays.copyOf(out, length);
     }
 
-    public void appendTo(Buffer buffer) {
-        appendTo(buffer, 0, length);
-    }
-
-    public void appendTo(Buffer buffer, int start, int count) {
-        buffer.appendBytes(out, start, count);
+    /** Returns the internal array, not a copy. Its first {@link #length} bytes are valid until the next write. */
+    public byte[] backingArray() {
+        return out;
     }
 
     public void writeByte(int value) {
@@ -56,7 +51,7 @@ public final class ByteWriter {
         writeByte(value ? 1 : 0);
     }
 
-    /** Seven bits to a byte, the lowest first: short for numbers that are small and not negative. */
+    /** Writes seven bits per byte, lowest bits first. Negative numbers take ten bytes. */
     public void writeVarint(long value) {
         ensureRoom(MAX_VARINT_BYTES);
         long rest = value;
@@ -67,12 +62,12 @@ public final class ByteWriter {
         out[length++] = (byte) rest;
     }
 
-    /** A number of which Long.MAX_VALUE, for never, is as frequent as any. */
+    /** Writes an expiry time so that the most common one, {@code Long.MAX_VALUE} for "never", takes one byte. */
     public void writeExpiry(long value) {
         writeVarint(value == Long.MAX_VALUE ? 0 : value >= 0 ? value + 1 : value);
     }
 
-    /** Partition -1 is the cluster map's. */
+    /** Adds one, because the cluster map is stored in partition -1. */
     public void writePartition(int value) {
         writeVarint(value + 1);
     }

@@ -1,42 +1,88 @@
 package io.trivet.core.codec;
 
+import static io.trivet.core.codec.ByteReader.malformed;
 import static io.trivet.core.codec.ByteReader.require;
 
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply.Kind;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Rows. A byte in front tells which of their parts are as they mostly are, and left out. */
+/**
+ * Encodes rows for messages and for the key cache, and their recent operations for PostgreSQL.
+ *
+ * <p>A row starts with a byte of flags, and so does each recent operation. The flags mark fields that have their usual
+ * value and are omitted.
+ */
 public final class RowCodec {
-    public static final int LEAST_BYTES = 15;
+    // Rows
+    public static final int MIN_BYTES = 15;
 
-    private static final int VALUE = 1;
+    private static final int HAS_VALUE = 1;
     private static final int ETAG_IS_STAMP = 2;
     private static final int LOCAL_CLOCK = 4;
-    private static final int OTHER_CLOCK = 8;
-    private static final int ALL = VALUE | ETAG_IS_STAMP | LOCAL_CLOCK | OTHER_CLOCK;
+    private static final int GENERAL_CLOCK = 8;
+    private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | LOCAL_CLOCK | GENERAL_CLOCK;
 
-    /** For rows that are kept in memory. */
+    // Recent operations
+    /** The first byte of the stored form. It lets a later release read the data of an earlier one. */
+    private static final int RECENT_FORMAT = 1;
+
+    private static final int MIN_OPERATION_BYTES = 23;
+
+    private static final int KIND_MASK = 0x0F;
+    private static final int SAME_BALLOT = 0x10;
+    private static final int SAME_GATEWAY = 0x20;
+    private static final int HAS_COUNTER = 0x40;
+    private static final int OPERATION_FLAGS = KIND_MASK | SAME_BALLOT | SAME_GATEWAY | HAS_COUNTER;
+
+    /** The index is the code that databases store. Only append to this list. */
+    private static final List<Kind> REPLY_KINDS = List.of(
+            Kind.CREATED,
+            Kind.REPLACED,
+            Kind.DELETED,
+            Kind.TOUCHED,
+            Kind.ABSENT,
+            Kind.PRECONDITION_FAILED,
+            Kind.VERSION_CONFLICT,
+            Kind.NOT_A_NUMBER,
+            Kind.ANOTHER_REQUEST);
+
     public static final RowPacking PACKING = new RowPacking() {
         @Override
         public byte[] pack(Row row) {
-            ByteWriter out = new ByteWriter();
-            write(out, row);
-            return out.writeBytes();
+            return RowCodec.pack(row);
         }
 
         @Override
         public Row unpack(byte[] packed) {
-            return read(new ByteReader(packed));
+            return RowCodec.unpack(packed);
         }
     };
 
     private RowCodec() {}
+
+    // ---------------------------------------------------------------- rows
+
+    /** Packs a row into one array, which takes less memory than the row's many small objects. */
+    public static byte[] pack(Row row) {
+        ByteWriter out = new ByteWriter();
+        write(out, row);
+        return out.toByteArray();
+    }
+
+    public static Row unpack(byte[] packed) {
+        return read(new ByteReader(packed));
+    }
 
     public static void writeEntry(ByteWriter out, Row.Entry entry) {
         out.writeBytes(entry.key());
@@ -51,7 +97,7 @@ public final class RowCodec {
         KeyState state = row.state();
         boolean etagIsStamp = state.etag().equals(row.stamp());
         int clock = clockKind(state.clock());
-        out.writeByte((state.isPresent() ? VALUE : 0) | (etagIsStamp ? ETAG_IS_STAMP : 0) | clock);
+        out.writeByte((state.isPresent() ? HAS_VALUE : 0) | (etagIsStamp ? ETAG_IS_STAMP : 0) | clock);
         out.writeStamp(row.stamp());
         if (!etagIsStamp) {
             out.writeStamp(state.etag());
@@ -59,8 +105,8 @@ public final class RowCodec {
         out.writeVarint(state.version());
         out.writeExpiry(state.expiresAt());
         out.writeVarint(state.writtenAt());
-        write(out, state.clock(), clock);
-        RecentCodec.write(out, state.recent());
+        writeClock(out, state.clock(), clock);
+        writeRecent(out, state.recent());
         if (state.content() instanceof KeyState.Content.Value value) {
             out.writeString(value.mediaType());
             out.writeBytes(value.bytes());
@@ -68,25 +114,25 @@ public final class RowCodec {
     }
 
     public static Row read(ByteReader in) {
-        int head = in.readByte(ALL);
+        int flags = in.readByte(ROW_FLAGS);
         Stamp stamp = in.readStamp();
-        Stamp etag = (head & ETAG_IS_STAMP) != 0 ? stamp : etag(in, stamp);
+        Stamp etag = (flags & ETAG_IS_STAMP) != 0 ? stamp : readEtag(in, stamp);
         long version = in.readVarint();
         long expiresAt = in.readExpiry();
         long writtenAt = in.readVarint();
-        VectorClock clock = clock(in, head & (LOCAL_CLOCK | OTHER_CLOCK));
-        var recent = RecentCodec.read(in);
-        KeyState.Content content = (head & VALUE) != 0 ? value(in) : KeyState.Content.TOMBSTONE;
+        VectorClock clock = readClock(in, flags & (LOCAL_CLOCK | GENERAL_CLOCK));
+        RecentOperations recent = readRecent(in);
+        KeyState.Content content = (flags & HAS_VALUE) != 0 ? readValue(in) : KeyState.Content.TOMBSTONE;
         return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent));
     }
 
-    private static Stamp etag(ByteReader in, Stamp stamp) {
+    private static Stamp readEtag(ByteReader in, Stamp stamp) {
         Stamp etag = in.readStamp();
-        require(!etag.equals(stamp), "an ETag that could have been left out");
+        require(!etag.equals(stamp), "redundant ETag");
         return etag;
     }
 
-    private static KeyState.Content value(ByteReader in) {
+    private static KeyState.Content readValue(ByteReader in) {
         String type = in.readString();
         Bytes bytes = in.readBytes();
         return new KeyState.Content.Value(bytes, type);
@@ -97,13 +143,13 @@ public final class RowCodec {
         if (counts.isEmpty()) {
             return 0;
         }
-        return counts.size() == 1 && counts.containsKey(VectorClock.LOCAL) ? LOCAL_CLOCK : OTHER_CLOCK;
+        return counts.size() == 1 && counts.containsKey(VectorClock.LOCAL) ? LOCAL_CLOCK : GENERAL_CLOCK;
     }
 
-    private static void write(ByteWriter out, VectorClock clock, int kind) {
+    private static void writeClock(ByteWriter out, VectorClock clock, int kind) {
         if (kind == LOCAL_CLOCK) {
             out.writeVarint(clock.count(VectorClock.LOCAL));
-        } else if (kind == OTHER_CLOCK) {
+        } else if (kind == GENERAL_CLOCK) {
             out.writeList(new TreeMap<>(clock.counts()).entrySet(), (to, count) -> {
                 to.writeString(count.getKey());
                 to.writeVarint(count.getValue());
@@ -111,16 +157,16 @@ public final class RowCodec {
         }
     }
 
-    private static VectorClock clock(ByteReader in, int kind) {
+    private static VectorClock readClock(ByteReader in, int kind) {
         return switch (kind) {
             case 0 -> VectorClock.NONE;
             case LOCAL_CLOCK -> new VectorClock(Map.of(VectorClock.LOCAL, in.readVarint()));
-            case OTHER_CLOCK -> otherClock(in);
-            default -> throw new IllegalArgumentException("malformed: two clocks");
+            case GENERAL_CLOCK -> readGeneralClock(in);
+            default -> throw malformed("conflicting vector clock flags");
         };
     }
 
-    private static VectorClock otherClock(ByteReader in) {
+    private static VectorClock readGeneralClock(ByteReader in) {
         TreeMap<String, Long> counts = new TreeMap<>();
         int sites = in.readCount(2);
         for (int i = 0; i < sites; i++) {
@@ -129,7 +175,138 @@ public final class RowCodec {
             counts.put(site, in.readVarint());
         }
         VectorClock clock = new VectorClock(Collections.unmodifiableMap(counts));
-        require(clockKind(clock) == OTHER_CLOCK, "a clock that has a shorter form");
+        require(clockKind(clock) == GENERAL_CLOCK, "vector clock not in its shortest form");
         return clock;
+    }
+
+    // ---------------------------------------------------------------- recent operations
+
+    /** Encodes recent operations on their own, for their column in PostgreSQL. */
+    public static byte[] encodeRecentOperations(RecentOperations recent) {
+        ByteWriter out = new ByteWriter();
+        out.writeByte(RECENT_FORMAT);
+        writeRecent(out, recent);
+        return out.toByteArray();
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
+    public static RecentOperations decodeRecentOperations(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        require(in.readByte() == RECENT_FORMAT, "unknown format of recent operations");
+        RecentOperations recent = readRecent(in);
+        in.requireEnd();
+        return recent;
+    }
+
+    /** A busy key has many entries, mostly with the same gateway and ballot. Repeats of these two are omitted. */
+    private static void writeRecent(ByteWriter out, RecentOperations recent) {
+        boolean dropped = !recent.newestDroppedId().equals(OperationId.NONE);
+        out.writeBoolean(dropped);
+        if (dropped) {
+            out.writeOperationId(recent.newestDroppedId());
+        }
+        RecentOperations.PackedList operations = recent.operations();
+        out.writeVarint(operations.size());
+        long ballot = Ballot.NONE.bits();
+        int gateway = 0;
+        for (int i = 0; i < operations.size(); i++) {
+            writeOperation(out, operations, i, ballot, gateway);
+            ballot = operations.ballot(i);
+            gateway = operations.gateway(i);
+        }
+    }
+
+    private static RecentOperations readRecent(ByteReader in) {
+        boolean hasDropped = in.readBoolean();
+        OperationId dropped = hasDropped ? in.readOperationId() : OperationId.NONE;
+        require(hasDropped != dropped.equals(OperationId.NONE), "redundant empty operation id");
+        int count = in.readCount(MIN_OPERATION_BYTES);
+        if (count == 0) {
+            return hasDropped ? RecentOperations.droppedUpTo(dropped) : RecentOperations.NONE;
+        }
+        RecentOperations.PackedList.Builder operations = new RecentOperations.PackedList.Builder(count);
+        long ballot = Ballot.NONE.bits();
+        int gateway = 0;
+        for (int i = 0; i < count; i++) {
+            int flags = in.readByte(OPERATION_FLAGS);
+            operations.id(in.readFixedLong(), in.readFixedLong());
+            int fingerprint = in.readFixedInt();
+            gateway = readGateway(in, flags, gateway);
+            ballot = readBallot(in, flags, ballot);
+            operations
+                    .source(fingerprint, gateway)
+                    .reply(
+                            replyKind(flags & KIND_MASK),
+                            ballot,
+                            in.readVarint(),
+                            in.readVarint(),
+                            readCounter(in, flags));
+        }
+        return new RecentOperations(operations.build(), dropped);
+    }
+
+    public static int replyKindCode(Kind kind) {
+        return REPLY_KINDS.indexOf(kind);
+    }
+
+    public static Kind replyKind(int code) {
+        require(code < REPLY_KINDS.size(), "unknown reply kind");
+        return REPLY_KINDS.get(code);
+    }
+
+    private static void writeOperation(
+            ByteWriter out,
+            RecentOperations.PackedList operations,
+            int index,
+            long previousBallot,
+            int previousGateway) {
+        boolean sameBallot = operations.ballot(index) == previousBallot;
+        boolean sameGateway = operations.gateway(index) == previousGateway;
+        boolean hasCounter = operations.counter(index) != 0;
+        out.writeByte(replyKindCode(operations.kind(index))
+                | (sameBallot ? SAME_BALLOT : 0)
+                | (sameGateway ? SAME_GATEWAY : 0)
+                | (hasCounter ? HAS_COUNTER : 0));
+        out.writeFixed(operations.idHigh(index));
+        out.writeFixed(operations.idLow(index));
+        out.writeFixed(operations.fingerprint(index));
+        if (!sameGateway) {
+            out.writeFixed(operations.gateway(index));
+        }
+        if (!sameBallot) {
+            out.writeFixed(operations.ballot(index));
+        }
+        out.writeVarint(operations.step(index));
+        out.writeVarint(operations.version(index));
+        if (hasCounter) {
+            out.writeVarint(operations.counter(index));
+        }
+    }
+
+    private static int readGateway(ByteReader in, int flags, int previous) {
+        if ((flags & SAME_GATEWAY) != 0) {
+            return previous;
+        }
+        int gateway = in.readFixedInt();
+        require(gateway != previous, "redundant gateway");
+        return gateway;
+    }
+
+    private static long readBallot(ByteReader in, int flags, long previous) {
+        if ((flags & SAME_BALLOT) != 0) {
+            return previous;
+        }
+        long ballot = in.readBallot().bits();
+        require(ballot != previous, "redundant ballot");
+        return ballot;
+    }
+
+    private static long readCounter(ByteReader in, int flags) {
+        if ((flags & HAS_COUNTER) == 0) {
+            return 0;
+        }
+        long counter = in.readVarint();
+        require(counter != 0, "redundant counter");
+        return counter;
     }
 }

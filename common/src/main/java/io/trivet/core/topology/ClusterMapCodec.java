@@ -1,62 +1,225 @@
 package io.trivet.core.topology;
 
+import static io.trivet.core.codec.ByteReader.malformed;
+import static io.trivet.core.codec.ByteReader.require;
+
+import io.trivet.core.codec.ByteReader;
+import io.trivet.core.codec.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
 /**
- * Cluster maps as bytes: what is stored under partition -1, sent to workers and kept in their databases.
+ * Encodes cluster maps, their diffs and partition configs, both for messages and for databases. All decoding methods
+ * throw an {@link IllegalArgumentException} if the bytes are malformed.
  *
- * <p>The first byte tells the format, so that a later release can read what an earlier one stored. Format 2 adds when
- * the cluster was recovered. A cluster that never was is still written in format 1: each map has one encoding, and a
- * process of an earlier release goes on reading the maps of a cluster in which nothing happened that it does not know.
+ * <p>The first byte of a map is its format. Format 2 adds the version in which the cluster was recovered. All other
+ * clusters still use format 1, so that older releases can read their maps.
  */
 public final class ClusterMapCodec {
 
-    private static final int FORMAT = 1;
-    private static final int RECOVERED = 2;
+    private static final int MAP_FORMAT = 1;
+    private static final int RECOVERED_MAP_FORMAT = 2;
+
+    private static final int DIFF_FORMAT = 1;
+
+    private static final byte MAP_UPDATE = 0;
+    private static final byte DIFF_UPDATE = 1;
+
+    private static final int MIN_WORKER_BYTES = 23;
+    private static final int MIN_ASSIGNMENT_BYTES = 5;
+
+    private static final List<WorkerInfo.State> STATES =
+            List.of(WorkerInfo.State.ACTIVE, WorkerInfo.State.DRAINING, WorkerInfo.State.REMOVED);
 
     private ClusterMapCodec() {}
 
     public static byte[] encode(ClusterMap map) {
-        MapByteWriter out = new MapByteWriter();
-        out.octet(map.wasRecovered() ? RECOVERED : FORMAT);
-        out.uuid(map.clusterId());
-        out.number(map.version());
-        out.number(map.replicationFactor());
-        out.number(map.nextWorkerNumber());
+        ByteWriter out = new ByteWriter();
+        out.writeByte(map.wasRecovered() ? RECOVERED_MAP_FORMAT : MAP_FORMAT);
+        out.writeUuid(map.clusterId());
+        out.writeVarint(map.version());
+        out.writeVarint(map.replicationFactor());
+        out.writeVarint(map.nextWorkerNumber());
         if (map.wasRecovered()) {
-            out.number(map.recoveredInVersion());
+            out.writeVarint(map.recoveredInVersion());
         }
-        out.number(map.workers().size());
-        map.workers().forEach(worker -> MapParts.write(out, worker));
-        out.number(map.partitions().size());
-        map.partitions().forEach(assignment -> MapParts.write(out, assignment));
-        MapParts.write(out, map.mapVoters());
-        return out.bytes();
+        out.writeList(map.workers(), ClusterMapCodec::writeWorker);
+        out.writeList(map.partitions(), ClusterMapCodec::writeAssignment);
+        writeConfig(out, map.mapVoters());
+        return out.toByteArray();
     }
 
-    /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
     public static ClusterMap decode(byte[] bytes) {
-        MapByteReader in = new MapByteReader(bytes);
-        int format = in.octet();
-        if (format != FORMAT && format != RECOVERED) {
-            throw new IllegalArgumentException("a cluster map of an unknown format: " + format);
-        }
+        ByteReader in = new ByteReader(bytes);
+        int format = in.readByte();
+        require(format == MAP_FORMAT || format == RECOVERED_MAP_FORMAT, "unknown cluster map format " + format);
         ClusterMap map = new ClusterMap(
-                in.uuid(),
-                in.number(),
-                in.number(Integer.MAX_VALUE),
-                in.number(WorkerSet.CONTROLLER_BIT),
-                format == RECOVERED ? recoveredIn(in) : ClusterMap.NEVER_RECOVERED,
-                MapParts.list(in.count(MapParts.LEAST_WORKER_BYTES), () -> MapParts.readWorker(in)),
-                MapParts.list(in.count(MapParts.LEAST_ASSIGNMENT_BYTES), () -> MapParts.readAssignment(in)),
-                MapParts.readConfig(in));
-        in.end();
+                in.readUuid(),
+                readNonNegative(in),
+                in.readVarint(Integer.MAX_VALUE),
+                in.readVarint(WorkerSet.CONTROLLER_BIT),
+                format == RECOVERED_MAP_FORMAT ? readRecoveredVersion(in) : ClusterMap.NEVER_RECOVERED,
+                in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
+                in.readList(MIN_ASSIGNMENT_BYTES, ClusterMapCodec::readAssignment),
+                readConfig(in));
+        in.requireEnd();
         return map;
     }
 
-    private static long recoveredIn(MapByteReader in) {
-        long version = in.number();
-        if (version == ClusterMap.NEVER_RECOVERED) {
-            throw new IllegalArgumentException("a map that was never recovered, in the format of one that was");
-        }
+    private static long readRecoveredVersion(ByteReader in) {
+        long version = readNonNegative(in);
+        require(version != ClusterMap.NEVER_RECOVERED, "format 2 for a cluster that was never recovered");
         return version;
+    }
+
+    public static byte[] encodeDiff(ClusterMapDiff diff) {
+        ByteWriter out = new ByteWriter();
+        out.writeByte(DIFF_FORMAT);
+        out.writeUuid(diff.clusterId());
+        out.writeVarint(diff.baseVersion());
+        ClusterMapDiff.Header header = diff.header();
+        out.writeVarint(header.version());
+        out.writeVarint(header.replicationFactor());
+        out.writeVarint(header.nextWorkerNumber());
+        out.writeVarint(header.recoveredInVersion());
+        out.writeList(diff.changedWorkers(), ClusterMapCodec::writeWorker);
+        writeWorkerSet(out, diff.forgottenWorkers());
+        out.writeVarint(diff.changedPartitions().size());
+        int next = 0;
+        for (ClusterMapDiff.ChangedPartition changed : diff.changedPartitions()) {
+            out.writeVarint(changed.partition() - next);
+            writeAssignment(out, changed.assignment());
+            next = changed.partition() + 1;
+        }
+        writeConfig(out, diff.mapVoters());
+        return out.toByteArray();
+    }
+
+    public static ClusterMapDiff decodeDiff(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        int format = in.readByte();
+        require(format == DIFF_FORMAT, "unknown diff format " + format);
+        ClusterMapDiff diff = new ClusterMapDiff(
+                in.readUuid(),
+                readNonNegative(in),
+                new ClusterMapDiff.Header(
+                        readNonNegative(in),
+                        in.readVarint(Integer.MAX_VALUE),
+                        in.readVarint(WorkerSet.CONTROLLER_BIT),
+                        readNonNegative(in)),
+                in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
+                readWorkerSet(in),
+                readChangedPartitions(in),
+                readConfig(in));
+        in.requireEnd();
+        return diff;
+    }
+
+    private static List<ClusterMapDiff.ChangedPartition> readChangedPartitions(ByteReader in) {
+        int count = in.readCount(1 + MIN_ASSIGNMENT_BYTES);
+        List<ClusterMapDiff.ChangedPartition> changed = new ArrayList<>(count);
+        int next = 0;
+        for (int i = 0; i < count; i++) {
+            int partition = next + in.readVarint(ClusterMap.MAX_PARTITIONS - 1 - next);
+            changed.add(new ClusterMapDiff.ChangedPartition(partition, readAssignment(in)));
+            next = partition + 1;
+        }
+        return changed;
+    }
+
+    /** Encodes a whole map for publishing to all nodes. */
+    public static byte[] encodeUpdate(ClusterMap map) {
+        return withType(MAP_UPDATE, encode(map));
+    }
+
+    public static byte[] encodeUpdate(ClusterMapDiff diff) {
+        return withType(DIFF_UPDATE, encodeDiff(diff));
+    }
+
+    private static byte[] withType(byte type, byte[] body) {
+        return ByteBuffer.allocate(1 + body.length).put(type).put(body).array();
+    }
+
+    /** Returns the published map, or empty if the update is a diff that does not apply to the known map. */
+    public static Optional<ClusterMap> decodeUpdate(byte[] update, Optional<ClusterMap> known) {
+        require(update.length > 0, "empty cluster map update");
+        byte[] body = Arrays.copyOfRange(update, 1, update.length);
+        return switch (update[0]) {
+            case MAP_UPDATE -> Optional.of(decode(body));
+            case DIFF_UPDATE -> known.flatMap(decodeDiff(body)::applyTo);
+            default -> throw malformed("unknown update type " + update[0]);
+        };
+    }
+
+    private static void writeWorker(ByteWriter out, WorkerInfo worker) {
+        out.writeVarint(worker.number());
+        out.writeUuid(worker.identity());
+        out.writeString(worker.name());
+        out.writeVarint(worker.incarnation());
+        out.writeVarint(worker.beat());
+        out.writeByte(STATES.indexOf(worker.state()));
+        out.writeString(worker.address());
+        out.writeString(worker.zone());
+    }
+
+    private static WorkerInfo readWorker(ByteReader in) {
+        return new WorkerInfo(
+                in.readVarint(WorkerSet.MAX_NUMBER),
+                in.readUuid(),
+                in.readString(),
+                readNonNegative(in),
+                readNonNegative(in),
+                STATES.get(in.readVarint(STATES.size() - 1)),
+                in.readString(),
+                in.readString());
+    }
+
+    private static void writeAssignment(ByteWriter out, ClusterMap.Assignment assignment) {
+        writeConfig(out, assignment.config());
+        out.writeVarint(assignment.preferredLeader());
+    }
+
+    private static ClusterMap.Assignment readAssignment(ByteReader in) {
+        return new ClusterMap.Assignment(readConfig(in), in.readVarint(WorkerSet.MAX_NUMBER));
+    }
+
+    private static long readNonNegative(ByteReader in) {
+        long value = in.readVarint();
+        require(value >= 0, "number out of range");
+        return value;
+    }
+
+    public static void writeConfig(ByteWriter out, PartitionConfig config) {
+        out.writeVarint(config.epoch());
+        writeWorkerSet(out, config.voters());
+        writeWorkerSet(out, config.nextVoters());
+    }
+
+    public static PartitionConfig readConfig(ByteReader in) {
+        return new PartitionConfig(in.readVarint(PartitionConfig.MAX_EPOCH), readWorkerSet(in), readWorkerSet(in));
+    }
+
+    /** Writes the gaps between the sorted worker numbers, because they take fewer bytes than the numbers. */
+    public static void writeWorkerSet(ByteWriter out, WorkerSet set) {
+        out.writeVarint(set.size());
+        int next = 0;
+        for (int i = 0; i < set.size(); i++) {
+            out.writeVarint(set.get(i) - next);
+            next = set.get(i) + 1;
+        }
+    }
+
+    public static WorkerSet readWorkerSet(ByteReader in) {
+        int[] numbers = new int[in.readCount(1)];
+        int next = 0;
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = next + in.readVarint(WorkerSet.MAX_NUMBER);
+            require(numbers[i] <= WorkerSet.MAX_NUMBER, "worker number out of range");
+            next = numbers[i] + 1;
+        }
+        return WorkerSet.of(numbers);
     }
 }

@@ -1,30 +1,32 @@
 package io.trivet.transport.message;
 
+import static io.trivet.core.codec.ByteReader.require;
+
 import io.trivet.core.codec.ByteReader;
 
 /**
- * Every address there is.
+ * Defines all event bus addresses.
  *
  * <table>
  * <caption>Addresses</caption>
  * <tr><td>{@code trivet.heartbeats}</td><td>published: {@link Heartbeat}</td></tr>
- * <tr><td>{@code trivet.maps}</td><td>published: cluster maps that were chosen, see {@link MapCodec}</td></tr>
- * <tr><td>{@code trivet.NODE.SESSION.DESK}</td><td>sent: {@code MessageBatch}s for one desk of one session</td></tr>
+ * <tr><td>{@code trivet.maps}</td><td>published: chosen cluster maps, whole or as diffs</td></tr>
+ * <tr><td>{@code trivet.NODE.SESSION.ENDPOINT}</td><td>sent: message batches, to one RPC endpoint</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.pulse}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
- * <tr><td>{@code trivet.NODE.SESSION.relay}</td><td>sent: {@code RelayMessage}s, to one session</td></tr>
- * <tr><td>{@code here.DESK}</td><td>a desk of the same process; never on the event bus</td></tr>
+ * <tr><td>{@code trivet.NODE.SESSION.relay}</td><td>sent: relay messages, to one session</td></tr>
+ * <tr><td>{@code here.ENDPOINT}</td><td>an RPC endpoint of the same node; never on the event bus</td></tr>
  * </table>
  *
- * Each session of a process has addresses of its own, so nothing that was sent to an earlier one can reach it.
+ * <p>Each session of a node has its own addresses, so it never receives a message sent to an earlier session.
  */
 public final class EventBusAddresses {
     public static final String HEARTBEATS = "trivet.heartbeats";
     public static final String MAPS = "trivet.maps";
 
-    /** The desk of a process' gateway, and of the keeper of a controller. */
+    /** The RPC endpoint on a node's main event loop. The gateway and the controller use it. */
     public static final String MAIN_ENDPOINT = "desk";
 
-    /** Where heartbeats come that are sent to this process alone. */
+    /** Receives heartbeats that are sent to this node only. */
     public static final String HEARTBEAT_ENDPOINT = "pulse";
 
     /** Receives probes, and messages to forward to another node: see {@code RelayTransport}. */
@@ -35,12 +37,11 @@ public final class EventBusAddresses {
 
     private EventBusAddresses() {}
 
-    /** The desk of a lane of a worker. */
     public static String laneEndpoint(int number) {
         return "lane" + number;
     }
 
-    /** Which lane of a worker a partition belongs to: the map's own to the first. */
+    /** Returns the lane that owns a partition. Lane 0 owns the cluster map's partition, -1. */
     public static int laneOf(int partition, int lanes) {
         return partition < 0 ? 0 : partition % Math.max(1, lanes);
     }
@@ -49,17 +50,15 @@ public final class EventBusAddresses {
         return sessionPrefix(node, session) + endpoint;
     }
 
-    /** A desk of this very process, whatever its session, and without one. */
+    /** Returns an address that works only within this node, even without a session. */
     public static String local(String endpoint) {
         return LOCAL_PREFIX + endpoint;
     }
 
-    /** What all inboxes of one session begin with. */
     public static String sessionPrefix(String node, String session) {
         return "trivet." + node + "." + session + ".";
     }
 
-    /** The prefix that all addresses of the same session share. */
     public static String sessionPrefixOf(String address) {
         return address.substring(0, address.lastIndexOf('.') + 1);
     }
@@ -67,7 +66,7 @@ public final class EventBusAddresses {
     /** Reads an address that will be remembered, so its length needs a limit. */
     public static String read(ByteReader in) {
         String address = in.readString();
-        ByteReader.require(address.length() <= MAX_LENGTH, "an address that is too long");
+        require(address.length() <= MAX_LENGTH, "address too long");
         return address;
     }
 

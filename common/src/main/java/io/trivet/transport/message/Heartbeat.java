@@ -8,14 +8,14 @@ import java.util.OptionalInt;
 import java.util.UUID;
 
 /**
- * What each process publishes twice a second.
+ * The state that each node publishes about itself twice a second.
  *
- * @param cluster the cluster that it belongs to, once it has seen a map
- * @param lineage of its database, if it has one
- * @param mapVersion of the newest map that it has seen, 0 for none
- * @param eligibleForMillis of a controller: for how many milliseconds it has been up to its task, 0 if it is not; the longest
- *     is the active one
- * @param sentAtMillis milliseconds of the sender's monotonic clock
+ * @param cluster the id of the node's cluster; empty until the node has seen a cluster map
+ * @param lineage the lineage of the node's database, if it has one
+ * @param mapVersion the newest cluster map version that the node has seen, or 0
+ * @param eligibleForMillis how long a controller has been able to manage the cluster map, or 0 if it is not. The
+ *     controller with the longest time is the active one.
+ * @param sentAtMillis the time on the sender's monotonic clock
  */
 public record Heartbeat(
         Node node,
@@ -27,21 +27,19 @@ public record Heartbeat(
         long eligibleForMillis,
         long sentAtMillis) {
 
-    /** Which kind of process. */
     public enum Role {
         WORKER,
         CONTROLLER
     }
 
     /**
-     * Who it is, and where. The desks of a worker's lanes are named by {@link EventBusAddresses#laneEndpoint}, the one of its gateway, or
-     * of a controller, is {@link EventBusAddresses#MAIN_ENDPOINT}.
+     * Identifies a node and says how to reach it.
      *
-     * @param name a label: a second process may bear it
-     * @param session this stay in the cluster; a process that leaves and comes back has another
-     * @param number given by the map, none before that
-     * @param lanes how many, 0 for a controller
-     * @param version of the program
+     * @param name a label that is not guaranteed to be unique
+     * @param session the session id, which changes each time the node joins the cluster
+     * @param number the worker number; empty until the cluster map assigns one
+     * @param lanes the number of lanes, 0 for a controller
+     * @param version the Trivet version
      */
     public record Node(
             Role role,
@@ -54,10 +52,12 @@ public record Heartbeat(
             String version) {}
 
     /**
-     * @param leaderBallots partition to ballot
-     * @param syncedEpochs partition to the epoch in which every joiner holds every row
-     * @param verifiedCount how many of the partitions led are verified
-     * @param missedWrites how many keys are noted as missing at some member
+     * The partitions that a worker leads.
+     *
+     * @param leaderBallots the ballot of each partition
+     * @param syncedEpochs by partition, the epoch in which all joining replicas have received all rows
+     * @param verifiedCount the number of partitions whose stored rows the leader has verified
+     * @param missedWrites the number of keys that some replica is known to have missed
      */
     public record PartitionReport(
             Map<Integer, Ballot> leaderBallots,
@@ -67,7 +67,7 @@ public record Heartbeat(
         public static final PartitionReport NONE = new PartitionReport(Map.of(), Map.of(), 0, 0);
     }
 
-    /** How a worker's PostgreSQL does; or that the worker is about to end, and leads nothing any more. */
+    /** The health of a worker's database. {@code LEAVING} means that the worker is stopping and no longer leads. */
     public enum Status {
         HEALTHY,
         SLOW,
@@ -76,10 +76,12 @@ public record Heartbeat(
     }
 
     /**
-     * @param reason one sentence when it is not well, else empty
-     * @param commitMicros that a commit takes
-     * @param keys stored, about
-     * @param bytes stored, about
+     * The state of a worker's database.
+     *
+     * @param reason one sentence that explains the status; empty if the database is healthy
+     * @param commitMicros the commit latency
+     * @param keys the approximate number of stored keys
+     * @param bytes the approximate size of the stored data
      */
     public record StoreReport(Status status, String reason, long commitMicros, long keys, long bytes) {
         public static final StoreReport NONE = new StoreReport(Status.HEALTHY, "", 0, 0, 0);

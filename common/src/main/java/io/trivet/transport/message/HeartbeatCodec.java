@@ -4,6 +4,7 @@ import static io.trivet.core.codec.ByteReader.require;
 
 import io.trivet.core.codec.ByteReader;
 import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Heartbeats as bytes. */
+/** Encodes heartbeats and database lineages. */
 public final class HeartbeatCodec {
     private static final int FORMAT = 1;
 
@@ -32,25 +33,25 @@ public final class HeartbeatCodec {
     public static Buffer encode(Heartbeat heartbeat) {
         ByteWriter out = new ByteWriter();
         out.writeByte(FORMAT);
-        write(out, heartbeat.node());
+        writeNode(out, heartbeat.node());
         out.writeOptional(heartbeat.cluster(), ByteWriter::writeUuid);
-        out.writeOptional(heartbeat.lineage(), LifeCodec::write);
+        out.writeOptional(heartbeat.lineage(), HeartbeatCodec::writeLineage);
         out.writeVarint(heartbeat.mapVersion());
-        write(out, heartbeat.partitions());
-        write(out, heartbeat.store());
+        writePartitionReport(out, heartbeat.partitions());
+        writeStoreReport(out, heartbeat.store());
         out.writeVarint(heartbeat.eligibleForMillis());
         out.writeVarint(heartbeat.sentAtMillis());
-        return Buffer.buffer(out.writeBytes());
+        return Buffer.buffer(out.toByteArray());
     }
 
-    /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
+    /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     public static Heartbeat decode(Buffer body) {
         ByteReader in = new ByteReader(body.getBytes());
-        require(in.readByte() == FORMAT, "a heartbeat of an unknown format");
+        require(in.readByte() == FORMAT, "unknown heartbeat format");
         Heartbeat heartbeat = new Heartbeat(
                 readNode(in),
                 in.readOptional(ByteReader::readUuid),
-                in.readOptional(LifeCodec::read),
+                in.readOptional(HeartbeatCodec::readLineage),
                 in.readVarint(),
                 readPartitionReport(in),
                 readStoreReport(in),
@@ -60,7 +61,7 @@ public final class HeartbeatCodec {
         return heartbeat;
     }
 
-    private static void write(ByteWriter out, Node node) {
+    private static void writeNode(ByteWriter out, Node node) {
         out.writeByte(ROLES.indexOf(node.role()));
         out.writeString(node.name());
         out.writeString(node.session());
@@ -88,31 +89,32 @@ public final class HeartbeatCodec {
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number - 1);
     }
 
-    private static void write(ByteWriter out, PartitionReport report) {
-        byPartition(out, report.leaderBallots(), ByteWriter::writeBallot);
-        byPartition(out, report.syncedEpochs(), (to, epoch) -> to.writeVarint(epoch));
+    private static void writePartitionReport(ByteWriter out, PartitionReport report) {
+        writeByPartition(out, report.leaderBallots(), ByteWriter::writeBallot);
+        writeByPartition(out, report.syncedEpochs(), (to, epoch) -> to.writeVarint(epoch));
         out.writeVarint(report.verifiedCount());
         out.writeVarint(report.missedWrites());
     }
 
     private static PartitionReport readPartitionReport(ByteReader in) {
         return new PartitionReport(
-                byPartition(in, Long.BYTES, ByteReader::readBallot),
-                byPartition(in, 1, each -> each.readVarint(Integer.MAX_VALUE)),
+                readByPartition(in, Long.BYTES, ByteReader::readBallot),
+                readByPartition(in, 1, each -> each.readVarint(Integer.MAX_VALUE)),
                 in.readVarint(Integer.MAX_VALUE),
                 in.readVarint(Integer.MAX_VALUE));
     }
 
-    private static <T> void byPartition(ByteWriter out, Map<Integer, T> map, BiConsumer<ByteWriter, T> value) {
+    private static <T> void writeByPartition(ByteWriter out, Map<Integer, T> map, BiConsumer<ByteWriter, T> value) {
         out.writeList(new TreeMap<>(map).entrySet(), (to, entry) -> {
             to.writePartition(entry.getKey());
             value.accept(to, entry.getValue());
         });
     }
 
-    private static <T> Map<Integer, T> byPartition(ByteReader in, int bytesEach, Function<ByteReader, T> value) {
+    private static <T> Map<Integer, T> readByPartition(
+            ByteReader in, int minValueBytes, Function<ByteReader, T> value) {
         TreeMap<Integer, T> map = new TreeMap<>();
-        int count = in.readCount(1 + bytesEach);
+        int count = in.readCount(1 + minValueBytes);
         for (int i = 0; i < count; i++) {
             int partition = in.readPartition();
             require(map.isEmpty() || map.lastKey() < partition, "partitions out of order");
@@ -121,7 +123,7 @@ public final class HeartbeatCodec {
         return Collections.unmodifiableMap(map);
     }
 
-    private static void write(ByteWriter out, StoreReport store) {
+    private static void writeStoreReport(ByteWriter out, StoreReport store) {
         out.writeByte(STATUSES.indexOf(store.status()));
         out.writeString(store.reason());
         out.writeVarint(store.commitMicros());
@@ -136,5 +138,18 @@ public final class HeartbeatCodec {
                 in.readVarint(),
                 in.readVarint(),
                 in.readVarint());
+    }
+
+    public static void writeLineage(ByteWriter out, DatabaseLineage lineage) {
+        out.writeUuid(lineage.identity());
+        out.writeVarint(lineage.incarnation());
+        out.writeFixed(lineage.nonce());
+        out.writeVarint(lineage.timeline());
+        out.writeVarint(lineage.commitCount());
+    }
+
+    public static DatabaseLineage readLineage(ByteReader in) {
+        return new DatabaseLineage(
+                in.readUuid(), in.readVarint(), in.readFixedLong(), in.readVarint(), in.readVarint());
     }
 }

@@ -1,41 +1,106 @@
 package io.trivet.transport.message;
 
+import static io.trivet.core.codec.ByteReader.malformed;
+import static io.trivet.core.codec.ByteReader.require;
+
 import io.trivet.core.codec.ByteReader;
 import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.codec.RowCodec;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.WriteReply;
+import java.util.List;
 
-/** Operations and their actions. */
-final class OperationCodec {
+/** The part of {@link RpcCodec} that encodes client operations and their outcomes. */
+public final class OperationCodec {
+    // Requests
+    private static final int MAY_BE_DUPLICATE = 1;
+    private static final int FAILOVER = 2;
+
+    // Operations
     private static final int GET = 0;
     private static final int PUT = 1;
     private static final int DELETE = 2;
     private static final int INCREMENT = 3;
     private static final int TOUCH = 4;
 
+    // Preconditions
+    private static final int MIN_ETAG_BYTES = 9;
+    private static final int MATCH_NOT_GIVEN = 0;
+    private static final int MATCH_ANY = 1;
+    private static final int MATCH_TAGS = 2;
+    private static final int MATCH_MASK = 3;
+
+    private static final int IF_NONE_MATCH_SHIFT = 2;
+    private static final int HAS_VERSION = 1 << 4;
+
+    // Responses
+    private static final int DONE = 0;
+    private static final int FOUND = 1;
+    private static final int REJECTED = 2;
+    private static final int UNKNOWN = 3;
+    private static final int TOO_LARGE = 4;
+
+    /** The index is the code on the wire. */
+    private static final List<Reason> REASONS = List.of(
+            Reason.NOT_LEADER,
+            Reason.STALE_MAP,
+            Reason.OVERLOADED,
+            Reason.DEADLINE_EXCEEDED,
+            Reason.ID_TOO_OLD,
+            Reason.ID_IN_FUTURE);
+
     private OperationCodec() {}
 
-    static void write(ByteWriter out, Operation operation) {
+    // ---------------------------------------------------------------- requests
+
+    public static void writeRequest(ByteWriter out, OperationRequest request) {
+        out.writeByte((request.mayBeDuplicate() ? MAY_BE_DUPLICATE : 0) | (request.failover() ? FAILOVER : 0));
+        out.writePartition(request.partition());
+        out.writeVarint(request.mapVersion());
+        writeOperation(out, request.operation());
+    }
+
+    /** Returns a request with deadline 0. Clocks differ between nodes, so the receiver computes its own deadline. */
+    public static OperationRequest readRequest(ByteReader in) {
+        int flags = in.readByte(MAY_BE_DUPLICATE | FAILOVER);
+        int partition = in.readPartition();
+        long mapVersion = in.readVarint();
+        boolean mayBeDuplicate = (flags & MAY_BE_DUPLICATE) != 0;
+        boolean failover = (flags & FAILOVER) != 0;
+        return new OperationRequest(partition, readOperation(in), mayBeDuplicate, failover, 0, mapVersion);
+    }
+
+    // ---------------------------------------------------------------- operations
+
+    private static void writeOperation(ByteWriter out, Operation operation) {
         out.writeOperationId(operation.id());
         out.writeBytes(operation.key());
-        write(out, operation.action());
-        ConditionCodec.write(out, operation.precondition());
+        writeAction(out, operation.action());
+        writePrecondition(out, operation.precondition());
         out.writeFixed(operation.fingerprint());
         out.writeFixed(operation.gateway());
         out.writeOperationId(operation.answeredBelow());
     }
 
-    static Operation read(ByteReader in) {
+    private static Operation readOperation(ByteReader in) {
         return new Operation(
                 in.readOperationId(),
                 in.readBytes(),
-                action(in),
-                ConditionCodec.read(in),
+                readAction(in),
+                readPrecondition(in),
                 in.readFixedInt(),
                 in.readFixedInt(),
                 in.readOperationId());
     }
 
-    private static void write(ByteWriter out, Operation.Action action) {
+    private static void writeAction(ByteWriter out, Operation.Action action) {
         if (action instanceof Operation.Action.Get get) {
             out.writeByte(GET);
             out.writeVarint(get.maxBytes());
@@ -55,14 +120,121 @@ final class OperationCodec {
         }
     }
 
-    private static Operation.Action action(ByteReader in) {
+    private static Operation.Action readAction(ByteReader in) {
         return switch (in.readByte()) {
             case GET -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE));
             case PUT -> new Operation.Action.Put(in.readBytes(), in.readString(), in.readVarint());
             case DELETE -> new Operation.Action.Delete();
             case INCREMENT -> new Operation.Action.Increment(in.readFixedLong());
             case TOUCH -> new Operation.Action.Touch(in.readVarint());
-            default -> throw new IllegalArgumentException("malformed: an unknown action");
+            default -> throw malformed("unknown action");
         };
+    }
+
+    // ---------------------------------------------------------------- preconditions
+
+    /** The first byte has two bits for If-Match, two for If-None-Match, and one for the version. */
+    private static void writePrecondition(ByteWriter out, Precondition condition) {
+        boolean version = condition.version() != Precondition.ANY_VERSION;
+        out.writeByte(matchType(condition.ifMatch())
+                | matchType(condition.ifNoneMatch()) << IF_NONE_MATCH_SHIFT
+                | (version ? HAS_VERSION : 0));
+        writeTags(out, condition.ifMatch());
+        writeTags(out, condition.ifNoneMatch());
+        if (version) {
+            out.writeVarint(condition.version());
+        }
+    }
+
+    private static Precondition readPrecondition(ByteReader in) {
+        int flags = in.readByte(HAS_VERSION | MATCH_MASK << IF_NONE_MATCH_SHIFT | MATCH_MASK);
+        if (flags == 0) {
+            return Precondition.NONE;
+        }
+        Match ifMatch = readMatch(in, flags & MATCH_MASK);
+        Match ifNoneMatch = readMatch(in, flags >>> IF_NONE_MATCH_SHIFT & MATCH_MASK);
+        long version = (flags & HAS_VERSION) != 0 ? in.readVarint() : Precondition.ANY_VERSION;
+        require((flags & HAS_VERSION) == 0 || version != Precondition.ANY_VERSION, "redundant version");
+        return new Precondition(ifMatch, ifNoneMatch, version);
+    }
+
+    private static int matchType(Match match) {
+        if (match instanceof Match.NotGiven) {
+            return MATCH_NOT_GIVEN;
+        }
+        return match instanceof Match.Any ? MATCH_ANY : MATCH_TAGS;
+    }
+
+    private static void writeTags(ByteWriter out, Match match) {
+        if (match instanceof Match.Tags tags) {
+            out.writeList(tags.etags(), ByteWriter::writeStamp);
+        }
+    }
+
+    private static Match readMatch(ByteReader in, int type) {
+        return switch (type) {
+            case MATCH_NOT_GIVEN -> Match.NOT_GIVEN;
+            case MATCH_ANY -> Match.ANY;
+            case MATCH_TAGS -> new Match.Tags(in.readList(MIN_ETAG_BYTES, ByteReader::readStamp));
+            default -> throw malformed("unknown precondition type");
+        };
+    }
+
+    // ---------------------------------------------------------------- responses
+
+    public static void writeResponse(ByteWriter out, OperationResponse response) {
+        out.writeVarint(response.newestIdMillis());
+        writeOutcome(out, response.outcome());
+    }
+
+    public static OperationResponse readResponse(ByteReader in) {
+        long newestIdMillis = in.readVarint();
+        return new OperationResponse(readOutcome(in), newestIdMillis);
+    }
+
+    private static void writeOutcome(ByteWriter out, OperationOutcome outcome) {
+        if (outcome instanceof OperationOutcome.Done done) {
+            out.writeByte(DONE);
+            writeReply(out, done.reply());
+        } else if (outcome instanceof OperationOutcome.Found found) {
+            out.writeByte(FOUND);
+            out.writeOptional(found.row(), RowCodec::write);
+        } else if (outcome instanceof Rejected rejected) {
+            out.writeByte(REJECTED);
+            out.writeByte(REASONS.indexOf(rejected.reason()));
+            out.writeVarint(rejected.leaderHint() + 1);
+            out.writeOperationId(rejected.newestId());
+        } else if (outcome instanceof OperationOutcome.Unknown) {
+            out.writeByte(UNKNOWN);
+        } else if (outcome instanceof OperationOutcome.TooLarge large) {
+            out.writeByte(TOO_LARGE);
+            out.writeVarint(large.size());
+        }
+    }
+
+    private static OperationOutcome readOutcome(ByteReader in) {
+        return switch (in.readByte()) {
+            case DONE -> new OperationOutcome.Done(readReply(in));
+            case FOUND -> new OperationOutcome.Found(in.readOptional(RowCodec::read));
+            case REJECTED ->
+                new Rejected(
+                        REASONS.get(in.readByte(REASONS.size() - 1)),
+                        in.readVarint(Integer.MAX_VALUE) - 1,
+                        in.readOperationId());
+            case UNKNOWN -> new OperationOutcome.Unknown();
+            case TOO_LARGE -> new OperationOutcome.TooLarge(in.readVarint(Integer.MAX_VALUE));
+            default -> throw malformed("unknown outcome type");
+        };
+    }
+
+    private static void writeReply(ByteWriter out, WriteReply reply) {
+        out.writeByte(RowCodec.replyKindCode(reply.kind()));
+        out.writeStamp(reply.etag());
+        out.writeVarint(reply.version());
+        out.writeVarint(reply.counter());
+    }
+
+    private static WriteReply readReply(ByteReader in) {
+        return new WriteReply(RowCodec.replyKind(in.readByte()), in.readStamp(), in.readVarint(), in.readVarint());
     }
 }

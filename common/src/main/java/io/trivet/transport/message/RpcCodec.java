@@ -1,105 +1,264 @@
 package io.trivet.transport.message;
 
+import static io.trivet.core.codec.ByteReader.malformed;
+
 import io.trivet.core.codec.ByteReader;
 import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.codec.RowCodec;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.transport.message.RpcResponse.CommandResult.Status;
+import io.trivet.transport.message.RpcResponse.ListedKey;
+import java.util.List;
 
-/** Questions as bytes. */
+/**
+ * Encodes every {@link RpcRequest} and {@link RpcResponse} as one byte for the type, followed by the fields. The larger
+ * message families are delegated to {@link OperationCodec}, {@link ReplicaMessageCodec} and {@link WatchCodec}.
+ */
 public final class RpcCodec {
-    private static final int OF_MEMBER = 0;
-    private static final int OPERATE = 1;
-    private static final int NEWEST_MAP = 2;
-    private static final int TESTIFY = 3;
-    private static final int LEAD = 4;
-    private static final int YIELD = 5;
-    private static final int LISTING = 6;
-    private static final int STORED = 7;
-    private static final int STORED_PAGE = 8;
+    // Requests
+    private static final int TO_REPLICA = 0;
+    private static final int EXECUTE = 1;
+    private static final int GET_MAP = 2;
+    private static final int GET_LINEAGE = 3;
+    private static final int TAKE_LEADERSHIP = 4;
+    private static final int TRANSFER_LEADERSHIP = 5;
+    private static final int LIST_KEYS = 6;
+    private static final int GET_STORED_ROW = 7;
+    private static final int LIST_STORED_KEYS = 8;
     private static final int PING = 9;
-    private static final int CARRY_OUT = 10;
-    private static final int WATCH = 11;
-    private static final int GIVEN_UP = 12;
+    private static final int RUN_COMMAND = 10;
+    private static final int POLL_CHANGES = 11;
+    private static final int DECLARE_LOST = 12;
+
+    // Responses
+    private static final int FROM_REPLICA = 0;
+    private static final int EXECUTED = 1;
+    private static final int NEWEST_MAP = 2;
+    private static final int LINEAGE = 3;
+    private static final int OK = 4;
+    private static final int KEY_PAGE = 5;
+    private static final int STORED_ROW = 6;
+    private static final int FAILED = 7;
+    private static final int COMMAND_RESULT = 8;
+    private static final int POLLED_CHANGES = 9;
+
+    private static final int MIN_LISTED_KEY_BYTES = 16;
+    private static final List<Status> STATUSES =
+            List.of(Status.DONE, Status.REFUSED, Status.NOT_STARTED, Status.UNKNOWN);
+
+    // Admin commands
+    private static final int DRAIN = 0;
+    private static final int UNDRAIN = 1;
+    private static final int REMOVE = 2;
+    private static final int REBALANCE = 3;
+    private static final int RECOVER = 4;
 
     private RpcCodec() {}
 
-    public static void write(ByteWriter out, RpcRequest request) {
-        if (request instanceof RpcRequest.ToReplica member) {
-            out.writeByte(OF_MEMBER);
-            ReplicaMessageCodec.write(out, member.request());
-        } else if (request instanceof RpcRequest.Execute operate) {
-            out.writeByte(OPERATE);
-            PerformCodec.write(out, operate.request());
+    // ---------------------------------------------------------------- requests
+
+    public static void writeRequest(ByteWriter out, RpcRequest request) {
+        if (request instanceof RpcRequest.ToReplica toReplica) {
+            out.writeByte(TO_REPLICA);
+            ReplicaMessageCodec.writeRequest(out, toReplica.request());
+        } else if (request instanceof RpcRequest.Execute execute) {
+            out.writeByte(EXECUTE);
+            OperationCodec.writeRequest(out, execute.request());
         } else if (request instanceof RpcRequest.Ping) {
             out.writeByte(PING);
         } else if (request instanceof RpcRequest.GetMap) {
-            out.writeByte(NEWEST_MAP);
-        } else if (request instanceof RpcRequest.GetLineage testify) {
-            out.writeByte(TESTIFY);
-            out.writeUuid(testify.identity());
-        } else if (request instanceof RpcRequest.DeclareLost givenUp) {
-            out.writeByte(GIVEN_UP);
-            out.writeUuid(givenUp.cluster());
-            out.writeList(givenUp.workers(), ByteWriter::writeUuid);
-        } else if (request instanceof RpcRequest.TakeLeadership lead) {
-            out.writeByte(LEAD);
-            out.writePartition(lead.partition());
-        } else if (request instanceof RpcRequest.TransferLeadership yield) {
-            out.writeByte(YIELD);
-            out.writePartition(yield.partition());
-            out.writeVarint(yield.targetWorker());
-        } else if (request instanceof RpcRequest.RunCommand carryOut) {
-            out.writeByte(CARRY_OUT);
-            OrderCodec.write(out, carryOut.command());
+            out.writeByte(GET_MAP);
+        } else if (request instanceof RpcRequest.GetLineage get) {
+            out.writeByte(GET_LINEAGE);
+            out.writeUuid(get.identity());
+        } else if (request instanceof RpcRequest.DeclareLost lost) {
+            out.writeByte(DECLARE_LOST);
+            out.writeUuid(lost.cluster());
+            out.writeList(lost.workers(), ByteWriter::writeUuid);
+        } else if (request instanceof RpcRequest.TakeLeadership take) {
+            out.writeByte(TAKE_LEADERSHIP);
+            out.writePartition(take.partition());
+        } else if (request instanceof RpcRequest.TransferLeadership transfer) {
+            out.writeByte(TRANSFER_LEADERSHIP);
+            out.writePartition(transfer.partition());
+            out.writeVarint(transfer.targetWorker());
+        } else if (request instanceof RpcRequest.RunCommand run) {
+            out.writeByte(RUN_COMMAND);
+            writeCommand(out, run.command());
         } else {
-            writeReading(out, request);
+            writeQuery(out, request);
         }
     }
 
-    private static void writeReading(ByteWriter out, RpcRequest request) {
+    private static void writeQuery(ByteWriter out, RpcRequest request) {
         if (request instanceof RpcRequest.ListKeys listing) {
-            out.writeByte(LISTING);
+            out.writeByte(LIST_KEYS);
             out.writeList(listing.partitions(), ByteWriter::writePartition);
             out.writeBytes(listing.prefix());
             out.writeBytes(listing.after());
             out.writeVarint(listing.limit());
             out.writeBoolean(listing.includeValues());
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
-            out.writeByte(STORED);
+            out.writeByte(GET_STORED_ROW);
             out.writePartition(stored.partition());
             out.writeBytes(stored.key());
         } else if (request instanceof RpcRequest.ListStoredKeys page) {
-            out.writeByte(STORED_PAGE);
+            out.writeByte(LIST_STORED_KEYS);
             out.writeBytes(page.after());
             out.writeVarint(page.limit());
             out.writeBoolean(page.includeValues());
         } else if (request instanceof RpcRequest.PollChanges watch) {
-            out.writeByte(WATCH);
-            WatchCodec.write(out, watch.poll());
+            out.writeByte(POLL_CHANGES);
+            WatchCodec.writeRequest(out, watch.poll());
         }
     }
 
-    public static RpcRequest read(ByteReader in) {
+    public static RpcRequest readRequest(ByteReader in) {
         return switch (in.readByte()) {
-            case OF_MEMBER -> new RpcRequest.ToReplica(ReplicaMessageCodec.read(in));
-            case OPERATE -> new RpcRequest.Execute(PerformCodec.read(in));
-            case NEWEST_MAP -> new RpcRequest.GetMap();
-            case TESTIFY -> new RpcRequest.GetLineage(in.readUuid());
-            case GIVEN_UP -> new RpcRequest.DeclareLost(in.readUuid(), in.readList(16, ByteReader::readUuid));
-            case LEAD -> new RpcRequest.TakeLeadership(in.readPartition());
-            case YIELD -> new RpcRequest.TransferLeadership(in.readPartition(), in.readVarint(Integer.MAX_VALUE));
-            case LISTING ->
+            case TO_REPLICA -> new RpcRequest.ToReplica(ReplicaMessageCodec.readRequest(in));
+            case EXECUTE -> new RpcRequest.Execute(OperationCodec.readRequest(in));
+            case GET_MAP -> new RpcRequest.GetMap();
+            case GET_LINEAGE -> new RpcRequest.GetLineage(in.readUuid());
+            case DECLARE_LOST -> new RpcRequest.DeclareLost(in.readUuid(), in.readList(16, ByteReader::readUuid));
+            case TAKE_LEADERSHIP -> new RpcRequest.TakeLeadership(in.readPartition());
+            case TRANSFER_LEADERSHIP ->
+                new RpcRequest.TransferLeadership(in.readPartition(), in.readVarint(Integer.MAX_VALUE));
+            case LIST_KEYS ->
                 new RpcRequest.ListKeys(
                         in.readList(1, ByteReader::readPartition),
                         in.readBytes(),
                         in.readBytes(),
                         in.readVarint(Integer.MAX_VALUE),
                         in.readBoolean());
-            case STORED -> new RpcRequest.GetStoredRow(in.readPartition(), in.readBytes());
-            case STORED_PAGE ->
+            case GET_STORED_ROW -> new RpcRequest.GetStoredRow(in.readPartition(), in.readBytes());
+            case LIST_STORED_KEYS ->
                 new RpcRequest.ListStoredKeys(in.readBytes(), in.readVarint(Integer.MAX_VALUE), in.readBoolean());
             case PING -> new RpcRequest.Ping();
-            case WATCH -> new RpcRequest.PollChanges(WatchCodec.poll(in));
-            case CARRY_OUT -> new RpcRequest.RunCommand(OrderCodec.read(in));
-            default -> throw new IllegalArgumentException("malformed: an unknown question");
+            case POLL_CHANGES -> new RpcRequest.PollChanges(WatchCodec.readRequest(in));
+            case RUN_COMMAND -> new RpcRequest.RunCommand(readCommand(in));
+            default -> throw malformed("unknown request type");
         };
+    }
+
+    // ---------------------------------------------------------------- responses
+
+    public static void writeResponse(ByteWriter out, RpcResponse response) {
+        if (response instanceof RpcResponse.FromReplica fromReplica) {
+            out.writeByte(FROM_REPLICA);
+            ReplicaMessageCodec.writeResponse(out, fromReplica.response());
+        } else if (response instanceof RpcResponse.Executed executed) {
+            out.writeByte(EXECUTED);
+            OperationCodec.writeResponse(out, executed.outcome());
+        } else if (response instanceof RpcResponse.Ok) {
+            out.writeByte(OK);
+        } else if (response instanceof RpcResponse.NewestMap map) {
+            out.writeByte(NEWEST_MAP);
+            out.writeOptional(map.map(), (to, present) -> to.writeBytes(ClusterMapCodec.encode(present)));
+        } else if (response instanceof RpcResponse.Lineage lineage) {
+            out.writeByte(LINEAGE);
+            out.writeOptional(lineage.lineage(), HeartbeatCodec::writeLineage);
+        } else if (response instanceof RpcResponse.KeyPage page) {
+            out.writeByte(KEY_PAGE);
+            out.writeList(page.items(), RpcCodec::writeListedKey);
+            out.writeBoolean(page.hasMore());
+            out.writeList(page.unservedPartitions(), ByteWriter::writePartition);
+        } else if (response instanceof RpcResponse.StoredRow stored) {
+            out.writeByte(STORED_ROW);
+            out.writeOptional(stored.row(), RowCodec::write);
+        } else if (response instanceof RpcResponse.CommandResult result) {
+            out.writeByte(COMMAND_RESULT);
+            out.writeByte(STATUSES.indexOf(result.status()));
+            out.writeVarint(result.mapVersion());
+            out.writeString(result.reason());
+        } else if (response instanceof RpcResponse.PolledChanges polled) {
+            out.writeByte(POLLED_CHANGES);
+            WatchCodec.writeResponse(out, polled.changes());
+        } else if (response instanceof RpcResponse.Failed failed) {
+            out.writeByte(FAILED);
+            out.writeString(failed.reason());
+        }
+    }
+
+    public static RpcResponse readResponse(ByteReader in) {
+        return switch (in.readByte()) {
+            case FROM_REPLICA -> new RpcResponse.FromReplica(ReplicaMessageCodec.readResponse(in));
+            case EXECUTED -> new RpcResponse.Executed(OperationCodec.readResponse(in));
+            case NEWEST_MAP ->
+                new RpcResponse.NewestMap(in.readOptional(each -> ClusterMapCodec.decode(each.readByteArray())));
+            case LINEAGE -> new RpcResponse.Lineage(in.readOptional(HeartbeatCodec::readLineage));
+            case OK -> new RpcResponse.Ok();
+            case KEY_PAGE ->
+                new RpcResponse.KeyPage(
+                        in.readList(MIN_LISTED_KEY_BYTES, RpcCodec::readListedKey),
+                        in.readBoolean(),
+                        in.readList(1, ByteReader::readPartition));
+            case STORED_ROW -> new RpcResponse.StoredRow(in.readOptional(RowCodec::read));
+            case COMMAND_RESULT ->
+                new RpcResponse.CommandResult(
+                        STATUSES.get(in.readByte(STATUSES.size() - 1)), in.readVarint(), in.readString());
+            case POLLED_CHANGES -> new RpcResponse.PolledChanges(WatchCodec.readResponse(in));
+            case FAILED -> new RpcResponse.Failed(in.readString());
+            default -> throw malformed("unknown response type");
+        };
+    }
+
+    private static void writeListedKey(ByteWriter out, ListedKey item) {
+        out.writeBytes(item.key());
+        out.writeStamp(item.etag());
+        out.writeVarint(item.version());
+        out.writeExpiry(item.expiresAt());
+        out.writeVarint(item.writtenAt());
+        out.writeString(item.contentType());
+        out.writeVarint(item.size());
+        out.writeOptional(item.value(), ByteWriter::writeBytes);
+    }
+
+    private static ListedKey readListedKey(ByteReader in) {
+        return new ListedKey(
+                in.readBytes(),
+                in.readStamp(),
+                in.readVarint(),
+                in.readExpiry(),
+                in.readVarint(),
+                in.readString(),
+                in.readVarint(Integer.MAX_VALUE),
+                in.readOptional(ByteReader::readBytes));
+    }
+
+    // ---------------------------------------------------------------- admin commands
+
+    private static void writeCommand(ByteWriter out, AdminCommand command) {
+        if (command instanceof AdminCommand.Drain drain) {
+            out.writeByte(DRAIN);
+            out.writeVarint(drain.worker());
+        } else if (command instanceof AdminCommand.Undrain undrain) {
+            out.writeByte(UNDRAIN);
+            out.writeVarint(undrain.worker());
+        } else if (command instanceof AdminCommand.Remove remove) {
+            out.writeByte(REMOVE);
+            out.writeVarint(remove.worker());
+        } else if (command instanceof AdminCommand.Rebalance) {
+            out.writeByte(REBALANCE);
+        } else if (command instanceof AdminCommand.Recover recover) {
+            out.writeByte(RECOVER);
+            ClusterMapCodec.writeWorkerSet(out, recover.lost());
+        }
+    }
+
+    private static AdminCommand readCommand(ByteReader in) {
+        return switch (in.readByte()) {
+            case DRAIN -> new AdminCommand.Drain(readWorker(in));
+            case UNDRAIN -> new AdminCommand.Undrain(readWorker(in));
+            case REMOVE -> new AdminCommand.Remove(readWorker(in));
+            case REBALANCE -> new AdminCommand.Rebalance();
+            case RECOVER -> new AdminCommand.Recover(ClusterMapCodec.readWorkerSet(in));
+            default -> throw malformed("unknown admin command");
+        };
+    }
+
+    private static int readWorker(ByteReader in) {
+        return in.readVarint(WorkerSet.MAX_NUMBER);
     }
 }

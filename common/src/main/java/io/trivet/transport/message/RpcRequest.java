@@ -11,30 +11,30 @@ import io.trivet.core.watch.ChangePoll;
 import java.util.List;
 import java.util.UUID;
 
-/** What one desk asks of another. */
+/** A request from one RPC endpoint to another. */
 public sealed interface RpcRequest {
-    /** The size of the objects that a question takes while it is being answered, without keys and values. */
+    /** The estimated heap size of a request in progress, without keys and values. */
     int OVERHEAD_BYTES = 400;
 
-    /** Whether this kind of response answers it; a response that does not is dropped. */
+    /** Whether the response matches this request. Other responses are dropped. */
     boolean isAnsweredBy(RpcResponse response);
 
-    /** Whether it is to be dropped when its time is over before it is taken up. */
+    /** Whether the receiver drops this request if it arrives after its deadline. */
     default boolean expires() {
         return true;
     }
 
-    /** The memory that the question takes while it is being answered. */
+    /** The memory that the receiver needs while it handles this request. */
     default long heapBytes() {
         return OVERHEAD_BYTES;
     }
 
-    /** The memory that the asking node holds until the answer arrives, unless a client's request counts it. */
+    /** The memory that the sender holds until the response arrives, unless a client's request already counts it. */
     default long retainedBytes() {
         return 0;
     }
 
-    /** Whether it reads keys for a client and changes nothing. */
+    /** Whether this request reads keys for a client and changes nothing. */
     default boolean isRead() {
         return this instanceof ListKeys
                 || this instanceof GetStoredRow
@@ -42,11 +42,11 @@ public sealed interface RpcRequest {
                 || this instanceof PollChanges;
     }
 
-    /** A leader asks a member. It has no deadline: members answer whenever they can. */
+    /** A leader's request to a replica. It has no deadline: the replica responds whenever it can. */
     record ToReplica(ReplicaRequest request) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.FromReplica member && matchesRequest(member.response());
+            return response instanceof RpcResponse.FromReplica fromReplica && matchesRequest(fromReplica.response());
         }
 
         @Override
@@ -72,20 +72,20 @@ public sealed interface RpcRequest {
             return heapBytes() - OVERHEAD_BYTES;
         }
 
-        /** One answer for each row, or key, that was asked about. */
-        private boolean matchesRequest(ReplicaResponse answer) {
-            if (answer instanceof ReplicaResponse.Accepted accepted
+        /** The response needs one result for each row or key of the request. */
+        private boolean matchesRequest(ReplicaResponse response) {
+            if (response instanceof ReplicaResponse.Accepted accepted
                     && request instanceof ReplicaRequest.Accept accept) {
                 return accepted.stored().size() == accept.entries().size();
             }
-            if (answer instanceof ReplicaResponse.Rows rows && request instanceof ReplicaRequest.Read read) {
+            if (response instanceof ReplicaResponse.Rows rows && request instanceof ReplicaRequest.Read read) {
                 return rows.rows().size() == read.keys().size();
             }
-            return answer instanceof ReplicaResponse.Confirmed == request instanceof ReplicaRequest.Confirm;
+            return response instanceof ReplicaResponse.Confirmed == request instanceof ReplicaRequest.Confirm;
         }
     }
 
-    /** A gateway sends an operation to a worker. The deadline within is on the clock of whoever holds this object. */
+    /** A client operation that a gateway sends to a worker. Its deadline always refers to the local clock. */
     record Execute(OperationRequest request) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -108,7 +108,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** Which is the newest map that you have seen chosen? */
+    /** Asks for the newest chosen cluster map that the receiver knows. */
     record GetMap() implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -116,7 +116,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** How far has the database of this identity lived, as far as you have seen? */
+    /** Asks for the newest lineage that the receiver has seen of the database with this identity. */
     record GetLineage(UUID identity) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -124,7 +124,9 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** An operator has given these workers of this cluster up: do not wait for their word before you serve. */
+    /**
+     * Reports that an operator has declared these workers lost. The receiver stops waiting for them to vouch for it.
+     */
     record DeclareLost(UUID cluster, List<UUID> workers) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -132,7 +134,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** Take this partition over: it has been yielded to you. */
+    /** Asks the receiver to lead a partition whose leader has stepped down for it. */
     record TakeLeadership(int partition) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -140,7 +142,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** Hand this partition over to another worker, nothing unknown. */
+    /** Asks the leader to hand a partition to another worker, without leaving any operation's outcome unknown. */
     record TransferLeadership(int partition, int targetWorker) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -148,11 +150,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /**
-     * Which keys are there in these partitions, in key order after a key? Asked of verified leaders.
-     *
-     * @param includeValues whether the values are wanted too
-     */
+    /** Asks for a page of keys, in key order. Only leaders that have verified their stored rows can answer. */
     record ListKeys(List<Integer> partitions, Bytes prefix, Bytes after, int limit, boolean includeValues)
             implements RpcRequest {
         @Override
@@ -161,7 +159,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** Which row do you store under this key, chosen or not? */
+    /** Asks for the row that the receiver stores for a key. The row may not be the chosen one. */
     record GetStoredRow(int partition, Bytes key) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -169,7 +167,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** Which keys does this lane store, in key order after a key, chosen or not? */
+    /** Asks for a page of the keys that a lane stores, in key order. The rows may not be the chosen ones. */
     record ListStoredKeys(Bytes after, int limit, boolean includeValues) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -177,7 +175,9 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** What has changed in partitions that this lane leads? Answered when something has, or the time is over. */
+    /**
+     * Asks for changes in the partitions that a lane leads. The lane waits for a change or until the poll times out.
+     */
     record PollChanges(ChangePoll poll) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -185,7 +185,7 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** An operator's order, for the controller that keeps the map. */
+    /** Sends an admin command to the active controller. */
     record RunCommand(AdminCommand command) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
@@ -193,7 +193,6 @@ public sealed interface RpcRequest {
         }
     }
 
-    /** Are you there? */
     record Ping() implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {

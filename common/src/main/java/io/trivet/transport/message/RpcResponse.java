@@ -12,7 +12,7 @@ import io.trivet.core.watch.ChangeBatch;
 import java.util.List;
 import java.util.Optional;
 
-/** What a desk answers. Which question it answers is told by the future that carries it. */
+/** A response to an {@link RpcRequest}. */
 public sealed interface RpcResponse {
     record FromReplica(ReplicaResponse response) implements RpcResponse {}
 
@@ -25,23 +25,26 @@ public sealed interface RpcResponse {
     record Ok() implements RpcResponse {}
 
     /**
-     * @param hasMore whether there are keys after the last one
-     * @param unservedPartitions the partitions for which this desk cannot speak
+     * One page of a key listing.
+     *
+     * @param unservedPartitions the requested partitions that the lane could not list
      */
     record KeyPage(List<ListedKey> items, boolean hasMore, List<Integer> unservedPartitions) implements RpcResponse {}
 
     /**
-     * What became of an order.
+     * The result of an admin command.
      *
-     * @param mapVersion of the map that holds it, when it is done
-     * @param reason a sentence, when it is not
+     * @param mapVersion the cluster map version that contains the change, if the command is done
+     * @param reason one sentence that says why the command is not done
      */
     record CommandResult(Status status, long mapVersion, String reason) implements RpcResponse {
-        /** The three kinds of answer there are, and that it must not be done. */
         public enum Status {
             DONE,
+            /** The command is not allowed. Nothing changed. */
             REFUSED,
+            /** The receiver cannot run commands now. Nothing changed, and the command can be retried. */
             NOT_STARTED,
+            /** The command was started and may still take effect. */
             UNKNOWN
         }
     }
@@ -50,14 +53,14 @@ public sealed interface RpcResponse {
 
     record StoredRow(Optional<Row> row) implements RpcResponse {}
 
-    /** There is no answer, and this is why. Whoever asked gets it as a {@code RpcException}. */
+    /** The receiver could not handle the request. The caller gets an {@code RpcException.RemoteFailure}. */
     record Failed(String reason) implements RpcResponse {}
 
     /**
-     * A key of a list, which holds a value.
+     * One key of a listing. Deleted keys are not listed.
      *
-     * @param size of the value, in bytes
-     * @param value if it was asked for
+     * @param size the size of the value in bytes
+     * @param value present only if the request included values
      */
     record ListedKey(
             Bytes key,

@@ -12,86 +12,89 @@ import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import io.trivet.core.watch.WatchPosition;
 import java.util.List;
 
-/** What gateways ask about changes, and what lanes tell them. */
+/** The part of {@link RpcCodec} that encodes a gateway's polls for changes, and their responses. */
 public final class WatchCodec {
-    private static final int LEAST_PLACE_BYTES = 10;
-    private static final int LEAST_PART_BYTES = 21;
-    private static final int LEAST_CHANGE_BYTES = 26;
+    private static final int MIN_PARTITION_POSITION_BYTES = 10;
+    private static final int MIN_PARTITION_CHANGES_BYTES = 21;
+    private static final int MIN_CHANGE_BYTES = 26;
     private static final List<Kind> KINDS = List.of(Kind.PUT, Kind.DELETE, Kind.EXPIRE);
 
     private WatchCodec() {}
 
-    public static void write(ByteWriter out, ChangePoll poll) {
-        out.writeList(poll.positions(), WatchCodec::write);
+    public static void writeRequest(ByteWriter out, ChangePoll poll) {
+        out.writeList(poll.positions(), WatchCodec::writePartitionPosition);
         out.writeBoolean(poll.includeValues());
         out.writeVarint(poll.waitMillis());
     }
 
-    public static ChangePoll poll(ByteReader in) {
+    public static ChangePoll readRequest(ByteReader in) {
         return new ChangePoll(
-                in.readList(LEAST_PLACE_BYTES, WatchCodec::place), in.readBoolean(), in.readVarint(Integer.MAX_VALUE));
+                in.readList(MIN_PARTITION_POSITION_BYTES, WatchCodec::readPartitionPosition),
+                in.readBoolean(),
+                in.readVarint(Integer.MAX_VALUE));
     }
 
-    private static void write(ByteWriter out, PartitionPosition place) {
-        out.writePartition(place.partition());
-        write(out, place.position());
+    private static void writePartitionPosition(ByteWriter out, PartitionPosition entry) {
+        out.writePartition(entry.partition());
+        writePosition(out, entry.position());
     }
 
-    private static PartitionPosition place(ByteReader in) {
-        return new PartitionPosition(in.readPartition(), position(in));
+    private static PartitionPosition readPartitionPosition(ByteReader in) {
+        return new PartitionPosition(in.readPartition(), readPosition(in));
     }
 
-    private static void write(ByteWriter out, WatchPosition position) {
+    private static void writePosition(ByteWriter out, WatchPosition position) {
         out.writeBallot(position.ballot());
         out.writeVarint(position.sequence());
     }
 
-    private static WatchPosition position(ByteReader in) {
+    private static WatchPosition readPosition(ByteReader in) {
         return new WatchPosition(in.readBallot(), in.readVarint());
     }
 
-    public static void write(ByteWriter out, ChangeBatch changes) {
-        out.writeList(changes.partitions(), WatchCodec::write);
+    public static void writeResponse(ByteWriter out, ChangeBatch changes) {
+        out.writeList(changes.partitions(), WatchCodec::writePartitionChanges);
         out.writeList(changes.notLeading(), ByteWriter::writePartition);
     }
 
-    public static ChangeBatch changes(ByteReader in) {
+    public static ChangeBatch readResponse(ByteReader in) {
         return new ChangeBatch(
-                in.readList(LEAST_PART_BYTES, WatchCodec::part), in.readList(1, ByteReader::readPartition));
+                in.readList(MIN_PARTITION_CHANGES_BYTES, WatchCodec::readPartitionChanges),
+                in.readList(1, ByteReader::readPartition));
     }
 
-    private static void write(ByteWriter out, PartitionChanges part) {
-        out.writePartition(part.partition());
-        write(out, part.from());
-        write(out, part.to());
-        out.writeBoolean(part.hasGap());
-        out.writeList(part.changes(), WatchCodec::write);
+    private static void writePartitionChanges(ByteWriter out, PartitionChanges entry) {
+        out.writePartition(entry.partition());
+        writePosition(out, entry.from());
+        writePosition(out, entry.to());
+        out.writeBoolean(entry.hasGap());
+        out.writeList(entry.changes(), WatchCodec::writeChange);
     }
 
-    private static PartitionChanges part(ByteReader in) {
+    private static PartitionChanges readPartitionChanges(ByteReader in) {
         return new PartitionChanges(
                 in.readPartition(),
-                position(in),
-                position(in),
+                readPosition(in),
+                readPosition(in),
                 in.readBoolean(),
-                in.readList(LEAST_CHANGE_BYTES, WatchCodec::change));
+                in.readList(MIN_CHANGE_BYTES, WatchCodec::readChange));
     }
 
-    private static void write(ByteWriter out, Change change) {
-        Metadata facts = change.metadata();
+    private static void writeChange(ByteWriter out, Change change) {
+        Metadata metadata = change.metadata();
         out.writeBytes(change.key());
         out.writeStamp(change.stamp());
         out.writeByte(KINDS.indexOf(change.kind()));
-        out.writeStamp(facts.etag());
-        out.writeVarint(facts.version());
-        out.writeExpiry(facts.expiresAt());
-        out.writeVarint(facts.writtenAt());
-        out.writeString(facts.contentType());
-        out.writeVarint(facts.size());
+        out.writeStamp(metadata.etag());
+        out.writeVarint(metadata.version());
+        out.writeExpiry(metadata.expiresAt());
+        out.writeVarint(metadata.writtenAt());
+        out.writeString(metadata.contentType());
+        out.writeVarint(metadata.size());
         out.writeOptional(change.value(), ByteWriter::writeBytes);
     }
 
-    private static Change change(ByteReader in) {
+    private static Change readChange(ByteReader in) {
         return new Change(
                 in.readBytes(),
                 in.readStamp(),

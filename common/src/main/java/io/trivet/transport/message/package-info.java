@@ -1,2 +1,5 @@
-/** The bytes of the protocol's messages and rows: one class per family, which writes it and reads it back. */
+/**
+ * The messages that nodes exchange, with their addresses and encodings. Start with {@code RpcRequest} for the messages
+ * and {@code RpcCodec} for their bytes.
+ */
 package io.trivet.transport.message;

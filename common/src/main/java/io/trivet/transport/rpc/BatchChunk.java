@@ -46,15 +46,15 @@ record BatchChunk(String from, long batchId, int totalBytes, int index, byte[] b
         header.writeVarint(totalBytes);
         header.writeVarint(index);
         header.writeVarint(bytes.length);
-        Buffer message = Buffer.buffer(header.length() + bytes.length);
-        header.appendTo(message);
-        return message.appendBytes(bytes);
+        return Buffer.buffer(header.length() + bytes.length)
+                .appendBytes(header.backingArray(), 0, header.length())
+                .appendBytes(bytes);
     }
 
     /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
     static BatchChunk decode(Buffer message) {
         ByteReader in = new ByteReader(message.getBytes());
-        require(in.readByte() == FORMAT, "a piece of an unknown format");
+        require(in.readByte() == FORMAT, "unknown chunk format");
         BatchChunk chunk = new BatchChunk(
                 EventBusAddresses.read(in),
                 in.readVarint(),
@@ -63,7 +63,7 @@ record BatchChunk(String from, long batchId, int totalBytes, int index, byte[] b
                 in.readByteArray());
         in.requireEnd();
         int expected = Math.min(SIZE, chunk.totalBytes - chunk.index * SIZE);
-        require(expected > 0 && chunk.bytes.length == expected, "a piece that does not fit its parcel");
+        require(expected > 0 && chunk.bytes.length == expected, "chunk size does not match its batch");
         return chunk;
     }
 }

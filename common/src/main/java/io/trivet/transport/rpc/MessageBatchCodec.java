@@ -5,8 +5,7 @@ import static io.trivet.core.codec.ByteReader.require;
 import io.trivet.core.codec.ByteReader;
 import io.trivet.core.codec.ByteWriter;
 import io.trivet.transport.message.EventBusAddresses;
-import io.trivet.transport.message.LifeCodec;
-import io.trivet.transport.message.ResponseCodec;
+import io.trivet.transport.message.HeartbeatCodec;
 import io.trivet.transport.message.RpcCodec;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.rpc.MessageBatch.RequestMessage;
@@ -36,14 +35,14 @@ final class MessageBatchCodec {
         if (message instanceof RequestMessage call) {
             messages.writeByte(REQUEST);
             messages.writeVarint(call.correlationId());
-            RpcCodec.write(messages, call.request());
+            RpcCodec.writeRequest(messages, call.request());
             if (call.request().expires()) {
                 messages.writeVarint(Math.min(Math.max(0, call.remainingMillis()), Integer.MAX_VALUE));
             }
         } else if (message instanceof ResponseMessage reply) {
             messages.writeByte(RESPONSE);
             messages.writeVarint(reply.correlationId());
-            ResponseCodec.write(messages, reply.response());
+            RpcCodec.writeResponse(messages, reply.response());
         }
     }
 
@@ -51,9 +50,9 @@ final class MessageBatchCodec {
         boolean reply = in.readByte(RESPONSE) == RESPONSE;
         long correlationId = in.readVarint();
         if (reply) {
-            return new ResponseMessage(correlationId, ResponseCodec.read(in));
+            return new ResponseMessage(correlationId, RpcCodec.readResponse(in));
         }
-        RpcRequest request = RpcCodec.read(in);
+        RpcRequest request = RpcCodec.readRequest(in);
         return new RequestMessage(correlationId, request.expires() ? in.readVarint(Integer.MAX_VALUE) : 0, request);
     }
 
@@ -61,28 +60,23 @@ final class MessageBatchCodec {
         ByteWriter header = new ByteWriter();
         header.writeByte(FORMAT);
         header.writeString(from.address());
-        header.writeOptional(from.state().lineage(), LifeCodec::write);
+        header.writeOptional(from.state().lineage(), HeartbeatCodec::writeLineage);
         header.writeVarint(from.state().mapVersion());
         header.writeVarint(sentAt);
         header.writeVarint(count);
-        Buffer batch = Buffer.buffer(HEADER_BYTES + length);
-        header.appendTo(batch);
-        messages.appendTo(batch, start, length);
-        return batch;
+        return Buffer.buffer(HEADER_BYTES + length)
+                .appendBytes(header.backingArray(), 0, header.length())
+                .appendBytes(messages.backingArray(), start, length);
     }
 
     /** @throws IllegalArgumentException for anything that a desk does not send */
-    static MessageBatch decode(Buffer batch) {
-        return decode(batch.getBytes());
-    }
-
     static MessageBatch decode(byte[] batch) {
         ByteReader in = new ByteReader(batch);
-        require(in.readByte() == FORMAT, "a parcel of an unknown format");
+        require(in.readByte() == FORMAT, "unknown batch format");
         String address = EventBusAddresses.read(in);
-        require(!EventBusAddresses.isLocal(address), "a return address within this process");
+        require(!EventBusAddresses.isLocal(address), "local return address in a remote batch");
         MessageBatch.SenderState state =
-                new MessageBatch.SenderState(in.readOptional(LifeCodec::read), in.readVarint());
+                new MessageBatch.SenderState(in.readOptional(HeartbeatCodec::readLineage), in.readVarint());
         long sentAt = in.readVarint();
         MessageBatch decoded = new MessageBatch(
                 new MessageBatch.Sender(address, state),

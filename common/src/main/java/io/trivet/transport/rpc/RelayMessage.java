@@ -1,5 +1,7 @@
 package io.trivet.transport.rpc;
 
+import static io.trivet.core.codec.ByteReader.malformed;
+
 import io.trivet.core.codec.ByteReader;
 import io.trivet.core.codec.ByteWriter;
 import io.trivet.transport.message.EventBusAddresses;
@@ -53,7 +55,7 @@ sealed interface RelayMessage {
             out.writeString(known.from);
             out.writeList(known.nodes, ByteWriter::writeString);
         }
-        return Buffer.buffer(out.writeBytes());
+        return Buffer.buffer(out.toByteArray());
     }
 
     /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
@@ -68,7 +70,7 @@ sealed interface RelayMessage {
                 new KnownNodes(
                         EventBusAddresses.read(in),
                         in.readList(EventBusAddresses.sessionPrefix("", "").length(), EventBusAddresses::read));
-            default -> throw new IllegalArgumentException("malformed: an unknown relay message");
+            default -> throw malformed("unknown relay message type");
         };
         in.requireEnd();
         return message;

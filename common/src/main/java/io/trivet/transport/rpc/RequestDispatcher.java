@@ -2,9 +2,9 @@ package io.trivet.transport.rpc;
 
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.memory.MemoryBudget.Priority;
-import io.trivet.transport.message.PerformCodec;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.MessageBatch.RequestMessage;
@@ -59,10 +59,18 @@ final class RequestDispatcher {
     }
 
     private RpcRequest withLocalDeadline(RpcRequest request, long remainingMillis) {
-        return request instanceof RpcRequest.Execute execute
-                ? new RpcRequest.Execute(
-                        PerformCodec.due(execute.request(), endpoint.scheduler().nowMillis() + remainingMillis))
-                : request;
+        if (!(request instanceof RpcRequest.Execute execute)) {
+            return request;
+        }
+        OperationRequest sent = execute.request();
+        long deadline = endpoint.scheduler().nowMillis() + remainingMillis;
+        return new RpcRequest.Execute(new OperationRequest(
+                sent.partition(),
+                sent.operation(),
+                sent.mayBeDuplicate(),
+                sent.failover(),
+                deadline,
+                sent.mapVersion()));
     }
 
     private Future<RpcResponse> callHandler(MessageBatch.Sender from, RpcRequest request) {

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ByteReaderTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 127, 128, 16_383, 16_384, 1L << 62, Long.MAX_VALUE, Long.MIN_VALUE, -1})
-    void everyNumberComesBack(long value) {
+    void numbersRoundTrip(long value) {
         ByteWriter out = new ByteWriter();
         out.writeVarint(value);
         out.writeExpiry(value);
         out.writeFixed(value);
         out.writeFixed((int) value);
 
-        ByteReader in = new ByteReader(out.writeBytes());
+        ByteReader in = new ByteReader(out.toByteArray());
         assertEquals(value, in.readVarint());
         assertEquals(value, in.readExpiry());
         assertEquals(value, in.readFixedLong());
@@ -56,45 +56,45 @@ class ByteReaderTest {
     }
 
     @Test
-    void textComesBackAndOtherBytesAreNoText() {
+    void stringsRoundTripAndInvalidUtf8IsRejected() {
         ByteWriter out = new ByteWriter();
         List<String> texts = List.of("", "plain", "zo\u00eb", "\u6f22\u5b57", "\ud83d\ude00", "nul\u0000");
         texts.forEach(out::writeString);
 
-        ByteReader in = new ByteReader(out.writeBytes());
+        ByteReader in = new ByteReader(out.toByteArray());
         assertEquals(texts, texts.stream().map(text -> in.readString()).toList());
         ByteReader latin = new ByteReader(new byte[] {2, 'a', (byte) 0xE9});
         assertThrows(IllegalArgumentException.class, latin::readString);
     }
 
     @Test
-    void aCountIsHeldAgainstWhatIsThere() {
+    void rejectsACountLargerThanTheInput() {
         ByteWriter out = new ByteWriter();
         out.writeVarint(1_000_000_000);
         out.writeFixed(0L);
 
         assertThrows(
                 IllegalArgumentException.class,
-                () -> new ByteReader(out.writeBytes()).readList(1, ByteReader::readByte));
-        assertThrows(IllegalArgumentException.class, () -> new ByteReader(out.writeBytes()).readBytes());
-        assertThrows(IllegalArgumentException.class, () -> new ByteReader(out.writeBytes()).readString());
+                () -> new ByteReader(out.toByteArray()).readList(1, ByteReader::readByte));
+        assertThrows(IllegalArgumentException.class, () -> new ByteReader(out.toByteArray()).readBytes());
+        assertThrows(IllegalArgumentException.class, () -> new ByteReader(out.toByteArray()).readString());
     }
 
     @Test
-    void aNegativeCountIsRefused() {
+    void rejectsANegativeCount() {
         ByteWriter out = new ByteWriter();
         out.writeVarint(-1);
 
-        assertThrows(IllegalArgumentException.class, () -> new ByteReader(out.writeBytes()).readBytes());
+        assertThrows(IllegalArgumentException.class, () -> new ByteReader(out.toByteArray()).readBytes());
         assertThrows(
-                IllegalArgumentException.class, () -> new ByteReader(out.writeBytes()).readVarint(Integer.MAX_VALUE));
+                IllegalArgumentException.class, () -> new ByteReader(out.toByteArray()).readVarint(Integer.MAX_VALUE));
     }
 
     @Test
-    void whatIsReadDoesNotShareTheArray() {
+    void resultsDoNotShareTheInputArray() {
         ByteWriter out = new ByteWriter();
         out.writeBytes(new byte[] {1, 2, 3});
-        byte[] bytes = out.writeBytes();
+        byte[] bytes = out.toByteArray();
 
         var read = new ByteReader(bytes).readBytes();
         bytes[1] = 9;
@@ -103,7 +103,7 @@ class ByteReaderTest {
     }
 
     @Test
-    void aWriterTakesBackWhatItIsTold() {
+    void truncateDiscardsLaterBytes() {
         ByteWriter out = new ByteWriter();
         out.writeVarint(5);
         int before = out.length();
@@ -111,26 +111,26 @@ class ByteReaderTest {
         out.truncate(before);
         out.writeVarint(6);
 
-        ByteReader in = new ByteReader(out.writeBytes());
+        ByteReader in = new ByteReader(out.toByteArray());
         assertEquals(5, in.readVarint());
         assertEquals(6, in.readVarint());
         in.requireEnd();
     }
 
-    /** Each reading takes at least a byte or fails, so no reading of rubbish goes on for long. */
+    /** Each read consumes at least one byte or fails, so random input cannot cause a long loop. */
     @Test
-    void rubbishIsReadOrRefused() {
+    void randomInputIsRejectedOrCanonical() {
         Random random = new Random(1);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
-            byte[] rubbish = new byte[random.nextInt(40)];
-            random.nextBytes(rubbish);
-            refused += CodecFuzzing.assertRejectedOrCanonical(rubbish, ByteReaderTest::texts, ByteReaderTest::bytes)
+            byte[] garbage = new byte[random.nextInt(40)];
+            random.nextBytes(garbage);
+            rejected += CodecFuzzing.assertRejectedOrCanonical(garbage, ByteReaderTest::texts, ByteReaderTest::bytes)
                     ? 1
                     : 0;
         }
-        assertTrue(refused > 0);
-        assertFalse(refused == 20_000);
+        assertTrue(rejected > 0);
+        assertFalse(rejected == 20_000);
     }
 
     private static List<String> texts(byte[] bytes) {
@@ -143,6 +143,6 @@ class ByteReaderTest {
     private static byte[] bytes(List<String> texts) {
         ByteWriter out = new ByteWriter();
         out.writeList(texts, ByteWriter::writeString);
-        return out.writeBytes();
+        return out.toByteArray();
     }
 }

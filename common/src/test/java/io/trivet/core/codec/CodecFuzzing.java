@@ -10,11 +10,11 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** What becomes of messages on their way, and the one thing that a reader may do with it: refuse, or read it right. */
+/** Corrupts encoded messages and checks how decoders handle them. */
 public final class CodecFuzzing {
     private CodecFuzzing() {}
 
-    /** Some bytes overwritten, taken out, put in or cut off. */
+    /** Overwrites, removes, repeats or cuts off some bytes. */
     public static byte[] mutate(byte[] bytes, Random random) {
         int at = random.nextInt(Math.max(1, bytes.length));
         int end = Math.min(bytes.length, at + 1 + random.nextInt(9));
@@ -35,13 +35,13 @@ public final class CodecFuzzing {
         return both;
     }
 
-    /** Any other exception than the one that is caught fails the test, and so does an error for want of memory. */
+    /** Asserts that the bytes are either rejected or the only encoding of their value. Returns true if rejected. */
     public static <T> boolean assertRejectedOrCanonical(
             byte[] bytes, Function<byte[], T> decode, Function<T, byte[]> encode) {
         T read;
         try {
             read = decode.apply(bytes);
-        } catch (IllegalArgumentException refused) {
+        } catch (IllegalArgumentException rejected) {
             return true;
         }
         assertArrayEquals(bytes, encode.apply(read), () -> "two encodings of " + read);
@@ -66,7 +66,7 @@ public final class CodecFuzzing {
             for (int length : new int[] {1_000_000, Integer.MAX_VALUE, -1}) {
                 ByteWriter number = new ByteWriter();
                 number.writeVarint(length);
-                assertAllocatesLittle(replace(bytes, at, 1, number.writeBytes()), decode);
+                assertAllocatesLittle(replace(bytes, at, 1, number.toByteArray()), decode);
                 assertAllocatesLittle(
                         replace(
                                 bytes,

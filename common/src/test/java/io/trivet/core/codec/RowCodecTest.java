@@ -6,21 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
+import io.trivet.core.data.WriteReply;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowCodecTest {
+
     @Test
-    void whatIsEncodedIsDecoded() {
+    void randomSamplesRoundTrip() {
         RowSamples samples = new RowSamples(1);
         for (int i = 0; i < 5_000; i++) {
             Row row = samples.row();
-            assertEquals(row, decode(encode(row)));
+            assertEquals(row, decode(RowCodec.pack(row)));
         }
     }
 
@@ -32,46 +38,40 @@ class RowCodecTest {
         KeyState state =
                 new KeyState(value, stamp, 5, KeyState.NEVER, 1_700_000_000_000L, clock, RecentOperations.NONE);
 
-        int length = encode(new Row(stamp, state)).length;
+        int length = RowCodec.pack(new Row(stamp, state)).length;
 
         assertTrue(length <= 125, "bytes: " + length);
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsTruncatedInput() {
         RowSamples samples = new RowSamples(2);
         for (int i = 0; i < 100; i++) {
-            CodecFuzzing.assertTruncationsRejected(encode(samples.row()), RowCodecTest::decode);
+            CodecFuzzing.assertTruncationsRejected(RowCodec.pack(samples.row()), RowCodecTest::decode);
         }
     }
 
     @Test
-    void damageIsRefusedOrMakesAnotherRow() {
+    void corruptInputIsRejectedOrCanonical() {
         RowSamples samples = new RowSamples(3);
         Random random = new Random(4);
         for (int i = 0; i < 20_000; i++) {
-            byte[] damaged = CodecFuzzing.mutate(encode(samples.row()), random);
-            CodecFuzzing.assertRejectedOrCanonical(damaged, RowCodecTest::decode, RowCodecTest::encode);
+            byte[] damaged = CodecFuzzing.mutate(RowCodec.pack(samples.row()), random);
+            CodecFuzzing.assertRejectedOrCanonical(damaged, RowCodecTest::decode, RowCodec::pack);
         }
     }
 
     @Test
-    void anEtagThatCouldHaveBeenLeftOutIsRefused() {
+    void rejectsARedundantEtag() {
         ByteWriter out = new ByteWriter();
         Stamp stamp = new Stamp(Ballot.of(1, 1, 1), 1);
         out.writeByte(0);
         out.writeStamp(stamp);
         out.writeStamp(stamp);
 
-        String reason = assertThrows(IllegalArgumentException.class, () -> decode(out.writeBytes()))
+        String reason = assertThrows(IllegalArgumentException.class, () -> decode(out.toByteArray()))
                 .getMessage();
         assertTrue(reason.contains("ETag"), reason);
-    }
-
-    private static byte[] encode(Row row) {
-        ByteWriter out = new ByteWriter();
-        RowCodec.write(out, row);
-        return out.writeBytes();
     }
 
     private static Row decode(byte[] bytes) {
@@ -79,5 +79,72 @@ class RowCodecTest {
         Row row = RowCodec.read(in);
         in.requireEnd();
         return row;
+    }
+
+    @Test
+    void recentOperationsRoundTrip() {
+        RowSamples samples = new RowSamples(1);
+        for (int i = 0; i < 5_000; i++) {
+            RecentOperations recent = samples.recent();
+            assertEquals(recent, RowCodec.decodeRecentOperations(RowCodec.encodeRecentOperations(recent)));
+        }
+    }
+
+    @Test
+    void emptyRecentOperationsTakeThreeBytes() {
+        assertEquals(3, RowCodec.encodeRecentOperations(RecentOperations.NONE).length);
+        assertEquals(
+                RecentOperations.NONE,
+                RowCodec.decodeRecentOperations(RowCodec.encodeRecentOperations(RecentOperations.NONE)));
+    }
+
+    @Test
+    void omitsRepeatedBallotsAndGateways() {
+        int one = RowCodec.encodeRecentOperations(busyKey(1)).length;
+        int fifty = RowCodec.encodeRecentOperations(busyKey(50)).length;
+
+        assertTrue(fifty - one <= 49 * 25, "49 more entries take " + (fifty - one) + " bytes");
+    }
+
+    /** Databases store this format. If this test has to change, the format needs a new number. */
+    @Test
+    void theStoredFormatDoesNotChange() {
+        assertEquals(0x4E9AB4E08E9BA95AL, KeyHash.hash(RowCodec.encodeRecentOperations(busyKey(3))));
+    }
+
+    @Test
+    void rejectsTruncatedRecentOperations() {
+        CodecFuzzing.assertTruncationsRejected(
+                RowCodec.encodeRecentOperations(busyKey(5)), RowCodec::decodeRecentOperations);
+    }
+
+    @Test
+    void rejectsAnUnknownFormat() {
+        byte[] bytes = RowCodec.encodeRecentOperations(busyKey(1));
+        bytes[0] = 2;
+
+        assertThrows(IllegalArgumentException.class, () -> RowCodec.decodeRecentOperations(bytes));
+    }
+
+    @Test
+    void corruptRecentOperationsAreRejectedOrCanonical() {
+        RowSamples samples = new RowSamples(2);
+        Random random = new Random(3);
+        for (int i = 0; i < 20_000; i++) {
+            byte[] damaged = CodecFuzzing.mutate(RowCodec.encodeRecentOperations(samples.recent()), random);
+            CodecFuzzing.assertRejectedOrCanonical(
+                    damaged, RowCodec::decodeRecentOperations, RowCodec::encodeRecentOperations);
+        }
+    }
+
+    private static RecentOperations busyKey(int operations) {
+        List<RecentOperations.Entry> recorded = IntStream.range(0, operations)
+                .mapToObj(i -> new RecentOperations.Entry(
+                        OperationId.of(1_700_000_000_000L + i, 7, 8),
+                        i * 0x9E3779B9,
+                        77,
+                        new WriteReply(WriteReply.Kind.REPLACED, new Stamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0)))
+                .toList();
+        return new RecentOperations(recorded, OperationId.of(1_600_000_000_000L, 5, 6));
     }
 }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Rows and what they are made of, drawn at random, with the extremes among them. */
+/** Generates random rows and their components, including extreme values. */
 public class RowSamples {
     protected final Random random;
 
@@ -45,7 +45,7 @@ public class RowSamples {
         return Stream.generate(value).limit(random.nextInt(maxSize + 1)).toList();
     }
 
-    /** Any number at all, the small ones as often as the large. */
+    /** Returns any long value. Small values are as likely as large ones. */
     public long number() {
         return switch (random.nextInt(8)) {
             case 0 -> 0;

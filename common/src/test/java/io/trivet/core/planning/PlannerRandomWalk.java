@@ -3,8 +3,8 @@ package io.trivet.core.planning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
-import io.trivet.core.topology.MapDifferenceCodec;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
@@ -56,7 +56,7 @@ final class PlannerRandomWalk {
     }
 
     private static ClusterMapDiff over(ClusterMapDiff difference) {
-        return MapDifferenceCodec.decode(MapDifferenceCodec.encode(difference));
+        return ClusterMapCodec.decodeDiff(ClusterMapCodec.encodeDiff(difference));
     }
 
     /** Something happens, some of what is being filled is full, and the planner has a few turns. */

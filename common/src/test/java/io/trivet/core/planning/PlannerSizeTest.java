@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
-import io.trivet.core.topology.MapDifferenceCodec;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +27,7 @@ class PlannerSizeTest {
         ClusterMap next = planner.nextMap(map, failure).orElseThrow();
         long planned = System.nanoTime();
         byte[] whole = ClusterMapCodec.encode(next);
-        byte[] difference = MapDifferenceCodec.encode(ClusterMapDiff.between(map, next));
+        byte[] difference = ClusterMapCodec.encodeDiff(ClusterMapDiff.between(map, next));
         System.out.printf(
                 "nothing to do: %d ms; five workers lost: %d ms; map: %d bytes; its difference, %d moves: %d bytes%n",
                 (idle - begun) / 1_000_000,
@@ -41,6 +40,6 @@ class PlannerSizeTest {
         assertEquals(AT_ONCE, MapTransitionChecker.moving(next));
         assertTrue(whole.length < 2_000_000, "bytes: " + whole.length);
         assertTrue(difference.length < 2_000, "bytes: " + difference.length);
-        assertEquals(next, MapDifferenceCodec.decode(difference).applyTo(map).orElseThrow());
+        assertEquals(next, ClusterMapCodec.decodeDiff(difference).applyTo(map).orElseThrow());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.codec.CodecFuzzing;
 import io.trivet.core.data.KeyHash;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -27,7 +28,7 @@ class ClusterMapCodecTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
-    void whatIsEncodedIsDecoded(long seed) {
+    void randomSamplesRoundTrip(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {
             ClusterMap map = SampleClusterMaps.random(random, 20, 60);
@@ -55,7 +56,7 @@ class ClusterMapCodecTest {
         assertEquals(map, ClusterMapCodec.decode(ClusterMapCodec.encode(map)));
     }
 
-    /** Databases hold maps of this format; if this test has to change, the format needs a new number. */
+    /** Databases store maps in this format. If this test has to change, the format needs a new number. */
     @Test
     void theFormatDoesNotChange() {
         assertEquals(0xBFDFF40BB80EFB44L, KeyHash.hash(ClusterMapCodec.encode(SampleClusterMaps.small(16))));
@@ -70,7 +71,7 @@ class ClusterMapCodecTest {
     }
 
     @Test
-    void theSecondFormatTellsWhenTheClusterWasRecovered() {
+    void theSecondFormatRecordsTheRecovery() {
         ClusterMap recovered =
                 SampleClusterMaps.small(16).nextVersion().markRecovered().build();
         byte[] bytes = ClusterMapCodec.encode(recovered);
@@ -81,7 +82,7 @@ class ClusterMapCodecTest {
     }
 
     @Test
-    void whatWasNeverRecoveredHasNoEncodingInTheSecondFormat() {
+    void rejectsTheSecondFormatWithoutARecovery() {
         byte[] first = ClusterMapCodec.encode(SampleClusterMaps.small(4));
         int end = 1 + 16 + 3;
         byte[] second = new byte[first.length + 1];
@@ -101,19 +102,13 @@ class ClusterMapCodecTest {
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsTruncatedInput() {
         byte[] bytes = ClusterMapCodec.encode(SampleClusterMaps.random(new Random(5), 10, 20));
-        for (int length = 0; length < bytes.length; length++) {
-            byte[] truncated = Arrays.copyOf(bytes, length);
-
-            assertThrows(IllegalArgumentException.class, () -> ClusterMapCodec.decode(truncated));
-        }
-        byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
-        assertThrows(IllegalArgumentException.class, () -> ClusterMapCodec.decode(longer));
+        CodecFuzzing.assertTruncationsRejected(bytes, ClusterMapCodec::decode);
     }
 
     @Test
-    void anUnknownFormatIsRefused() {
+    void rejectsAnUnknownFormat() {
         byte[] bytes = ClusterMapCodec.encode(SampleClusterMaps.small(4));
         bytes[0] = 3;
 
@@ -121,32 +116,32 @@ class ClusterMapCodecTest {
     }
 
     @Test
-    void everyFlippedBitIsRefusedOrMakesAnotherMap() {
+    void flippedBitsAreRejectedOrCanonical() {
         ClusterMap map = SampleClusterMaps.random(new Random(6), 6, 12);
         byte[] bytes = ClusterMapCodec.encode(map);
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             byte[] flipped = bytes.clone();
             flipped[bit / 8] ^= (byte) (1 << bit % 8);
 
-            assertRefusedOrCanonical(flipped);
+            assertRejectedOrCanonical(flipped);
         }
     }
 
     @Test
-    void rubbishIsRefused() {
+    void randomInputIsRejectedOrCanonical() {
         Random random = new Random(7);
         for (int i = 0; i < 50_000; i++) {
-            byte[] rubbish = new byte[random.nextInt(200)];
-            random.nextBytes(rubbish);
-            if (rubbish.length > 0) {
-                rubbish[0] = (byte) (1 + random.nextInt(2));
+            byte[] garbage = new byte[random.nextInt(200)];
+            random.nextBytes(garbage);
+            if (garbage.length > 0) {
+                garbage[0] = (byte) (1 + random.nextInt(2));
             }
-            assertRefusedOrCanonical(rubbish);
+            assertRejectedOrCanonical(garbage);
         }
     }
 
     @Test
-    void overwrittenRangesAreRefusedOrMakeAnotherMap() {
+    void overwrittenRangesAreRejectedOrCanonical() {
         Random random = new Random(8);
         byte[] bytes = ClusterMapCodec.encode(SampleClusterMaps.random(random, 6, 12));
         for (int i = 0; i < 20_000; i++) {
@@ -155,19 +150,12 @@ class ClusterMapCodecTest {
             int end = Math.min(damaged.length, at + 1 + random.nextInt(9));
             Arrays.fill(damaged, at, end, (byte) (random.nextBoolean() ? 0xFF : random.nextInt()));
 
-            assertRefusedOrCanonical(damaged);
+            assertRejectedOrCanonical(damaged);
         }
     }
 
-    /** Any other exception than the one that is caught fails the test, and so does an error for want of memory. */
-    private static void assertRefusedOrCanonical(byte[] bytes) {
-        ClusterMap map;
-        try {
-            map = ClusterMapCodec.decode(bytes);
-        } catch (IllegalArgumentException refused) {
-            return;
-        }
-        assertArrayEquals(bytes, ClusterMapCodec.encode(map));
+    private static void assertRejectedOrCanonical(byte[] bytes) {
+        CodecFuzzing.assertRejectedOrCanonical(bytes, ClusterMapCodec::decode, ClusterMapCodec::encode);
     }
 
     private static ClusterMap large() {
@@ -189,7 +177,7 @@ class ClusterMapCodecTest {
                     return new ClusterMap.Assignment(new PartitionConfig(1_000_000, voters, next), p % 1_000);
                 })
                 .toList();
-        PartitionConfig electors = PartitionConfig.of(1, WorkerSet.of(0, 1, 2));
-        return ClusterMap.initial(new UUID(1, 1), 3, workers, partitions, electors);
+        PartitionConfig mapVoters = PartitionConfig.of(1, WorkerSet.of(0, 1, 2));
+        return ClusterMap.initial(new UUID(1, 1), 3, workers, partitions, mapVoters);
     }
 }

@@ -79,10 +79,10 @@ class ClusterMapDiffTest {
     @Test
     void truncatedOrDamagedBytesAreRefusedOrMakeAnotherDifference() {
         Random random = new Random(5);
-        byte[] bytes = MapDifferenceCodec.encode(ClusterMapDiff.between(map, changed(changed(map, random), random)));
+        byte[] bytes = ClusterMapCodec.encodeDiff(ClusterMapDiff.between(map, changed(changed(map, random), random)));
         for (int length = 0; length < bytes.length; length++) {
             byte[] truncated = Arrays.copyOf(bytes, length);
-            assertThrows(IllegalArgumentException.class, () -> MapDifferenceCodec.decode(truncated));
+            assertThrows(IllegalArgumentException.class, () -> ClusterMapCodec.decodeDiff(truncated));
         }
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged = bytes.clone();
@@ -94,14 +94,14 @@ class ClusterMapDiffTest {
     /** Any other exception than the one that is caught fails the test. */
     private void refuseOrApply(byte[] bytes) {
         try {
-            MapDifferenceCodec.decode(bytes).applyTo(map);
+            ClusterMapCodec.decodeDiff(bytes).applyTo(map);
         } catch (IllegalArgumentException refused) {
             assertTrue(refused.getMessage() != null);
         }
     }
 
     private static ClusterMapDiff overTheWire(ClusterMapDiff difference) {
-        ClusterMapDiff decoded = MapDifferenceCodec.decode(MapDifferenceCodec.encode(difference));
+        ClusterMapDiff decoded = ClusterMapCodec.decodeDiff(ClusterMapCodec.encodeDiff(difference));
         assertEquals(difference, decoded);
         return decoded;
     }

@@ -13,9 +13,7 @@ import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.simulation.world.VirtualTime;
-import io.trivet.transport.message.AnswerCodec;
-import io.trivet.transport.message.OutcomeCodec;
-import io.trivet.transport.message.PerformCodec;
+import io.trivet.transport.message.OperationCodec;
 import io.trivet.transport.message.ReplicaMessageCodec;
 import io.trivet.transport.message.WatchCodec;
 import java.util.function.Consumer;
@@ -53,19 +51,19 @@ final class RunDigest {
     }
 
     void addReplicaRequest(int from, int to, ReplicaRequest request) {
-        add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.write(out, request));
+        add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.writeRequest(out, request));
     }
 
     void addReplicaResponse(int from, int to, ReplicaResponse response) {
-        add(Event.REPLICA_RESPONSE, from, to, out -> AnswerCodec.write(out, response));
+        add(Event.REPLICA_RESPONSE, from, to, out -> ReplicaMessageCodec.writeResponse(out, response));
     }
 
     void addOperationRequest(int from, int to, OperationRequest request) {
-        add(Event.OPERATION_REQUEST, from, to, out -> PerformCodec.write(out, request));
+        add(Event.OPERATION_REQUEST, from, to, out -> OperationCodec.writeRequest(out, request));
     }
 
     void addOperationResponse(int from, int to, OperationResponse response) {
-        add(Event.OPERATION_RESPONSE, from, to, out -> OutcomeCodec.write(out, response));
+        add(Event.OPERATION_RESPONSE, from, to, out -> OperationCodec.writeResponse(out, response));
     }
 
     void addCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult committed) {
@@ -91,11 +89,11 @@ final class RunDigest {
     }
 
     void addWatchRequest(int from, int to, ChangePoll request) {
-        add(Event.WATCH_REQUEST, from, to, out -> WatchCodec.write(out, request));
+        add(Event.WATCH_REQUEST, from, to, out -> WatchCodec.writeRequest(out, request));
     }
 
     void addWatchResponse(int from, int to, ChangeBatch response) {
-        add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.write(out, response));
+        add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.writeResponse(out, response));
     }
 
     void addWatchChange(int watcher, Change change) {
@@ -130,7 +128,7 @@ final class RunDigest {
         out.writeFixed(source);
         out.writeFixed(target);
         content.accept(out);
-        byte[] bytes = out.writeBytes();
+        byte[] bytes = out.toByteArray();
         hash = KeyHash.hash(bytes, 0, bytes.length, hash);
     }
 }

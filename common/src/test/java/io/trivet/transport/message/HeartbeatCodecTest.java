@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.trivet.core.codec.CodecFuzzing;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.KeyHash;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
@@ -24,10 +25,10 @@ class HeartbeatCodecTest {
     private final Random random = new Random(2);
 
     @Test
-    void whatIsEncodedIsDecoded() {
+    void randomSamplesRoundTrip() {
         for (int i = 0; i < 2_000; i++) {
-            Heartbeat beat = heartbeat();
-            assertEquals(beat, HeartbeatCodec.decode(HeartbeatCodec.encode(beat)));
+            Heartbeat heartbeat = heartbeat();
+            assertEquals(heartbeat, HeartbeatCodec.decode(HeartbeatCodec.encode(heartbeat)));
         }
     }
 
@@ -42,20 +43,20 @@ class HeartbeatCodecTest {
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsTruncatedInput() {
         byte[] bytes = HeartbeatCodec.encode(heartbeat()).getBytes();
         CodecFuzzing.assertTruncationsRejected(bytes, cut -> HeartbeatCodec.decode(Buffer.buffer(cut)));
     }
 
     @Test
-    void damageIsRefusedOrMakesAnotherHeartbeat() {
+    void corruptInputIsRejectedOrCanonical() {
         for (int i = 0; i < 10_000; i++) {
             byte[] damaged =
                     CodecFuzzing.mutate(HeartbeatCodec.encode(heartbeat()).getBytes(), random);
             CodecFuzzing.assertRejectedOrCanonical(
                     damaged,
                     bytes -> HeartbeatCodec.decode(Buffer.buffer(bytes)),
-                    beat -> HeartbeatCodec.encode(beat).getBytes());
+                    heartbeat -> HeartbeatCodec.encode(heartbeat).getBytes());
         }
     }
 
@@ -69,7 +70,7 @@ class HeartbeatCodecTest {
     }
 
     @Test
-    void anUnknownFormatIsRefused() {
+    void rejectsAnUnknownFormat() {
         byte[] bytes = HeartbeatCodec.encode(heartbeat()).getBytes();
         bytes[0] = 2;
 
@@ -77,12 +78,15 @@ class HeartbeatCodecTest {
     }
 
     @Test
-    void aPublishedMapComesBackAndRubbishDoesNot() {
+    void publishedMapsRoundTripAndGarbageIsRejected() {
         var map = samples.map();
 
-        assertEquals(Optional.of(map), MapCodec.decode(MapCodec.encode(map), Optional.empty()));
-        assertThrows(IllegalArgumentException.class, () -> MapCodec.decode(Buffer.buffer("rubbish"), Optional.empty()));
-        assertThrows(IllegalArgumentException.class, () -> MapCodec.decode(Buffer.buffer(), Optional.empty()));
+        assertEquals(
+                Optional.of(map), ClusterMapCodec.decodeUpdate(ClusterMapCodec.encodeUpdate(map), Optional.empty()));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> ClusterMapCodec.decodeUpdate(Buffer.buffer("rubbish").getBytes(), Optional.empty()));
+        assertThrows(IllegalArgumentException.class, () -> ClusterMapCodec.decodeUpdate(new byte[0], Optional.empty()));
     }
 
     private Heartbeat heartbeat() {
@@ -91,7 +95,7 @@ class HeartbeatCodecTest {
                 samples.optional(samples::uuid),
                 samples.optional(samples::lineage),
                 samples.number(),
-                duties(),
+                partitionReport(),
                 store(),
                 samples.number(),
                 samples.number());
@@ -109,7 +113,7 @@ class HeartbeatCodecTest {
                 samples.text());
     }
 
-    private PartitionReport duties() {
+    private PartitionReport partitionReport() {
         TreeMap<Integer, Ballot> leads = new TreeMap<>();
         TreeMap<Integer, Integer> synced = new TreeMap<>();
         for (int i = random.nextInt(20); i > 0; i--) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The protocol's messages, drawn at random. */
+/** Generates random messages of the consensus protocol. */
 public class ProtocolSamples extends RowSamples {
     public ProtocolSamples(long seed) {
         super(seed);
@@ -24,8 +24,9 @@ public class ProtocolSamples extends RowSamples {
                 () -> new ReplicaRequest.Prepare(partition(), ballot(), random.nextLong(), config()),
                 () -> new ReplicaRequest.Accept(partition(), ballot(), listOf(4, this::entry)),
                 () -> new ReplicaRequest.Read(partition(), ballot(), listOf(4, this::bytes)),
-                () -> new ReplicaRequest.Confirm(Stream.concat(Stream.of(held()), listOf(3, this::held).stream())
-                        .toList()),
+                () -> new ReplicaRequest.Confirm(
+                        Stream.concat(Stream.of(partitionBallot()), listOf(3, this::partitionBallot).stream())
+                                .toList()),
                 () -> new ReplicaRequest.Purge(partition(), ballot(), bytes(), stamp()),
                 () -> new ReplicaRequest.Digest(partition(), ballot()),
                 () -> new ReplicaRequest.ListKeys(partition(), ballot(), random.nextInt(257) - 1, bytes(), natural()),
@@ -39,23 +40,23 @@ public class ProtocolSamples extends RowSamples {
                 () -> new ReplicaResponse.WrongEpoch(optional(this::config)),
                 () -> new ReplicaResponse.Accepted(listOf(4, random::nextBoolean)),
                 () -> new ReplicaResponse.Rows(listOf(4, () -> optional(this::row))),
-                () -> new ReplicaResponse.Confirmed(listOf(3, this::held)),
+                () -> new ReplicaResponse.Confirmed(listOf(3, this::partitionBallot)),
                 ReplicaResponse.Purged::new,
                 () -> new ReplicaResponse.Digests(listOf(20, random::nextLong)),
-                () -> new ReplicaResponse.KeyPage(listOf(4, this::stamped), random.nextBoolean()),
+                () -> new ReplicaResponse.KeyPage(listOf(4, this::rowSummary), random.nextBoolean()),
                 () -> new ReplicaResponse.Leading(ballot()),
                 ReplicaResponse.NotLeading::new);
     }
 
-    private ReplicaRequest.PartitionBallot held() {
+    private ReplicaRequest.PartitionBallot partitionBallot() {
         return new ReplicaRequest.PartitionBallot(partition(), ballot());
     }
 
-    private RowSummary stamped() {
+    private RowSummary rowSummary() {
         return new RowSummary(bytes(), stamp(), random.nextBoolean(), number(), number(), natural());
     }
 
-    /** Without a deadline, which does not travel. */
+    /** The deadline is 0 because it is not encoded. */
     public OperationRequest operationRequest() {
         return new OperationRequest(partition(), operation(), random.nextBoolean(), random.nextBoolean(), 0, number());
     }

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.codec.CodecFuzzing;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.EventBusAddresses;
-import io.trivet.transport.message.MapCodec;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcMetrics.Count;
@@ -52,7 +52,7 @@ class MalformedBatchTest {
         RpcTestEndpoint friend = network.addNode("w2").openEndpoint("lane0", RpcFixtures::respondAtOnce);
         Future<RpcResponse> pending = endpoint.send("trivet.w9.s9.lane0", new RpcRequest.Ping());
         for (int i = 0; i < MANY; i++) {
-            byte[] bytes = MessageBatchCodecTest.seal(samples.batch(4)).getBytes();
+            byte[] bytes = MessageBatchCodecTest.encode(samples.batch(4)).getBytes();
             endpoint.endpoint().receive(Buffer.buffer(CodecFuzzing.mutate(bytes, random)));
         }
         assertEquals(MANY, endpoint.count(Count.PARCELS_RECEIVED));
@@ -71,7 +71,7 @@ class MalformedBatchTest {
         MessageBatchSamples samples = new MessageBatchSamples(4);
         MessageBatch.Message good = new MessageBatch.RequestMessage(1, 100, new RpcRequest.Ping());
         MessageBatch batch = new MessageBatch(samples.batch(0).from(), 1, List.of(good, good));
-        byte[] bytes = MessageBatchCodecTest.seal(batch).getBytes();
+        byte[] bytes = MessageBatchCodecTest.encode(batch).getBytes();
         bytes[bytes.length - 2] = (byte) 0xFF;
         endpoint.endpoint().receive(Buffer.buffer(bytes));
 
@@ -84,9 +84,8 @@ class MalformedBatchTest {
         for (int seed = 0; seed < 2; seed++) {
             new MessageBatchSamples(seed)
                     .oneOfEachType()
-                    .map(batch -> MessageBatchCodecTest.seal(batch).getBytes())
-                    .forEach(batch -> CodecFuzzing.assertFalseLengthsAllocateLittle(
-                            batch, bytes -> MessageBatchCodec.decode(Buffer.buffer(bytes))));
+                    .map(batch -> MessageBatchCodecTest.encode(batch).getBytes())
+                    .forEach(batch -> CodecFuzzing.assertFalseLengthsAllocateLittle(batch, MessageBatchCodec::decode));
         }
     }
 
@@ -97,9 +96,11 @@ class MalformedBatchTest {
         PartitionConfig moved = PartitionConfig.of(map.config(0).epoch() + 1, WorkerSet.of(3));
         ClusterMap next = map.withWorker(added).withPartition(0, moved, 3);
 
-        for (Buffer published : List.of(MapCodec.encode(next), MapCodec.encode(ClusterMapDiff.between(map, next)))) {
+        for (Buffer published : List.of(
+                Buffer.buffer(ClusterMapCodec.encodeUpdate(next)),
+                Buffer.buffer(ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(map, next))))) {
             CodecFuzzing.assertFalseLengthsAllocateLittle(
-                    published.getBytes(), bytes -> MapCodec.decode(Buffer.buffer(bytes), Optional.of(map)));
+                    published.getBytes(), bytes -> ClusterMapCodec.decodeUpdate(bytes, Optional.of(map)));
         }
     }
 

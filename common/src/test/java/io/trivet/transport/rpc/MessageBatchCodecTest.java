@@ -28,15 +28,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MessageBatchCodecTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whatIsSealedIsWhatIsOpened(long seed) {
+    void randomSamplesRoundTrip(long seed) {
         MessageBatchSamples samples = new MessageBatchSamples(seed);
         for (int i = 0; i < 2_000; i++) {
             MessageBatch batch = samples.batch(8);
-            assertEquals(batch, MessageBatchCodec.decode(seal(batch)), "seed " + seed + ", parcel " + i);
+            assertEquals(batch, MessageBatchCodec.decode(encode(batch).getBytes()), "seed " + seed + ", batch " + i);
         }
     }
 
-    /** So that nobody adds a message and forgets its bytes: a codec that does not know it writes nothing, and fails. */
+    /**
+     * Ensures that the other tests cover every new message type. A codec silently skips a type that it does not know.
+     */
     @Test
     void thereIsASampleOfEveryMessage() {
         MessageBatchSamples samples = new MessageBatchSamples(4);
@@ -59,66 +61,66 @@ class MessageBatchCodecTest {
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsTruncatedInput() {
         new MessageBatchSamples(5)
                 .oneOfEachType()
-                .forEach(batch -> CodecFuzzing.assertTruncationsRejected(
-                        seal(batch).getBytes(), bytes -> MessageBatchCodec.decode(Buffer.buffer(bytes))));
+                .forEach(batch ->
+                        CodecFuzzing.assertTruncationsRejected(encode(batch).getBytes(), MessageBatchCodec::decode));
     }
 
     @Test
-    void everyFlippedBitIsRefusedOrMakesAnotherParcel() {
+    void flippedBitsAreRejectedOrCanonical() {
         new MessageBatchSamples(6).oneOfEachType().forEach(batch -> {
-            byte[] bytes = seal(batch).getBytes();
+            byte[] bytes = encode(batch).getBytes();
             for (int bit = 0; bit < bytes.length * 8; bit++) {
                 byte[] flipped = bytes.clone();
                 flipped[bit / 8] ^= (byte) (1 << bit % 8);
-                isRefused(flipped);
+                isRejected(flipped);
             }
         });
     }
 
     @Test
-    void damageIsRefusedOrMakesAnotherParcel() {
+    void corruptInputIsRejectedOrCanonical() {
         MessageBatchSamples samples = new MessageBatchSamples(7);
         Random random = new Random(8);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 10_000; i++) {
-            refused += isRefused(CodecFuzzing.mutate(seal(samples.batch(5)).getBytes(), random)) ? 1 : 0;
+            rejected += isRejected(CodecFuzzing.mutate(encode(samples.batch(5)).getBytes(), random)) ? 1 : 0;
         }
-        assertTrue(refused > 1_000 && refused < 10_000, "refused: " + refused);
+        assertTrue(rejected > 1_000 && rejected < 10_000, "refused: " + rejected);
     }
 
     @Test
-    void aParcelOfAnotherReleaseIsForeign() {
-        byte[] bytes = seal(new MessageBatchSamples(9).batch(3)).getBytes();
+    void recognizesAnUnknownFormat() {
+        byte[] bytes = encode(new MessageBatchSamples(9).batch(3)).getBytes();
         bytes[0]++;
 
         assertTrue(MessageBatchCodec.hasUnknownFormat(Buffer.buffer(bytes)));
         assertFalse(MessageBatchCodec.hasUnknownFormat(Buffer.buffer()));
-        assertThrows(IllegalArgumentException.class, () -> MessageBatchCodec.decode(Buffer.buffer(bytes)));
+        assertThrows(IllegalArgumentException.class, () -> MessageBatchCodec.decode(bytes));
     }
 
-    /** Or an answer to it would come to a desk as if from its own process. */
+    /** Otherwise the response would reach an endpoint as if it came from its own node. */
     @Test
-    void aReturnAddressWithinTheProcessIsRefused() {
+    void rejectsALocalReturnAddress() {
         MessageBatch batch = new MessageBatch(
                 new MessageBatch.Sender(EventBusAddresses.local("desk"), MessageBatch.SenderState.NONE), 1, List.of());
 
-        assertThrows(IllegalArgumentException.class, () -> MessageBatchCodec.decode(seal(batch)));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> MessageBatchCodec.decode(encode(batch).getBytes()));
     }
 
-    private static boolean isRefused(byte[] bytes) {
+    private static boolean isRejected(byte[] bytes) {
         return CodecFuzzing.assertRejectedOrCanonical(
-                bytes,
-                damaged -> MessageBatchCodec.decode(Buffer.buffer(damaged)),
-                batch -> seal(batch).getBytes());
+                bytes, MessageBatchCodec::decode, batch -> encode(batch).getBytes());
     }
 
-    static Buffer seal(MessageBatch batch) {
-        ByteWriter items = new ByteWriter();
-        batch.messages().forEach(item -> MessageBatchCodec.write(items, item));
+    static Buffer encode(MessageBatch batch) {
+        ByteWriter messages = new ByteWriter();
+        batch.messages().forEach(message -> MessageBatchCodec.write(messages, message));
         return MessageBatchCodec.encode(
-                batch.from(), batch.sentAtMillis(), batch.messages().size(), items, 0, items.length());
+                batch.from(), batch.sentAtMillis(), batch.messages().size(), messages, 0, messages.length());
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Questions, responses and parcels, drawn at random. */
+/** Generates random requests, responses and batches. */
 public final class MessageBatchSamples extends ProtocolSamples {
     public MessageBatchSamples(long seed) {
         super(seed);
@@ -49,7 +49,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.NewestMap(optional(this::map)),
                 () -> new RpcResponse.Lineage(optional(this::lineage)),
                 RpcResponse.Ok::new,
-                () -> new RpcResponse.KeyPage(listOf(4, this::item), random.nextBoolean(), listOf(4, this::partition)),
+                () -> new RpcResponse.KeyPage(
+                        listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
                 () -> new RpcResponse.StoredRow(optional(this::row)),
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),
@@ -64,10 +65,10 @@ public final class MessageBatchSamples extends ProtocolSamples {
     }
 
     private ChangeBatch changes() {
-        return new ChangeBatch(listOf(3, this::part), listOf(4, this::partition));
+        return new ChangeBatch(listOf(3, this::partitionChanges), listOf(4, this::partition));
     }
 
-    private ChangeBatch.PartitionChanges part() {
+    private ChangeBatch.PartitionChanges partitionChanges() {
         return new ChangeBatch.PartitionChanges(
                 partition(), position(), position(), random.nextBoolean(), listOf(3, this::change));
     }
@@ -79,8 +80,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
 
     private Change change() {
         Change.Kind kind = Change.Kind.values()[random.nextInt(3)];
-        Change.Metadata facts = new Change.Metadata(stamp(), number(), number(), number(), text(), natural());
-        return new Change(bytes(), stamp(), kind, facts, optional(this::bytes));
+        Change.Metadata metadata = new Change.Metadata(stamp(), number(), number(), number(), text(), natural());
+        return new Change(bytes(), stamp(), kind, metadata, optional(this::bytes));
     }
 
     private AdminCommand command() {
@@ -102,7 +103,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 .toList();
     }
 
-    private RpcResponse.ListedKey item() {
+    private RpcResponse.ListedKey listedKey() {
         return new RpcResponse.ListedKey(
                 bytes(), stamp(), number(), number(), number(), text(), natural(), optional(this::bytes));
     }
@@ -129,16 +130,16 @@ public final class MessageBatchSamples extends ProtocolSamples {
         return new MessageBatch(from, number(), listOf(maxMessages, this::message));
     }
 
-    /** One of every kind of everything. */
     Stream<MessageBatch> oneOfEachType() {
-        Stream<MessageBatch.Message> call = Stream.concat(
+        Stream<MessageBatch.Message> requests = Stream.concat(
                         rpcRequests().stream().map(Supplier::get),
                         replicaRequests().stream().map(request -> new RpcRequest.ToReplica(request.get())))
                 .map(request -> new MessageBatch.RequestMessage(1, 0, request));
-        Stream<MessageBatch.Message> reply = Stream.concat(
+        Stream<MessageBatch.Message> responses = Stream.concat(
                         rpcResponses().stream().map(Supplier::get),
-                        replicaResponses().stream().map(answer -> new RpcResponse.FromReplica(answer.get())))
+                        replicaResponses().stream().map(response -> new RpcResponse.FromReplica(response.get())))
                 .map(response -> new MessageBatch.ResponseMessage(1, response));
-        return Stream.concat(call, reply).map(item -> new MessageBatch(batch(0).from(), 1, List.of(item)));
+        return Stream.concat(requests, responses)
+                .map(message -> new MessageBatch(batch(0).from(), 1, List.of(message)));
     }
 }

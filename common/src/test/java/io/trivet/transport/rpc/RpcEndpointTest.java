@@ -164,7 +164,7 @@ class RpcEndpointTest {
                 new MessageBatch.Sender(EventBusAddresses.remote("w3", "s1", "lane0"), MessageBatch.SenderState.NONE);
         MessageBatch forged =
                 new MessageBatch(stranger, 1, List.of(new MessageBatch.ResponseMessage(1, new RpcResponse.Ok())));
-        asker.endpoint().receive(MessageBatchCodecTest.seal(forged));
+        asker.endpoint().receive(MessageBatchCodecTest.encode(forged));
 
         assertFalse(answer.isComplete());
         assertEquals(1, asker.count(Count.STRAY));

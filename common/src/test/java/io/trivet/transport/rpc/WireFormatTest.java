@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.transport.message.MapCodec;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ class WireFormatTest {
     void batchesKeepTheirBytes() {
         assertHash(
                 "7cdefe2bb1bc2b43",
-                Stream.generate(() -> MessageBatchCodecTest.seal(samples.batch(8)))
+                Stream.generate(() -> MessageBatchCodecTest.encode(samples.batch(8)))
                         .limit(1_000));
     }
 
@@ -39,7 +39,11 @@ class WireFormatTest {
                         new ClusterMapDiff.ChangedPartition(500, assignment)),
                 samples.config());
 
-        assertHash("e6b880a2104c965a", Stream.of(MapCodec.encode(map), MapCodec.encode(diff)));
+        assertHash(
+                "e6b880a2104c965a",
+                Stream.of(
+                        Buffer.buffer(ClusterMapCodec.encodeUpdate(map)),
+                        Buffer.buffer(ClusterMapCodec.encodeUpdate(diff))));
     }
 
     @Test

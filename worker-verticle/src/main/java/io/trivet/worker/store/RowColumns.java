@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.codec.RecentCodec;
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
@@ -37,7 +37,7 @@ final class RowColumns {
                 expiry(found, from + 7),
                 found.getLong(from + 8),
                 Clocks.clock(found.getLong(from + 9), Optional.ofNullable(found.getString(from + 10))),
-                RecentCodec.decodeRecentOperations(found.getBuffer(from + 11).getBytes()));
+                RowCodec.decodeRecentOperations(found.getBuffer(from + 11).getBytes()));
         return Optional.of(new Row(stamp(found, from), state));
     }
 
@@ -144,7 +144,7 @@ final class RowColumns {
             writtenAts[at] = state.writtenAt();
             clocks[at] = state.clock().count(VectorClock.LOCAL);
             otherClocks[at] = Clocks.otherClocksJson(state.clock()).orElse(null);
-            recents[at] = Buffer.buffer(RecentCodec.encodeRecentOperations(state.recent()));
+            recents[at] = Buffer.buffer(RowCodec.encodeRecentOperations(state.recent()));
             digests[at] = digest;
             add(at, state.content());
             return digest;
