@@ -3,11 +3,9 @@ package io.trivet.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.ClientOperation;
 import io.trivet.core.routing.Gateway;
-import io.trivet.core.routing.GatewayRules;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.routing.OperationResult;
 import io.trivet.core.watch.WatchHub;
-import io.trivet.core.watch.WatchRules;
 import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.Backend;
@@ -113,7 +111,6 @@ public final class GatewayServer {
                 random.nextInt(),
                 GatewaySettings.DEFAULTS.withDefaultTimeout(
                         settings.api().timeouts().requestMillis()),
-                new GatewayRules(),
                 membership.scheduler(),
                 random::nextLong,
                 new RpcWorkerClient(endpoint, membership.scheduler(), membership.directory(), MAP_TIMEOUT_MILLIS));
@@ -123,7 +120,6 @@ public final class GatewayServer {
         return new WatchHub(
                 new RpcChangeSource(endpoint, cluster, membership.directory()),
                 membership.scheduler(),
-                new WatchRules(),
                 new WatchHub.Settings(
                         settings.watch().maxWatchers(), settings.watch().heartbeatMillis()));
     }

@@ -1,10 +1,8 @@
 package io.trivet.http;
 
 import io.trivet.core.routing.Gateway;
-import io.trivet.core.routing.GatewayRules;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.watch.WatchHub;
-import io.trivet.core.watch.WatchRules;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
@@ -63,7 +61,6 @@ final class HttpTestServer implements AutoCloseable {
         Gateway gateway = new Gateway(
                 7,
                 GatewaySettings.DEFAULTS,
-                new GatewayRules(),
                 VertxScheduler.forCurrentEventLoop(vertx),
                 new Random(1)::nextLong,
                 workers);
@@ -72,7 +69,6 @@ final class HttpTestServer implements AutoCloseable {
         hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),
-                new WatchRules(),
                 new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         workers.onChange = leaders::changed;
         context.complete(vertx.getOrCreateContext());

@@ -1,5 +1,6 @@
 package io.trivet.simulation;
 
+import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.cluster.Simulation;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -12,14 +13,14 @@ final class BehaviourDigest {
     static String compute(SimulateOptions options) throws InterruptedException {
         long first = options.number(SimulateOptions.FROM, 1);
         long end = first + options.positiveNumber(SimulateOptions.SEEDS, DEFAULT_SEEDS);
-        int operations = options.operations();
+        RunOptions runOptions = options.runOptions().withDigest();
         // A sum does not depend on the order in which the threads finish.
         AtomicLong sum = new AtomicLong();
         new SeedRunner(
                         options.threads(),
                         first,
                         seed -> seed < end,
-                        seed -> Simulation.runWithDigest(seed, operations, options.has(SimulateOptions.WATCH)),
+                        seed -> Simulation.run(seed, runOptions),
                         outcome -> sum.addAndGet(outcome.digest()))
                 .run(() -> {});
         return "%016x".formatted(sum.get());

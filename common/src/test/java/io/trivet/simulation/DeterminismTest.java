@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.mutant.Mutant;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The same seed makes the same history, line by line; only so can one that went wrong be looked at again. */
 final class DeterminismTest {
     private static List<String> trace(long seed) {
-        List<String> trace = Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, true)
-                .trace();
+        List<String> trace =
+                Simulation.run(seed, RunOptions.DEFAULT.withTrace()).trace();
         assertTrue(trace.size() > 500, () -> "hardly anything happened: " + trace.size() + " lines");
         return trace;
     }
@@ -45,10 +45,9 @@ final class DeterminismTest {
     @Test
     void tracingChangesNothing() {
         for (long seed = 0; seed < 10; seed++) {
-            RunCounters silent = Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, false)
-                    .counters();
-            RunCounters traced = Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, true)
-                    .counters();
+            RunCounters silent = Simulation.run(seed, RunOptions.DEFAULT).counters();
+            RunCounters traced =
+                    Simulation.run(seed, RunOptions.DEFAULT.withTrace()).counters();
             assertEquals(silent.toString(), traced.toString());
         }
     }

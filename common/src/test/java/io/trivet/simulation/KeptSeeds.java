@@ -1,8 +1,8 @@
 package io.trivet.simulation;
 
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.cluster.Simulation.Outcome;
-import io.trivet.simulation.mutant.Mutant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -19,8 +19,8 @@ final class KeptSeeds {
             return new KeptSeed(Long.parseLong(parts[0].trim()), parts[1].trim());
         }
 
-        Outcome run() {
-            return Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, false);
+        RunResult run() {
+            return Simulation.run(seed, RunOptions.DEFAULT);
         }
     }
 
@@ -46,7 +46,7 @@ final class KeptSeeds {
         List<KeptSeed> all = all();
         int violations = 0;
         for (KeptSeed kept : all) {
-            Outcome outcome = kept.run();
+            RunResult outcome = kept.run();
             if (outcome.violation().isPresent()) {
                 violations++;
                 out.println(

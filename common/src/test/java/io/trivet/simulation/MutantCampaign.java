@@ -1,9 +1,11 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.RunProfile;
-import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.mutant.Mutant;
+import io.trivet.simulation.mutant.Mutants;
+import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.scenario.Scenario;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,7 +15,7 @@ import java.util.function.LongPredicate;
 
 /** Looks whether the simulation catches every mutant, from one fixed seed on: always with the same result. */
 final class MutantCampaign {
-    private static final long FIRST = 1;
+
     private static final int CONTROL_SEEDS = 300;
 
     private final PrintStream out;
@@ -24,7 +26,7 @@ final class MutantCampaign {
     MutantCampaign(PrintStream out, SimulateOptions options) {
         this.out = out;
         this.options = options;
-        this.first = options.number(SimulateOptions.FROM, FIRST);
+        this.first = options.number(SimulateOptions.FROM, options.has(SimulateOptions.WATCH) ? 0 : 1);
         this.times = options.positiveNumber(SimulateOptions.TIMES, 1);
     }
 
@@ -42,19 +44,19 @@ final class MutantCampaign {
     }
 
     private boolean isCaught(Mutant mutant) throws InterruptedException {
-        int seeds = options.positiveNumber(SimulateOptions.SEEDS, mutant.seeds());
+        int seeds = options.positiveNumber(SimulateOptions.SEEDS, mutant.maxSeeds());
         long begun = System.nanoTime();
-        NavigableMap<Long, Outcome> violations = violations(mutant, seeds);
+        NavigableMap<Long, RunResult> violations = violations(mutant, seeds);
         if (violations.isEmpty()) {
             out.printf("NOT CAUGHT in %5d seeds: %s%n", seeds, mutant.name());
             return false;
         }
-        Outcome earliest = violations.firstEntry().getValue();
+        RunResult earliest = violations.firstEntry().getValue();
         long tried = earliest.seed() - first + 1;
         out.printf("caught after %5d seeds: %s -- %s%n", tried, mutant.name(), SeedReplay.summarize(earliest));
         if (times > 1) {
-            Map<RunProfile.Kind, Integer> kinds = new TreeMap<>();
-            violations.values().forEach(outcome -> kinds.merge(outcome.profile().kind(), 1, Integer::sum));
+            Map<String, Integer> kinds = new TreeMap<>();
+            violations.values().forEach(outcome -> kinds.merge(outcome.profile(), 1, Integer::sum));
             long span = violations.size() < times ? seeds : violations.lastKey() - first + 1;
             double seconds = (System.nanoTime() - begun) / 1e9;
             out.printf("    %d times in %d seeds and %.0f s: %s%n", violations.size(), span, seconds, kinds);
@@ -63,14 +65,16 @@ final class MutantCampaign {
     }
 
     /** The earliest so many violations. Whatever was begun is waited for, so that a quicker thread cannot decide. */
-    private NavigableMap<Long, Outcome> violations(Mutant mutant, int seeds) throws InterruptedException {
-        NavigableMap<Long, Outcome> found = new TreeMap<>();
+    private NavigableMap<Long, RunResult> violations(Mutant mutant, int seeds) throws InterruptedException {
+        NavigableMap<Long, RunResult> found = new TreeMap<>();
+        Simulator simulator = mutant.load();
+        RunOptions runOptions = options.runOptions();
         LongPredicate wanted = seed -> seed < first + seeds && found.size() < times;
         new SeedRunner(
                         options.threads(),
                         first,
                         wanted,
-                        seed -> Simulation.run(seed, mutant, options.operations(), false),
+                        seed -> simulator.run(seed, runOptions),
                         outcome -> outcome.violation().ifPresent(message -> found.put(outcome.seed(), outcome)))
                 .run(() -> {});
         while (found.size() > times) {
@@ -80,9 +84,9 @@ final class MutantCampaign {
     }
 
     private boolean isDirectlyCaught(Mutant mutant) {
-        Mutant.Scenario scenario = mutant.scenario().orElseThrow();
-        Optional<String> sound = scenario.run(Mutant.NONE);
-        Optional<String> broken = scenario.run(mutant);
+        Scenario scenario = mutant.scenario().orElseThrow();
+        Optional<String> sound = scenario.run();
+        Optional<String> broken = mutant.load().runScenario(scenario.name());
         if (sound.isPresent()) {
             out.println("NOT CAUGHT, for its scenario fails without it too: " + mutant.name() + " -- " + sound.get());
         } else if (broken.isEmpty()) {
@@ -94,11 +98,11 @@ final class MutantCampaign {
     }
 
     private boolean isControlClean() throws InterruptedException {
-        NavigableMap<Long, Outcome> found = violations(Mutant.NONE, CONTROL_SEEDS);
+        NavigableMap<Long, RunResult> found = violations(Mutants.CONTROL, CONTROL_SEEDS);
         if (found.isEmpty()) {
             out.println("control: " + CONTROL_SEEDS + " seeds without a mutation are clean");
         } else {
-            Outcome outcome = found.firstEntry().getValue();
+            RunResult outcome = found.firstEntry().getValue();
             out.println("control: seed " + outcome.seed() + " without a mutation: " + SeedReplay.summarize(outcome));
         }
         return found.isEmpty();

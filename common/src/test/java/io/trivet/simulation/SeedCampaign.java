@@ -1,7 +1,9 @@
 package io.trivet.simulation;
 
 import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.cluster.RunResult;
+import io.trivet.simulation.cluster.Simulation;
 import java.io.PrintStream;
 import java.util.function.LongPredicate;
 
@@ -41,14 +43,15 @@ final class SeedCampaign {
                 : "from " + firstSeed + " on for " + formatDuration(limitSeconds);
         out.println("seeds " + range + ", on " + options.threads() + " threads");
         LongPredicate wanted = seed -> seed < end && elapsedSeconds() < limitSeconds;
+        RunOptions runOptions = options.runOptions();
         startNanos = System.nanoTime();
-        new SeedRunner(options.threads(), firstSeed, wanted, seed -> options.simulate(seed, false), this::add)
+        new SeedRunner(options.threads(), firstSeed, wanted, seed -> Simulation.run(seed, runOptions), this::add)
                 .run(() -> out.println(progress(end)));
         printSummary();
         return violations == 0;
     }
 
-    private void add(Outcome outcome) {
+    private void add(RunResult outcome) {
         total.add(outcome.counters());
         if (outcome.violation().isEmpty()) {
             return;

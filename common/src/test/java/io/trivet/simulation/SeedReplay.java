@@ -1,8 +1,9 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.core.data.Precondition;
+import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.mutant.Mutant;
+import io.trivet.simulation.mutant.Simulator;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +13,14 @@ final class SeedReplay {
     private static final int MAX_SUMMARY_LENGTH = 200;
 
     /** What most operations say of their conditions: nothing. */
-    private static final String UNCONDITIONAL =
-            ", condition=Condition[ifMatch=NotGiven[], ifNoneMatch=NotGiven[], version=0]";
+    private static final String UNCONDITIONAL = ", precondition=" + Precondition.NONE;
 
     private final PrintStream out;
     private final long seed;
-    private final Mutant mutant;
+    private final Optional<Mutant> mutant;
     private final SimulateOptions options;
 
-    SeedReplay(PrintStream out, long seed, Mutant mutant, SimulateOptions options) {
+    SeedReplay(PrintStream out, long seed, Optional<Mutant> mutant, SimulateOptions options) {
         this.out = out;
         this.seed = seed;
         this.mutant = mutant;
@@ -29,13 +29,10 @@ final class SeedReplay {
 
     /** Whether nothing was violated. The whole trace is printed if so asked, else what bears on the violation. */
     boolean print(boolean all) {
-        Outcome outcome = mutant == Mutant.NONE
-                ? options.simulate(seed, true)
-                : Simulation.run(seed, mutant, options.operations(), true);
+        Simulator simulator = mutant.map(Mutant::load).orElseGet(Simulator.Direct::new);
+        RunResult outcome = simulator.run(seed, options.runOptions().withTrace());
         Optional<String> violation = outcome.violation();
-        if (mutant != Mutant.NONE) {
-            out.println("mutant: " + mutant.name());
-        }
+        mutant.ifPresent(present -> out.println("mutant: " + present.name()));
         if (all) {
             outcome.trace().forEach(out::println);
         } else if (violation.isPresent()) {
@@ -45,17 +42,17 @@ final class SeedReplay {
             out.println(trace.size() + " of " + outcome.trace().size() + " lines; " + SimulateOptions.ALL
                     + " shows the rest");
         }
-        out.println("seed " + seed + ", " + outcome.profile().kind() + ": " + outcome.counters());
+        out.println("seed " + seed + ", " + outcome.profile() + ": " + outcome.counters());
         out.println(violation.map(message -> "violation: " + message).orElse("no violation"));
         return violation.isEmpty();
     }
 
     /** One line for a run that went wrong. */
-    static String summarize(Outcome outcome) {
+    static String summarize(RunResult outcome) {
         String message =
                 outcome.violation().orElse("no violation").lines().findFirst().orElse("");
         String cut =
                 message.length() <= MAX_SUMMARY_LENGTH ? message : message.substring(0, MAX_SUMMARY_LENGTH) + "...";
-        return outcome.profile().kind() + ": " + cut;
+        return outcome.profile() + ": " + cut;
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.cluster.RunResult;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +14,8 @@ final class SeedRunner {
 
     private final int threads;
     private final LongPredicate shouldRun;
-    private final LongFunction<Outcome> simulate;
-    private final Consumer<Outcome> onResult;
+    private final LongFunction<RunResult> simulate;
+    private final Consumer<RunResult> onResult;
     private long next;
 
     /** @param shouldRun asked before each seed is begun; like {@code outcomes} it is called by one thread at a time */
@@ -23,8 +23,8 @@ final class SeedRunner {
             int threads,
             long first,
             LongPredicate shouldRun,
-            LongFunction<Outcome> simulate,
-            Consumer<Outcome> onResult) {
+            LongFunction<RunResult> simulate,
+            Consumer<RunResult> onResult) {
         this.threads = threads;
         this.next = first;
         this.shouldRun = shouldRun;
@@ -61,7 +61,7 @@ final class SeedRunner {
         return shouldRun.test(next) ? OptionalLong.of(next++) : OptionalLong.empty();
     }
 
-    private synchronized void report(Outcome outcome) {
+    private synchronized void report(RunResult outcome) {
         onResult.accept(outcome);
     }
 }

@@ -2,6 +2,7 @@ package io.trivet.simulation;
 
 import io.trivet.simulation.mutant.Mutant;
 import java.io.PrintStream;
+import java.util.Optional;
 
 /** The command behind deploy/simulate, which says how it is used. */
 public final class SimulateCommand {
@@ -39,9 +40,7 @@ public final class SimulateCommand {
             long seed = options.number(SimulateOptions.SEED, 0);
             return new SeedReplay(out, seed, mutant(), options).print(options.has(SimulateOptions.ALL));
         }
-        if (options.has(SimulateOptions.WATCH) && options.has(SimulateOptions.MUTANTS)) {
-            return new WatchHunt(out, options).run();
-        }
+
         if (options.has(SimulateOptions.MUTANT)) {
             return new MutantCampaign(out, options).run();
         }
@@ -54,7 +53,9 @@ public final class SimulateCommand {
         return kept.runAll() & new SeedCampaign(out, options).run();
     }
 
-    private Mutant mutant() {
-        return options.has(SimulateOptions.MUTANT) ? options.mutants().get(0) : Mutant.NONE;
+    private Optional<Mutant> mutant() {
+        return options.has(SimulateOptions.MUTANT)
+                ? Optional.of(options.mutants().get(0))
+                : Optional.empty();
     }
 }

@@ -73,7 +73,7 @@ final class SimulateCommandTest {
 
     @Test
     void aMutantThatIsNotCaughtFails() throws InterruptedException {
-        assertEquals(1, run("--mutant", "a gateway passes on the first decline", "--seeds", "1"));
+        assertEquals(1, run("--mutant", "a gateway returns the first decline", "--seeds", "1"));
     }
 
     @ParameterizedTest

@@ -1,8 +1,6 @@
 package io.trivet.simulation;
 
-import io.trivet.core.watch.WatchRules;
-import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.cluster.Simulation.Outcome;
+import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
 import java.util.List;
@@ -11,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** What was asked for on the command line. */
-public final class SimulateOptions {
+final class SimulateOptions {
     static final String SEED = "--seed";
     static final String SEEDS = "--seeds";
     static final String MINUTES = "--minutes";
@@ -24,9 +22,6 @@ public final class SimulateOptions {
     static final String TIMES = "--times";
     static final String THREADS = "--threads";
     static final String OPERATIONS = "--operations";
-
-    /** Operations of a history: the same seed with another number of them is another history. */
-    public static final int DEFAULT_OPERATIONS = 200;
 
     private static final Set<String> FLAGS = Set.of(ALL, MUTANTS, WATCH, DIGEST);
     private static final Set<String> WITH_VALUE =
@@ -60,9 +55,7 @@ public final class SimulateOptions {
         if (options.has(SEEDS) && options.has(MINUTES)) {
             throw new UsageException("either " + SEEDS + " or " + MINUTES);
         }
-        if (options.has(WATCH) && options.has(MUTANT)) {
-            throw new UsageException(WATCH + " goes with all of its own mutants only: " + MUTANTS);
-        }
+
         return options;
     }
 
@@ -91,7 +84,7 @@ public final class SimulateOptions {
     }
 
     int operations() {
-        return positiveNumber(OPERATIONS, DEFAULT_OPERATIONS);
+        return positiveNumber(OPERATIONS, RunOptions.DEFAULT.operations());
     }
 
     int positiveNumber(String name, long defaultValue) {
@@ -105,7 +98,8 @@ public final class SimulateOptions {
     /** All, or those whose names contain what was given. */
     List<Mutant> mutants() {
         String part = values.getOrDefault(MUTANT, "");
-        List<Mutant> found = Mutants.all().stream()
+        List<Mutant> candidates = has(WATCH) ? Mutants.watch() : Mutants.protocol();
+        List<Mutant> found = candidates.stream()
                 .filter(mutant -> mutant.name().contains(part))
                 .toList();
         if (found.isEmpty()) {
@@ -114,17 +108,14 @@ public final class SimulateOptions {
         return found;
     }
 
-    /** One history, with clients that watch if that is wanted. */
-    Outcome simulate(long seed, boolean traced) {
-        return has(WATCH)
-                ? Simulation.watched(seed, new WatchRules(), operations(), traced)
-                : Simulation.run(seed, Mutant.NONE, operations(), traced);
+    RunOptions runOptions() {
+        return new RunOptions(operations(), has(WATCH), false, false);
     }
 
     /** What replays this seed as it was run here. */
     String replayCommand(long seed) {
         int operations = operations();
-        String changed = operations == DEFAULT_OPERATIONS ? "" : " " + OPERATIONS + " " + operations;
+        String changed = operations == RunOptions.DEFAULT.operations() ? "" : " " + OPERATIONS + " " + operations;
         return "deploy/simulate " + SEED + " " + seed + changed + (has(WATCH) ? " " + WATCH : "");
     }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.cluster.Simulation.Outcome;
-import io.trivet.simulation.mutant.Mutant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -27,11 +27,11 @@ final class SimulationTest {
     @BeforeAll
     static void run() {
         LongStream.range(0, SEEDS)
-                .mapToObj(seed -> Simulation.run(seed, Mutant.NONE, SimulateOptions.DEFAULT_OPERATIONS, false))
+                .mapToObj(seed -> Simulation.run(seed, RunOptions.DEFAULT))
                 .forEach(SimulationTest::add);
     }
 
-    private static void add(Outcome outcome) {
+    private static void add(RunResult outcome) {
         TOTAL.add(outcome.counters());
         outcome.violation().ifPresent(message -> VIOLATIONS.add("seed " + outcome.seed() + ": " + message));
     }
@@ -64,7 +64,7 @@ final class SimulationTest {
 
     /** A fault that never happens is a fault that nothing is tested against. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("whatMustHappen")
+    @MethodSource("requiredEvents")
     void occursAtLeastOnce(String name, ToLongFunction<RunCounters> counter) {
         assertTrue(counter.applyAsLong(TOTAL) > 0, () -> "no " + name + " in " + SEEDS + " seeds: " + TOTAL);
     }

@@ -5,7 +5,6 @@ import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeInfo;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -80,7 +79,6 @@ final class ActiveControllerCandidacy {
                 timing,
                 random::nextLong,
                 ConsensusSettings.DEFAULT,
-                new Rules(),
                 listener);
     }
 

@@ -4,7 +4,6 @@ import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.InMemoryStorage;
 import io.trivet.core.consensus.replica.LaneReplicas;
@@ -49,7 +48,6 @@ final class InMemoryMapVoter {
                 at.scheduler(),
                 () -> 0,
                 ConsensusSettings.DEFAULT,
-                new Rules(),
                 ConsensusListener.NONE);
         this.replica = LaneReplicas.open(
                         host, new InMemoryStorage(new InMemoryRows(0)), RowCodec.PACKING, partition -> true)

@@ -3,7 +3,6 @@ package io.trivet.worker;
 import io.trivet.core.Scheduler;
 import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.MonitoredStorage;
 import io.trivet.core.data.DatabaseLineage;
@@ -125,7 +124,6 @@ final class Lane {
                 environment.storeContext().scheduler(),
                 random::nextLong,
                 environment.tuning().consensus(),
-                new Rules(),
                 environment.events());
     }
 

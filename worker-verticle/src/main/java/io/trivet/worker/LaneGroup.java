@@ -2,7 +2,6 @@ package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.watch.ChangeFeed;
-import io.trivet.core.watch.WatchRules;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.GatewayServer;
 import io.trivet.transport.message.EventBusAddresses;
@@ -68,7 +67,7 @@ final class LaneGroup {
                         settings.tuning(),
                         new LaneEvents(
                                 counters,
-                                new ChangeFeed(laneScheduler, settings.watchLimits(), new WatchRules()),
+                                new ChangeFeed(laneScheduler, settings.watchLimits()),
                                 why -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(why)))),
                 status -> gateway.runOnMainLoop(() -> state.updateLane(index, status)),
                 beforeStop);

@@ -17,7 +17,6 @@ import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangeFeed;
-import io.trivet.core.watch.WatchRules;
 import io.trivet.worker.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +33,7 @@ final class LaneEventsTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
-    private final ChangeFeed changeFeed =
-            new ChangeFeed(new ForbiddenScheduler(), ChangeFeed.Limits.DEFAULTS, new WatchRules());
+    private final ChangeFeed changeFeed = new ChangeFeed(new ForbiddenScheduler(), ChangeFeed.Limits.DEFAULTS);
     private final LaneEvents events = new LaneEvents(counters, changeFeed, stopped::add);
 
     @BeforeEach

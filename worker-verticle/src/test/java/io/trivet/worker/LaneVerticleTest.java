@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.watch.ChangeFeed;
-import io.trivet.core.watch.WatchRules;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.VertxScheduler;
 import io.trivet.settings.Configuration;
@@ -58,7 +57,7 @@ class LaneVerticleTest {
                             settings.tuning(),
                             new LaneEvents(
                                     new LaneEvents.Counters(),
-                                    new ChangeFeed(scheduler, settings.watchLimits(), new WatchRules()),
+                                    new ChangeFeed(scheduler, settings.watchLimits()),
                                     why -> {})),
                     report -> {},
                     () -> {

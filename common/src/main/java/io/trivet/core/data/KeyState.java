@@ -24,10 +24,6 @@ public record KeyState(
                 Content.TOMBSTONE, Stamp.NONE, 0, NEVER, 0, purgedClock, RecentOperations.droppedUpTo(newestPurgedId));
     }
 
-    public KeyState withEtag(Stamp other) {
-        return etag.equals(other) ? this : new KeyState(content, other, version, expiresAt, writtenAt, clock, recent);
-    }
-
     public KeyState withWrittenAt(long wallClockMillis) {
         return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent);
     }

@@ -17,13 +17,8 @@ public final class Gateway {
 
     /** @param number of this gateway's session, by which rows tell its operations from those of others */
     public Gateway(
-            int number,
-            GatewaySettings settings,
-            GatewayRules rules,
-            Scheduler scheduler,
-            LongSupplier random,
-            WorkerClient workers) {
-        this.shared = new Shared(number, settings, rules, scheduler, random, workers);
+            int number, GatewaySettings settings, Scheduler scheduler, LongSupplier random, WorkerClient workers) {
+        this.shared = new Shared(number, settings, scheduler, random, workers);
     }
 
     /** A map that was chosen. One that is not newer than the newest seen changes nothing. */
@@ -55,7 +50,7 @@ public final class Gateway {
     }
 
     private Optional<Reason> refusal(OperationId clientId) {
-        return shared.rules.refusal(
+        return IdempotencyTracker.checkClientId(
                 clientId, shared.idClock.time(), shared.scheduler.wallClockMillis(), shared.settings.ids());
     }
 

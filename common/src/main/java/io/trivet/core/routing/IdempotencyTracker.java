@@ -6,10 +6,13 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * What exactly-once needs to be known of one operation: its present id, and the sends under that id that are open. The
- * rules themselves are in {@link GatewayRules}.
+ * Decides which retries and responses keep one operation exactly-once.
+ *
+ * <p>An attempt is <em>open</em> while it may have been applied: it has no response, its outcome is unknown, or its
+ * decline was held back. A rejected attempt counts as never sent.
  */
 final class IdempotencyTracker {
     private final Shared shared;
@@ -28,12 +31,29 @@ final class IdempotencyTracker {
         shared.pending.add(id);
     }
 
+    /**
+     * Returns why a client's id must be rejected before anything is sent. The age comes from the wall clock. Otherwise
+     * one client with a fast clock would advance the id clock and make the ids of all others look old.
+     */
+    static Optional<OperationResult.Reason> checkClientId(
+            OperationId id, long idClockMillis, long wallClockMillis, GatewaySettings.Ids limits) {
+        if (!id.isVersion7()) {
+            return Optional.of(OperationResult.Reason.ID_NOT_VERSION_7);
+        }
+        if (id.timeMillis() > idClockMillis + limits.maxClientLeadMillis()) {
+            return Optional.of(OperationResult.Reason.ID_FROM_THE_FUTURE);
+        }
+        boolean tooOld = wallClockMillis - id.timeMillis() > limits.retryWindowMillis();
+        return tooOld ? Optional.of(OperationResult.Reason.ID_TOO_OLD) : Optional.empty();
+    }
+
     OperationId id() {
         return id;
     }
 
     Attempt startAttempt(LeaderRouter.Route route, int leader) {
-        boolean marked = shared.rules.marks(hasClientId(), !openAttempts.isEmpty());
+        // The leader records the decline of a marked attempt, so no other attempt can be applied after it.
+        boolean marked = hasClientId() || !openAttempts.isEmpty();
         Attempt attempt = new Attempt(route, marked, leader, shared.maps.version(), shared.scheduler.nowMillis());
         openAttempts.add(attempt);
         return attempt;
@@ -57,17 +77,24 @@ final class IdempotencyTracker {
         openAttempts.remove(attempt);
     }
 
+    /**
+     * The decline of an unmarked attempt is not recorded. It is held back while another attempt is open, because that
+     * attempt could be applied after the client saw the decline (F4).
+     */
     boolean mayReturn(Attempt attempt, WriteReply reply) {
         boolean othersOpen = openAttempts.stream().anyMatch(other -> other != attempt);
-        return shared.rules.passesOn(reply, attempt.marked(), othersOpen);
+        return !reply.isDecline() || attempt.marked() || !othersOpen;
     }
 
+    /** Rows remember ids for a limited time. Retries use half of it, which leaves the rest for attempts in flight. */
     boolean maySendAgain() {
-        return shared.rules.maySendAgain(shared.scheduler.nowMillis() - idCreatedAt, shared.settings.ids());
+        return shared.scheduler.nowMillis() - idCreatedAt
+                <= shared.settings.ids().retryWindowMillis();
     }
 
+    /** A write may get a new id only if it was certainly not applied. A client's id may have been used elsewhere. */
     boolean mayTakeNewId() {
-        return shared.rules.mayTakeNewId(operation.isRead(), hasClientId(), !openAttempts.isEmpty());
+        return operation.isRead() || !hasClientId() && openAttempts.isEmpty();
     }
 
     void takeNewId(OperationId above) {
@@ -78,8 +105,9 @@ final class IdempotencyTracker {
         shared.pending.add(id);
     }
 
+    /** A read changes nothing, so its outcome is never unknown. */
     boolean isOutcomeUnknown() {
-        return shared.rules.isUnknown(operation.isRead(), !openAttempts.isEmpty());
+        return !operation.isRead() && !openAttempts.isEmpty();
     }
 
     boolean awaitsResponses() {

@@ -21,7 +21,7 @@ import java.util.Optional;
  *   <li>Send it to the leader as last known.
  *   <li>Turned away: go where the answer points to, at once a few times, then after a pause.
  *   <li>No answer in time: ask the next voter to take over. Earlier sends may still be answered, and count.
- *   <li>An answer that {@link GatewayRules} lets pass, or the deadline, ends it.
+ *   <li>An answer that {@link IdempotencyTracker} lets pass, or the deadline, ends it.
  * </ol>
  */
 final class OperationDriver {
@@ -121,7 +121,8 @@ final class OperationDriver {
     }
 
     private void onFailure(IdempotencyTracker.Attempt attempt, Throwable cause) {
-        if (shared.rules.isNeverSent(cause)) {
+        // After any other failure, the attempt may have arrived.
+        if (cause instanceof WorkerClient.NeverSentException) {
             tracker.discard(attempt);
         } else {
             attempt.finish();

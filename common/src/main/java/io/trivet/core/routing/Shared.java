@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
 final class Shared {
     final int number;
     final GatewaySettings settings;
-    final GatewayRules rules;
     final Scheduler scheduler;
     final LongSupplier random;
     final WorkerClient workers;
@@ -20,16 +19,9 @@ final class Shared {
     final ClusterMapCache maps;
     final LeaderRouter router;
 
-    Shared(
-            int number,
-            GatewaySettings settings,
-            GatewayRules rules,
-            Scheduler scheduler,
-            LongSupplier random,
-            WorkerClient workers) {
+    Shared(int number, GatewaySettings settings, Scheduler scheduler, LongSupplier random, WorkerClient workers) {
         this.number = number;
         this.settings = settings;
-        this.rules = rules;
         this.scheduler = scheduler;
         this.random = random;
         this.workers = workers;

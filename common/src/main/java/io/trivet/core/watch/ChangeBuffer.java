@@ -20,7 +20,6 @@ final class ChangeBuffer {
     private static final long SCANNED_SEQUENCE = 0;
 
     private final ChangeFeed.Limits limits;
-    private final WatchRules rules;
     private final Ballot firstBallot;
     private final Map<Bytes, NumberedChange> changes = new LinkedHashMap<>();
     private Ballot lastBallot;
@@ -48,9 +47,8 @@ final class ChangeBuffer {
     }
 
     /** @param sequence above all of the lane so far: no position of a former ring reaches it */
-    ChangeBuffer(ChangeFeed.Limits limits, WatchRules rules, Ballot ballot, long sequence) {
+    ChangeBuffer(ChangeFeed.Limits limits, Ballot ballot, long sequence) {
         this.limits = limits;
-        this.rules = rules;
         this.firstBallot = ballot;
         this.lastBallot = ballot;
         this.evictedSequence = sequence;
@@ -161,7 +159,7 @@ final class ChangeBuffer {
     private List<Change> addScanned(Ballot since) {
         return changes.values().stream()
                 .map(NumberedChange::change)
-                .filter(change -> rules.mayBeNews(change.stamp().ballot(), since))
+                .filter(change -> MissedChangeScan.mayBeMissed(change.stamp(), since))
                 .toList();
     }
 }

@@ -31,17 +31,15 @@ public final class ChangeFeed {
 
     private final Scheduler scheduler;
     private final Limits limits;
-    private final WatchRules rules;
     private final Map<Integer, WatchedPartition> watched = new TreeMap<>();
     private final Map<String, WaitingPoll> waiting = new TreeMap<>();
     private Supplier<Optional<LaneReplicas>> replicas = Optional::empty;
     private long sequence = 1;
     private boolean flushScheduled;
 
-    public ChangeFeed(Scheduler scheduler, Limits limits, WatchRules rules) {
+    public ChangeFeed(Scheduler scheduler, Limits limits) {
         this.scheduler = scheduler;
         this.limits = limits;
-        this.rules = rules;
     }
 
     /** A partition that somebody watches. */
@@ -86,7 +84,8 @@ public final class ChangeFeed {
 
     public void onBallotRenewed(int partition, Ballot to, boolean rowsKept) {
         Optional<WatchedPartition> entry = Optional.ofNullable(watched.get(partition));
-        if (rowsKept || rules.goesOnAfterForgetting()) {
+        // If the leader dropped its cache, another worker may have led in between. The buffer would lack those changes.
+        if (rowsKept) {
             entry.ifPresent(current -> current.buffer.onBallotRenewed(to));
         } else {
             onLeadershipEnded(partition);
@@ -174,7 +173,7 @@ public final class ChangeFeed {
         }
         // With a number of its own: what was chosen since a former ring went was not counted.
         WatchedPartition entry = watched.computeIfAbsent(
-                partition, first -> new WatchedPartition(new ChangeBuffer(limits, rules, leader.ballot(), ++sequence)));
+                partition, first -> new WatchedPartition(new ChangeBuffer(limits, leader.ballot(), ++sequence)));
         entry.polledAt = scheduler.nowMillis();
         ChangeBuffer.Lookup lookup = entry.buffer.changesSince(from.position(), response.remainingBytes());
         if (lookup instanceof ChangeBuffer.Lookup.Available told) {
@@ -183,7 +182,8 @@ public final class ChangeFeed {
             response.addGap(from, gap);
         } else if (lookup instanceof ChangeBuffer.Lookup.NewerLeader) {
             response.addNotLeading(from);
-        } else if (!entry.scanning && rules.mayLook(leader.isVerified())) {
+        } else if (!entry.scanning && leader.isVerified()) {
+            // A new leader's stored rows are known to be the chosen ones only after verification.
             scans.add(scan(partition, entry, leader, from.position().ballot()));
         }
     }
@@ -192,11 +192,11 @@ public final class ChangeFeed {
     private Future<Void> scan(int partition, WatchedPartition entry, Leader leader, Ballot since) {
         entry.scanning = true;
         long startSequence = entry.buffer.position().sequence();
-        return new MissedChangeScan(replicas.get().orElseThrow(), partition, leader, since, limits, rules)
+        return new MissedChangeScan(replicas.get().orElseThrow(), partition, leader, since, limits)
                 .run()
                 .onComplete(result -> {
                     entry.scanning = false;
-                    boolean stillLeading = watched.get(partition) == entry && rules.mayLook(leader.isVerified());
+                    boolean stillLeading = watched.get(partition) == entry && leader.isVerified();
                     if (result.succeeded() && stillLeading) {
                         result.result()
                                 .ifPresentOrElse(

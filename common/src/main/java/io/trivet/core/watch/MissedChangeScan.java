@@ -9,6 +9,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.Stamp;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,22 +32,14 @@ final class MissedChangeScan {
     private final Leader leader;
     private final Ballot since;
     private final ChangeFeed.Limits limits;
-    private final WatchRules rules;
     private final Map<Bytes, Change> found = new TreeMap<>();
 
-    MissedChangeScan(
-            LaneReplicas replicas,
-            int partition,
-            Leader leader,
-            Ballot since,
-            ChangeFeed.Limits limits,
-            WatchRules rules) {
+    MissedChangeScan(LaneReplicas replicas, int partition, Leader leader, Ballot since, ChangeFeed.Limits limits) {
         this.replicas = replicas;
         this.partition = partition;
         this.leader = leader;
         this.since = since;
         this.limits = limits;
-        this.rules = rules;
     }
 
     /** Nothing when there is too much, or something was purged; fails when the leadership did not last. */
@@ -56,8 +49,7 @@ final class MissedChangeScan {
         return readAll(unwritten)
                 .compose(done -> scanFrom(Bytes.EMPTY))
                 .compose(read -> leader.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
-                .map(watermark -> exceedsLimit()
-                                || rules.isMissing(PurgeWatermark.of(watermark).highestStamp(), since)
+                .map(watermark -> exceedsLimit() || mayHaveMissedPurge(PurgeWatermark.of(watermark))
                         ? Optional.empty()
                         : Optional.of(List.copyOf(found.values())));
     }
@@ -80,7 +72,7 @@ final class MissedChangeScan {
 
     private Future<Void> readAll(ReplicaResponse.KeyPage page) {
         return readAll(page.keys().stream()
-                .filter(stored -> rules.mayBeNews(stored.stamp().ballot(), since))
+                .filter(stored -> mayBeMissed(stored.stamp(), since))
                 .map(RowSummary::key)
                 .toList());
     }
@@ -106,9 +98,19 @@ final class MissedChangeScan {
     }
 
     private void keepIfNew(Bytes key, Row row) {
-        if (rules.mayBeNews(row.stamp().ballot(), since)) {
+        if (mayBeMissed(row.stamp(), since)) {
             found.put(key, Change.of(key, row, limits.maxValueBytes()));
         }
+    }
+
+    /** The watcher may have seen only some rows of its last ballot, so that ballot counts as well as later ones. */
+    static boolean mayBeMissed(Stamp stamp, Ballot since) {
+        return !stamp.ballot().isBelow(since);
+    }
+
+    /** A purged tombstone cannot be reported any more, so the watcher has a gap. */
+    private boolean mayHaveMissedPurge(PurgeWatermark watermark) {
+        return mayBeMissed(watermark.highestStamp(), since);
     }
 
     private boolean exceedsLimit() {

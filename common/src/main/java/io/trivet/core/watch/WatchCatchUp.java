@@ -25,7 +25,6 @@ final class WatchCatchUp {
 
     private final ChangeSource source;
     private final ChangePoller poller;
-    private final WatchRules rules;
     private final Scheduler scheduler;
     private final Set<WatchSession> waiting = new LinkedHashSet<>();
     /** Partitions of which nothing could be told. Nobody asks for them again before the hub goes on. */
@@ -33,10 +32,9 @@ final class WatchCatchUp {
 
     private int openPolls;
 
-    WatchCatchUp(ChangeSource source, ChangePoller poller, WatchRules rules, Scheduler scheduler) {
+    WatchCatchUp(ChangeSource source, ChangePoller poller, Scheduler scheduler) {
         this.source = source;
         this.poller = poller;
-        this.rules = rules;
         this.scheduler = scheduler;
     }
 
@@ -93,7 +91,7 @@ final class WatchCatchUp {
             positions.forEach(from -> deferredPartitions.add(from.partition()));
         }
         partitions.forEach(changes ->
-                poller.position(changes.partition()).ifPresent(live -> session.onMissedChanges(changes, live, rules)));
+                poller.position(changes.partition()).ifPresent(live -> session.onMissedChanges(changes, live)));
     }
 
     /** Who was told nothing would be told nothing now either, and waits until the hub goes on. */

@@ -45,12 +45,12 @@ public final class WatchHub {
      */
     public record Settings(int maxWatchers, long keepAliveMillis) {}
 
-    public WatchHub(ChangeSource source, Scheduler scheduler, WatchRules rules, Settings settings) {
+    public WatchHub(ChangeSource source, Scheduler scheduler, Settings settings) {
         this.source = source;
         this.scheduler = scheduler;
         this.settings = settings;
         this.poller = new ChangePoller(source, this::onChanges);
-        this.catchUp = new WatchCatchUp(source, poller, rules, scheduler);
+        this.catchUp = new WatchCatchUp(source, poller, scheduler);
     }
 
     /** Somebody who waits until a partition is told of. */

@@ -110,7 +110,7 @@ final class WatchSession {
      *
      * @param live how far all others have been told: only who knows as much can go on with them
      */
-    void onMissedChanges(PartitionChanges changes, WatchPosition live, WatchRules rules) {
+    void onMissedChanges(PartitionChanges changes, WatchPosition live) {
         List<Change> matching = filter.apply(changes.changes());
         boolean expected = behind.isAt(changes.partition(), changes.from());
         if (!expected || !matching.isEmpty() && !isWritable()) {
@@ -122,7 +122,8 @@ final class WatchSession {
         behind.put(changes.partition(), changes.to());
         if (changes.hasGap()) {
             requireReset();
-        } else if (rules.leavesNoGap(changes.to(), live)) {
+        } else if (!live.isAbove(changes.to())) {
+            // Joining the live stream any earlier would leave a gap.
             markCaughtUp(changes.partition(), changes.to());
         }
     }

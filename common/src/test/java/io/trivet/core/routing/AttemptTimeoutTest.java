@@ -55,8 +55,7 @@ class AttemptTimeoutTest {
 
     @Test
     void answersTeachItButTakeoversDoNot() {
-        Shared shared = new Shared(
-                1, GatewaySettings.DEFAULTS, new GatewayRules(), stage.timing, new Random(1)::nextLong, stage);
+        Shared shared = new Shared(1, GatewaySettings.DEFAULTS, stage.timing, new Random(1)::nextLong, stage);
         learn(shared, true);
         assertEquals(GatewayFixture.LONGEST_ATTEMPT, shared.attemptTimeout.millis(false));
         learn(shared, false);
@@ -65,8 +64,7 @@ class AttemptTimeoutTest {
 
     @Test
     void soDoesSilenceWhereMostAreSilent() {
-        Shared shared = new Shared(
-                1, GatewaySettings.DEFAULTS, new GatewayRules(), stage.timing, new Random(1)::nextLong, stage);
+        Shared shared = new Shared(1, GatewaySettings.DEFAULTS, stage.timing, new Random(1)::nextLong, stage);
         IdempotencyTracker.Attempt sent =
                 new IdempotencyTracker.Attempt(new LeaderRouter.Route(0, false), false, 0, 1, stage.timing.nowMillis());
         stage.pass(GatewayFixture.LONGEST_ATTEMPT);

@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EveryOperationEndsTest {
     private static final int OPERATIONS = 300;
 
-    private final GatewayFixture stage =
-            new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(20), new GatewayRules());
+    private final GatewayFixture stage = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(20));
     private final List<Future<OperationResult>> ends = new ArrayList<>();
     private int answered;
 

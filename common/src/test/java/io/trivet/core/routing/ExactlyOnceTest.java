@@ -40,7 +40,7 @@ class ExactlyOnceTest {
     @ParameterizedTest
     @EnumSource(
             value = OperationOutcome.Reason.class,
-            names = {"NOT_LEADER", "STALE_MAP", "OVERLOADED", "LATE"})
+            names = {"NOT_LEADER", "STALE_MAP", "OVERLOADED", "DEADLINE_EXCEEDED"})
     void aSendThatWasNotTakenDoesNotCountForMarking(OperationOutcome.Reason reason) {
         stage.gateway.submit(PUT);
         stage.last().notTaken(reason);
@@ -141,20 +141,6 @@ class ExactlyOnceTest {
         stage.pass(LONGEST_ATTEMPT);
         stage.send(0).answer(new OperationOutcome.Found(Optional.empty()));
         assertInstanceOf(OperationResult.Found.class, end.result());
-    }
-
-    @Test
-    void aSwitchedOffRuleIsAMutant() {
-        GatewayFixture mutant = new GatewayFixture(GatewaySettings.DEFAULTS, new GatewayRules() {
-            @Override
-            public boolean marks(boolean clientId, boolean earlierOpen) {
-                return false;
-            }
-        });
-        mutant.gateway.updateMap(GatewayFixture.MAP);
-        mutant.gateway.submit(PUT);
-        mutant.pass(LONGEST_ATTEMPT);
-        mutant.last().assertIs(1, false, true);
     }
 
     @Test

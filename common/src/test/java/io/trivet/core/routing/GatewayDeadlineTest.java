@@ -84,7 +84,7 @@ class GatewayDeadlineTest {
 
     @Test
     void whatIsOneTooManyIsRefusedAtOnce() {
-        GatewayFixture small = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(1), new GatewayRules());
+        GatewayFixture small = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(1));
         small.gateway.updateMap(GatewayFixture.MAP);
         Future<OperationResult> first = small.gateway.submit(PUT);
         assertNothingHappened(OperationResult.Reason.OVERLOADED, small.gateway.submit(PUT));

@@ -46,12 +46,12 @@ final class GatewayFixture implements WorkerClient {
     final Gateway gateway;
 
     GatewayFixture() {
-        this(GatewaySettings.DEFAULTS, new GatewayRules());
+        this(GatewaySettings.DEFAULTS);
         gateway.updateMap(MAP);
     }
 
-    GatewayFixture(GatewaySettings settings, GatewayRules rules) {
-        gateway = new Gateway(7, settings, rules, timing, new Random(1)::nextLong, this);
+    GatewayFixture(GatewaySettings settings) {
+        gateway = new Gateway(7, settings, timing, new Random(1)::nextLong, this);
     }
 
     static ClusterMap map(int primary, PartitionConfig config) {

@@ -137,7 +137,7 @@ class LeaderRoutingTest {
 
     @Test
     void anOperationWaitsForTheFirstMap() {
-        GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS, new GatewayRules());
+        GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS);
         Future<OperationResult> end = empty.gateway.submit(PUT);
         empty.pass(1_000);
         empty.gateway.updateMap(GatewayFixture.MAP);
@@ -149,7 +149,7 @@ class LeaderRoutingTest {
 
     @Test
     void withoutAMapNothingHappened() {
-        GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS, new GatewayRules());
+        GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS);
         Future<OperationResult> end = empty.gateway.submit(PUT);
         empty.pass(GatewayFixture.TIMEOUT);
         assertNothingHappened(OperationResult.Reason.DEADLINE, end);

@@ -20,7 +20,7 @@ class ChangeBufferTest {
     private static final int PLENTY = 1 << 20;
     private static final ChangeFeed.Limits THREE = new ChangeFeed.Limits(3, PLENTY, 0);
 
-    private final ChangeBuffer ring = new ChangeBuffer(THREE, new WatchRules(), OWN, 10);
+    private final ChangeBuffer ring = new ChangeBuffer(THREE, OWN, 10);
 
     private static Change change(String key, Ballot ballot, long step) {
         Stamp stamp = new Stamp(ballot, step);
@@ -156,7 +156,7 @@ class ChangeBufferTest {
 
     @Test
     void itsBytesAreBounded() {
-        ChangeBuffer small = new ChangeBuffer(new ChangeFeed.Limits(100, 200, 0), new WatchRules(), OWN, 10);
+        ChangeBuffer small = new ChangeBuffer(new ChangeFeed.Limits(100, 200, 0), OWN, 10);
         for (int number = 11; number < 50; number++) {
             small.add(number, change("key" + number, OWN, number));
         }

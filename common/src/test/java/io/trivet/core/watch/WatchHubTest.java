@@ -19,7 +19,7 @@ class WatchHubTest {
 
     private final ManualScheduler timing = new ManualScheduler();
     private final FakeChangeSource lane = new FakeChangeSource(timing);
-    private final WatchHub hub = new WatchHub(lane, timing, new WatchRules(), new WatchHub.Settings(1_000, 10_000));
+    private final WatchHub hub = new WatchHub(lane, timing, new WatchHub.Settings(1_000, 10_000));
 
     /** Some time after it has begun to watch. */
     private SlowWatchListener watching(WatchFilter wanted) {

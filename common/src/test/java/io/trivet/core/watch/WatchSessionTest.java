@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 class WatchSessionTest {
     private static final Ballot OLD = Ballot.of(1, 1, 1);
     private static final Ballot NEW = Ballot.of(1, 2, 2);
-    private static final WatchRules RULES = new WatchRules();
 
     private final SlowWatchListener client = new SlowWatchListener();
     private final List<String> told = client.told;
@@ -51,16 +50,16 @@ class WatchSessionTest {
     void whatAllAreToldMeanwhileComesWithWhatItMissed() {
         follow(part(at(OLD, 7), at(OLD, 9), "c"));
         assertEquals(List.of(), told);
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a", "b"), at(OLD, 9), RULES);
+        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a", "b"), at(OLD, 9));
         assertTrue(member.isBehind(0), "the others know more");
-        member.onMissedChanges(part(at(OLD, 8), at(OLD, 9), "c"), at(OLD, 9), RULES);
+        member.onMissedChanges(part(at(OLD, 8), at(OLD, 9), "c"), at(OLD, 9));
         assertFalse(member.isBehind(0));
         assertEquals(List.of("a", "b", "c"), told);
     }
 
     @Test
     void whatItWasToldAlreadyIsNotToldAfterwards() {
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7), RULES);
+        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
         follow(part(at(OLD, 7), at(OLD, 8), "a"));
         assertEquals(List.of("a"), told, "all others are told this later");
         follow(part(at(OLD, 8), at(OLD, 9), "b"));
@@ -71,10 +70,10 @@ class WatchSessionTest {
     void whatItMissedIsAskedForAgainWhenThereWasNoRoom() {
         client.room = 0;
         PartitionChanges missed = part(at(OLD, 5), at(OLD, 8), "a");
-        member.onMissedChanges(missed, at(OLD, 8), RULES);
+        member.onMissedChanges(missed, at(OLD, 8));
         assertEquals(Map.of(0, at(OLD, 5)), member.behind().positions());
         client.room = 1;
-        member.onMissedChanges(missed, at(OLD, 8), RULES);
+        member.onMissedChanges(missed, at(OLD, 8));
         assertEquals(List.of("a"), told);
         assertFalse(member.isBehind(0));
     }
@@ -82,12 +81,12 @@ class WatchSessionTest {
     /** Else it would be cut off, without an id to show for what it was told. */
     @Test
     void withoutRoomItFallsBehindUntilItIsReady() {
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7), RULES);
+        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
         client.room = 0;
         follow(part(at(OLD, 7), at(OLD, 9), "b"));
         assertEquals(Map.of(0, at(OLD, 8)), member.behind().positions());
         client.room = 1;
-        member.onMissedChanges(part(at(OLD, 8), at(OLD, 9), "b"), at(OLD, 9), RULES);
+        member.onMissedChanges(part(at(OLD, 8), at(OLD, 9), "b"), at(OLD, 9));
         assertFalse(member.canBeReady(), "there is no room for the id");
         member.markReady("id");
         follow(part(at(OLD, 9), at(OLD, 10), "c"));
@@ -97,23 +96,23 @@ class WatchSessionTest {
     /** The answer is that of a leader that was replaced and does not know: what came in between would be missing. */
     @Test
     void anAnswerBehindTheOthersIsNotEnough() {
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(NEW, 3), RULES);
+        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(NEW, 3));
         assertTrue(member.isBehind(0));
-        member.onMissedChanges(part(at(OLD, 8), at(NEW, 4), "b"), at(NEW, 3), RULES);
+        member.onMissedChanges(part(at(OLD, 8), at(NEW, 4), "b"), at(NEW, 3));
         assertFalse(member.isBehind(0));
         assertEquals(List.of("a", "b"), told);
     }
 
     @Test
     void anAnswerToAnotherQuestionIsNone() {
-        member.onMissedChanges(part(at(OLD, 4), at(OLD, 9), "a"), at(OLD, 5), RULES);
+        member.onMissedChanges(part(at(OLD, 4), at(OLD, 9), "a"), at(OLD, 5));
         assertTrue(member.isBehind(0));
         assertEquals(List.of(), told);
     }
 
     @Test
     void whatIsMissingIsSaidBeforeItIsReady() {
-        member.onMissedChanges(new PartitionChanges(0, at(OLD, 5), at(NEW, 1), true, List.of()), at(OLD, 6), RULES);
+        member.onMissedChanges(new PartitionChanges(0, at(OLD, 5), at(NEW, 1), true, List.of()), at(OLD, 6));
         member.markReady("id");
         assertEquals(List.of("reset", "ready false"), told);
     }
@@ -122,7 +121,7 @@ class WatchSessionTest {
     void whoHasToListNeedNotCatchUp() {
         member.requireReset();
         assertTrue(member.canBeReady());
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7), RULES);
+        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
         assertEquals(List.of(), told);
         follow(part(at(OLD, 7), at(OLD, 9), "b"));
         assertEquals(List.of("b"), told);

@@ -4,25 +4,16 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.watch.ChangeFeed;
-import io.trivet.simulation.mutant.WatchMutants;
 
 /** A witness that tells those who watch, as a worker's lane does. */
 final class ChangeFeedForwarder extends SimulationListener {
-    private final SimCluster cluster;
+
     private final ChangeFeed changeFeed;
 
     ChangeFeedForwarder(SimCluster cluster, Object node, ChangeFeed changeFeed) {
         super(cluster, node);
-        this.cluster = cluster;
-        this.changeFeed = changeFeed;
-    }
 
-    @Override
-    public void onProposed(int partition, Bytes key, Row row, String reason) {
-        super.onProposed(partition, key, row, reason);
-        if (cluster.watchWorkload().orElseThrow().rules() instanceof WatchMutants.TellsWhatIsSent) {
-            changeFeed.onChosen(partition, key, row);
-        }
+        this.changeFeed = changeFeed;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
@@ -12,7 +11,6 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
-import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.world.SimLatency;
 import io.trivet.simulation.world.SimScheduler;
 import io.trivet.simulation.world.SimStoreOptions;
@@ -35,7 +33,7 @@ final class SimCluster {
     private final VirtualTime time = new VirtualTime();
     private final SeededRandom random;
     private final RunProfile profile;
-    private final Mutant mutant;
+
     private final Optional<WatchWorkload> watchWorkload;
     private final SimNetwork network;
     private final SimLatency latency;
@@ -52,15 +50,11 @@ final class SimCluster {
     private int clientsDone;
     private boolean healed;
 
-    SimCluster(
-            SeededRandom random,
-            RunProfile profile,
-            Mutant mutant,
-            boolean traced,
-            Optional<WatchWorkload> watchWorkload) {
+    SimCluster(SeededRandom random, RunProfile profile, boolean traced, Optional<WatchWorkload> watchWorkload) {
+
         this.random = random;
         this.profile = profile;
-        this.mutant = mutant;
+
         this.watchWorkload = watchWorkload;
         this.trace = new RunTrace(time, traced);
         this.network = new SimNetwork(time, random.fork(), profile.network());
@@ -254,20 +248,12 @@ final class SimCluster {
     }
 
     SimStoreOptions storeOptions() {
-        return mutant.storeOptions(SimStoreOptions.defaults(profile.shape().lanes()));
-    }
-
-    Rules rules() {
-        return mutant.rules();
+        return SimStoreOptions.defaults(profile.shape().lanes());
     }
 
     /** Nothing in runs in which nobody watches. */
     Optional<WatchWorkload> watchWorkload() {
         return watchWorkload;
-    }
-
-    Mutant mutant() {
-        return mutant;
     }
 
     VirtualTime time() {

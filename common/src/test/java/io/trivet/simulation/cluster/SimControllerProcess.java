@@ -131,7 +131,6 @@ final class SimControllerProcess {
                 time,
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
-                cluster.rules(),
                 new SimulationListener(cluster, node));
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
         replicatedMap = Optional.of(attempt);

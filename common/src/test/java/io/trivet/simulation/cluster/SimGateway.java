@@ -37,12 +37,11 @@ final class SimGateway implements WorkerClient {
         gateway = new Gateway(
                 cluster.random().below(Integer.MAX_VALUE),
                 cluster.profile().gateway(),
-                cluster.mutant().gatewayRules(),
                 time,
                 cluster.random()::nextLong,
                 this);
         map.ifPresent(gateway::updateMap);
-        hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, watchWorkload, this));
+        hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, this));
     }
 
     /** Everything under way is lost; its clients hear nothing. */

@@ -78,7 +78,6 @@ final class SimLane implements MonitoredStorage.Listener {
                 process.time(),
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
-                cluster.rules(),
                 newListener());
         stalled = false;
         LaneReplicas.open(environment, watched, RowCodec.PACKING, this::isOwn).onSuccess(opened -> {

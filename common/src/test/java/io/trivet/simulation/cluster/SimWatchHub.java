@@ -31,12 +31,12 @@ final class SimWatchHub implements ChangeSource {
         static final KnownLeader NOTHING = new KnownLeader(-LEADER_EXPIRY_MILLIS, Ballot.NONE);
     }
 
-    SimWatchHub(SimCluster cluster, WatchWorkload watchWorkload, SimGateway gateway) {
+    SimWatchHub(SimCluster cluster, SimGateway gateway) {
         this.cluster = cluster;
         this.gateway = gateway;
         this.time = gateway.time();
         this.pollerId = gateway + "." + time.nowMillis();
-        this.hub = new WatchHub(this, time, watchWorkload.rules(), LIMITS);
+        this.hub = new WatchHub(this, time, LIMITS);
     }
 
     WatchHub hub() {

@@ -71,7 +71,7 @@ final class SimWorkerProcess {
 
     /** Nothing is served before a majority of the others has said what it saw of this database. */
     private void checkLineage(DatabaseLineage own) {
-        if (map.isEmpty() || map.get().workers().size() < 2 || !cluster.rules().asksTestimony()) {
+        if (map.isEmpty() || map.get().workers().size() < 2) {
             serve();
             return;
         }
@@ -179,8 +179,7 @@ final class SimWorkerProcess {
     /** What a lane finds when it connects again must be the database that this process knows. */
     void onReconnected(SimLane lane, DatabaseLineage found) {
         DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
-        if (cluster.rules().asksTestimony()
-                && DatabaseLineage.checkOnReconnect(known, found).isPresent()) {
+        if (DatabaseLineage.checkOnReconnect(known, found).isPresent()) {
             exit();
         } else {
             lane.open();

@@ -1,30 +1,19 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.watch.WatchRules;
 import io.trivet.simulation.history.CheckerLimits;
 import io.trivet.simulation.history.HistoryViolation;
 import io.trivet.simulation.history.Linearizability;
-import io.trivet.simulation.mutant.Mutant;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** One run, from one seed: the same seed makes the same run. */
 public final class Simulation {
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;
     private static final int SETTLE_MILLIS = 700;
     private static final int MAX_RUN_MILLIS = 120_000;
-
-    /** @param violation what went wrong, if anything did */
-    public record Outcome(
-            long seed,
-            RunProfile profile,
-            Optional<String> violation,
-            RunCounters counters,
-            List<String> trace,
-            long digest) {}
 
     private final long seed;
     private final SeededRandom random;
@@ -33,39 +22,28 @@ public final class Simulation {
     private final SimCluster cluster;
     private final Nemesis nemesis;
 
-    private Simulation(long seed, Mutant mutant, int operations, boolean traced, Optional<WatchRules> watchRules) {
+    private Simulation(long seed, RunOptions options) {
         this.seed = seed;
         this.random = new SeededRandom(seed);
-        this.profile = RunProfile.of(random, operations);
+        this.profile = RunProfile.of(random, options.operations());
         SeededRandom world = random.fork();
-        this.watchWorkload = watchRules.map(rules -> new WatchWorkload(rules, new SeededRandom(~seed)));
-        this.cluster = new SimCluster(world, profile, mutant, traced, watchWorkload);
+        this.watchWorkload =
+                options.watched() ? Optional.of(new WatchWorkload(new SeededRandom(~seed))) : Optional.empty();
+        this.cluster = new SimCluster(world, profile, options.traced(), watchWorkload);
         this.nemesis = new Nemesis(cluster, random.fork());
     }
 
-    public static Outcome run(long seed, Mutant mutant, int operations, boolean traced) {
-        return run(new Simulation(seed, mutant, operations, traced, Optional.empty()));
-    }
-
-    /** The same with clients that watch. Another history, for they have their part in what happens when. */
-    public static Outcome watched(long seed, WatchRules rules, int operations, boolean traced) {
-        return run(new Simulation(seed, Mutant.NONE, operations, traced, Optional.of(rules)));
-    }
-
-    public static Outcome runWithDigest(long seed, int operations, boolean watched) {
-        Optional<WatchRules> rules = watched ? Optional.of(new WatchRules()) : Optional.empty();
-        Simulation simulation = new Simulation(seed, Mutant.NONE, operations, false, rules);
-        simulation.cluster.digest().enable();
-        return run(simulation);
-    }
-
-    private static Outcome run(Simulation simulation) {
+    public static RunResult run(long seed, RunOptions options) {
+        Simulation simulation = new Simulation(seed, options);
+        if (options.digested()) {
+            simulation.cluster.digest().enable();
+        }
         Optional<String> violation = simulation.runCatching();
         simulation.cluster.counters().runs = 1;
         simulation.cluster.counters().events = simulation.cluster.time().executed();
-        return new Outcome(
+        return new RunResult(
                 simulation.seed,
-                simulation.profile,
+                simulation.profile.kind().name(),
                 violation,
                 simulation.cluster.counters(),
                 simulation.cluster.trace().lines(),
@@ -109,7 +87,7 @@ public final class Simulation {
                 .or(this::checkLinearizability);
     }
 
-    private void runUntil(long limit, java.util.function.BooleanSupplier done) {
+    private void runUntil(long limit, BooleanSupplier done) {
         while (cluster.time().now() < limit
                 && cluster.invariants().violation().isEmpty()
                 && !done.getAsBoolean()

@@ -2,7 +2,6 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.watch.ChangeFeed;
-import io.trivet.core.watch.WatchRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,23 +10,17 @@ import java.util.Optional;
 final class WatchWorkload {
     private static final int CLIENTS = 3;
 
-    private final WatchRules rules;
     private final SeededRandom random;
     private final ChangeFeed.Limits bounds;
     private final List<SimWatchClient> clients = new ArrayList<>();
 
-    WatchWorkload(WatchRules rules, SeededRandom random) {
-        this.rules = rules;
+    WatchWorkload(SeededRandom random) {
         this.random = random;
         this.bounds = new ChangeFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
     }
 
-    WatchRules rules() {
-        return rules;
-    }
-
     ChangeFeed newChangeFeed(Scheduler scheduler) {
-        return new ChangeFeed(scheduler, bounds, rules);
+        return new ChangeFeed(scheduler, bounds);
     }
 
     void start(SimCluster cluster) {

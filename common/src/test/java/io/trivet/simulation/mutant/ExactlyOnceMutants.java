@@ -1,117 +1,63 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.core.consensus.protocol.Rules;
-import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
-import io.trivet.core.data.WriteReply;
-import io.trivet.core.routing.GatewayRules;
+import static io.trivet.simulation.mutant.SourcePatch.in;
+
 import java.util.List;
 
-/** Mistakes that break exactly-once, versions or ETags: of folds, of rows made anew, of gateways. */
+/** Bugs in leaders and gateways that break exactly-once writes, versions or ETags. */
 final class ExactlyOnceMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "F2, F4: the decline of a retry is not recorded",
+                    in("WriteBatch").replace("!mayBeDuplicate", "true")),
+            Mutant.of(
+                    "F3: ids are looked up only for retries",
+                    in("WriteBatch")
+                            .insertBefore("earlier.isPresent()", "mayBeDuplicate &&")
+                            .insertBefore("!operation.id().isAbove(", "mayBeDuplicate &&")),
+            Mutant.of(
+                    "F5: a decline is returned before its batch is chosen",
+                    4_000,
+                    in("KeyQueue").insertAfter("respondIfRejected(caller);", """
+                            if (batch.hasChanges() && !caller.request().mayBeDuplicate()
+                                    && caller.outcome() instanceof OperationOutcome.Done d && d.reply().isDecline()) {
+                                answerWhenConfirmed(caller);
+                            }""")),
+            Mutant.of(
+                    "R7: a recorded decline raises the version",
+                    in("WriteBatch")
+                            .insertBefore(
+                                    "state = state.isPresent() ?",
+                                    "state = with(state.content(), state.etag(), state.version() + 1,"
+                                            + " state.expiresAt());")),
+            Mutant.of(
+                    "F14: the stamp is used as the ETag",
+                    in("ChosenRow")
+                            .replace("Row::state", "this::withStampAsEtag")
+                            .replace(
+                                    "r.state().withoutRecentOperations()",
+                                    "withStampAsEtag(r).withoutRecentOperations()")
+                            .insertAfter("class ChosenRow {", """
+                                    KeyState withStampAsEtag(Row r) {
+                                        KeyState s = r.state();
+                                        return new KeyState(s.content(), r.stamp(), s.version(), s.expiresAt(),
+                                                s.writtenAt(), s.clock(), s.recent());
+                                    }""")),
+            Mutant.of(
+                    "all writes of a batch share one ETag",
+                    in("WriteBatch")
+                            .replace("stepBefore + changes + 1", "stepBefore + 1")
+                            .replace("stepBefore + changes", "stepBefore + 1")),
+            Mutant.of(
+                    "R1: a new row does not inherit the purge watermark",
+                    in("WriteBatch").insertBefore("end.recent()", "stepBefore == 0 ? RecentOperations.NONE :")),
+            Mutant.of(
+                    "F4: a gateway returns the first decline",
+                    in("IdempotencyTracker").replace("!reply.isDecline()", "true")),
+            Mutant.of(
+                    "a write gets a new id while the old one may be applied",
+                    in("IdempotencyTracker").replace("!hasClientId() && openAttempts.isEmpty()", "true")),
+            Mutant.of("a read ends as unknown", in("IdempotencyTracker").remove("!operation.isRead() &&")));
+
     private ExactlyOnceMutants() {}
-
-    static List<Mutant> all() {
-        return List.of(
-                declineNotRecorded(),
-                idCheckedOnRetriesOnly(),
-                declineAnsweredEarly().within(4_000),
-                versionMovesOnDecline(),
-                etagIsStamp(),
-                oneEtagPerFold(),
-                floorNotInherited(),
-                firstDeclinePassedOn(),
-                newIdTooSoon(),
-                readUnknown());
-    }
-
-    private static Mutant declineNotRecorded() {
-        return Mutant.of("F2, F4: the decline of a retry is not recorded", new Rules() {
-            @Override
-            public boolean recordsDecline(boolean marked) {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant idCheckedOnRetriesOnly() {
-        return Mutant.of("F3: ids are looked up for retries only", new Rules() {
-            @Override
-            public boolean looksUp(boolean marked) {
-                return marked;
-            }
-        });
-    }
-
-    private static Mutant declineAnsweredEarly() {
-        return Mutant.of("F5: a decline inside a fold is answered early", new Rules() {
-            @Override
-            public boolean declineWaitsForFold(boolean marked) {
-                return marked;
-            }
-        });
-    }
-
-    private static Mutant versionMovesOnDecline() {
-        return Mutant.of("R7: a recorded decline moves the version", new Rules() {
-            @Override
-            public long versionAfterDecline(long version) {
-                return version + 1;
-            }
-        });
-    }
-
-    private static Mutant etagIsStamp() {
-        return Mutant.of("F14: the ETag is the stamp", new Rules() {
-            @Override
-            public Stamp etag(Row row) {
-                return row.stamp();
-            }
-        });
-    }
-
-    private static Mutant oneEtagPerFold() {
-        return Mutant.of("all writes of a fold share one ETag", new Rules() {
-            @Override
-            public long stepOfWrite(long stepBefore, int writesOfFold) {
-                return stepBefore + 1;
-            }
-        });
-    }
-
-    private static Mutant floorNotInherited() {
-        return Mutant.of("R1: a row is made without the floor", new Rules() {
-            @Override
-            public boolean inheritsFloor() {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant firstDeclinePassedOn() {
-        return Mutant.of("F4: a gateway passes on the first decline", new GatewayRules() {
-            @Override
-            public boolean passesOn(WriteReply reply, boolean marked, boolean othersOpen) {
-                return true;
-            }
-        });
-    }
-
-    private static Mutant newIdTooSoon() {
-        return Mutant.of("a new id while the old one may be applied", new GatewayRules() {
-            @Override
-            public boolean mayTakeNewId(boolean read, boolean clientId, boolean othersOpen) {
-                return true;
-            }
-        });
-    }
-
-    private static Mutant readUnknown() {
-        return Mutant.of("a read ends as unknown", new GatewayRules() {
-            @Override
-            public boolean isUnknown(boolean read, boolean open) {
-                return open;
-            }
-        });
-    }
 }

@@ -1,58 +1,36 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.core.consensus.protocol.Rules;
-import io.trivet.core.routing.GatewayRules;
-import io.trivet.simulation.world.SimStoreOptions;
+import io.trivet.simulation.scenario.Scenario;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
- * The protocol with one rule broken.
+ * A deliberate bug that the simulation must catch.
  *
- * @param seeds from 1 on, within which it has to be caught
- * @param scenario what catches it, if seeds do not
+ * @param maxSeeds the number of seeds within which the bug must show
+ * @param scenario a scripted schedule, for a bug that random schedules reach too rarely
  */
-public record Mutant(
-        String name,
-        Rules rules,
-        GatewayRules gatewayRules,
-        UnaryOperator<SimStoreOptions> options,
-        int seeds,
-        Optional<Scenario> scenario) {
-    private static final int USUAL_SEEDS = 2_000;
+public record Mutant(String name, SourcePatch patch, int maxSeeds, Optional<Scenario> scenario) {
+    private static final int DEFAULT_MAX_SEEDS = 2_000;
 
-    public static final Mutant NONE = new Mutant("none", new Rules(), new GatewayRules(), options -> options);
-
-    /** A schedule written by hand: what went wrong under this mutant, if anything did. */
-    public interface Scenario {
-        Optional<String> run(Mutant mutant);
+    static Mutant of(String name, SourcePatch patch) {
+        return of(name, DEFAULT_MAX_SEEDS, patch);
     }
 
-    private Mutant(String name, Rules rules, GatewayRules gatewayRules, UnaryOperator<SimStoreOptions> options) {
-        this(name, rules, gatewayRules, options, USUAL_SEEDS, Optional.empty());
+    static Mutant of(String name, int maxSeeds, SourcePatch patch) {
+        return new Mutant(name, patch, maxSeeds, Optional.empty());
     }
 
-    static Mutant of(String name, Rules rules) {
-        return new Mutant(name, rules, new GatewayRules(), options -> options);
+    static Mutant of(String name, Scenario scenario, SourcePatch patch) {
+        return new Mutant(name, patch, DEFAULT_MAX_SEEDS, Optional.of(scenario));
     }
 
-    static Mutant of(String name, GatewayRules rules) {
-        return new Mutant(name, new Rules(), rules, options -> options);
+    /** Compiles the patch and returns a simulator that runs the patched code. */
+    public Simulator load() {
+        return new PatchedClassLoader(patch.compile()).newSimulator();
     }
 
-    static Mutant of(String name, UnaryOperator<SimStoreOptions> options) {
-        return new Mutant(name, new Rules(), new GatewayRules(), options);
-    }
-
-    Mutant within(int number) {
-        return new Mutant(name, rules, gatewayRules, options, number, scenario);
-    }
-
-    Mutant directed(Scenario by) {
-        return new Mutant(name, rules, gatewayRules, options, seeds, Optional.of(by));
-    }
-
-    public SimStoreOptions storeOptions(SimStoreOptions sound) {
-        return options.apply(sound);
+    @Override
+    public String toString() {
+        return name;
     }
 }

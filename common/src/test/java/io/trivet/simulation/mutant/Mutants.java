@@ -3,16 +3,32 @@ package io.trivet.simulation.mutant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The protocol with one rule broken at a time. Each has been a real mistake: of an earlier text of this protocol (F and
- * R are the numbers of the findings in docs/protocol.md), or of somebody else's.
- */
+/** Lists all mutants. Ids such as F1 and R2 name failure scenarios in docs/explanation/protocol.md. */
 public final class Mutants {
+    /** Changes nothing, and must not be caught. This shows that patching alone causes no violation. */
+    public static final Mutant CONTROL =
+            Mutant.of("control", SourcePatch.in("Acceptor").replace("class Acceptor", "class Acceptor"));
+
     private Mutants() {}
 
-    public static List<Mutant> all() {
-        return Stream.of(ReplicaMutants.all(), LeaderMutants.all(), ExactlyOnceMutants.all())
+    public static List<Mutant> protocol() {
+        return Stream.of(ReplicaMutants.ALL, LeaderMutants.ALL, ExactlyOnceMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Returns the mutants that only runs with watch clients can catch. */
+    public static List<Mutant> watch() {
+        return WatchMutants.ALL;
+    }
+
+    public static Mutant named(String name) {
+        return all().filter(mutant -> mutant.name().equals(name))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("Unknown mutant: " + name));
+    }
+
+    static Stream<Mutant> all() {
+        return Stream.concat(protocol().stream(), watch().stream());
     }
 }

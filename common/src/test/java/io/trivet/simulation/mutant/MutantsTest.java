@@ -3,75 +3,95 @@ package io.trivet.simulation.mutant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.consensus.protocol.Rules;
-import io.trivet.simulation.SimulateOptions;
-import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.cluster.Simulation.Outcome;
-import java.util.HashSet;
-import java.util.List;
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.scenario.Scenario;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mistakes that the simulation notices quickly; deploy/simulate --mutants looks for all of them. */
+/** Runs the mutants that are caught quickly. {@code deploy/simulate --mutants} runs all of them. */
 final class MutantsTest {
-    private static final int SEEDS = 100;
+    static final Mutant THROWING = Mutant.of(
+            "a write batch throws",
+            SourcePatch.in("WriteBatch")
+                    .insertBefore(
+                            "state = state.isPresent() ?", "if (true) throw new IllegalStateException(\"injected\");"));
 
-    private static Stream<String> violations(Mutant mutant, long seeds) {
+    private static final int SEEDS = 100;
+    private static final int MAX_WATCH_SEEDS = 200;
+
+    private static Stream<String> violations(Mutant mutant, long seeds, RunOptions options) {
+        Simulator simulator = mutant.load();
         return LongStream.rangeClosed(1, seeds)
-                .mapToObj(seed -> Simulation.run(seed, mutant, SimulateOptions.DEFAULT_OPERATIONS, false))
-                .filter(outcome -> outcome.violation().isPresent())
-                .map(Outcome::toString);
+                .mapToObj(seed -> simulator.run(seed, options))
+                .flatMap(result -> result.violation().stream());
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "a promise answered before it is durable",
+                "a promise is sent before it is durable",
                 "an acceptor takes a lower ballot",
-                "quorum of the new voters only",
-                "F1: an unchosen row is pushed with its own stamp",
-                "F6: a restamp abandoned half-way",
-                "F7: a key forgotten while a step is pending",
-                "a read without confirmation",
-                "F3: ids are looked up for retries only",
-                "R7: a recorded decline moves the version",
-                "F14: the ETag is the stamp",
-                "S4: members that missed something are not repaired",
-                "all writes of a fold share one ETag",
-                "a new id while the old one may be applied"
+                "a replica change uses only the new voters",
+                "F1: an unchosen row is sent with its old stamp",
+                "F6: a restamp is abandoned halfway",
+                "F7: a key is evicted while a write is pending",
+                "a read is not confirmed",
+                "F3: ids are looked up only for retries",
+                "R7: a recorded decline raises the version",
+                "F14: the stamp is used as the ETag",
+                "S4: lagging replicas are not repaired",
+                "all writes of a batch share one ETag",
+                "a write gets a new id while the old one may be applied"
             })
-    void isCaught(String name) {
-        Mutant mutant = Mutants.all().stream()
-                .filter(each -> each.name().equals(name))
+    void isCaughtByRandomSchedules(String name) {
+        assertTrue(violations(Mutants.named(name), SEEDS, RunOptions.DEFAULT)
                 .findAny()
-                .orElseThrow();
-        assertTrue(violations(mutant, SEEDS).findAny().isPresent(), () -> "not caught in " + SEEDS + " seeds");
+                .isPresent());
+    }
+
+    static Stream<Mutant> watchMutants() {
+        return Mutants.watch().stream().filter(mutant -> mutant.maxSeeds() <= MAX_WATCH_SEEDS);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("watchMutants")
+    void isCaughtByWatchers(Mutant mutant) {
+        assertTrue(violations(mutant, mutant.maxSeeds(), RunOptions.DEFAULT.withWatchers())
+                .findAny()
+                .isPresent());
+    }
+
+    static Stream<Mutant> scriptedMutants() {
+        return Mutants.all().filter(mutant -> mutant.scenario().isPresent());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("scriptedMutants")
+    void isCaughtByItsScenario(Mutant mutant) {
+        Scenario scenario = mutant.scenario().orElseThrow();
+        assertEquals(Optional.empty(), scenario.run(), "without the patch");
+        assertTrue(mutant.load().runScenario(scenario.name()).isPresent());
     }
 
     @Test
-    void nothingIsCaughtWithoutMutation() {
-        assertEquals(Optional.empty(), violations(Mutant.NONE, SEEDS).findAny());
+    void aPatchThatChangesNothingIsNotCaught() {
+        assertEquals(
+                Optional.empty(),
+                violations(Mutants.CONTROL, SEEDS, RunOptions.DEFAULT).findAny());
+        Simulator control = Mutants.CONTROL.load();
+        for (Scenario scenario : Scenario.values()) {
+            assertEquals(Optional.empty(), control.runScenario(scenario.name()));
+        }
     }
 
-    /** It ends a leadership in order, so nothing else would show it. */
+    /** A leader resigns cleanly after an exception, so no other check would notice it. */
     @Test
-    void whatIsThrownIsNoOrdinaryFailure() {
-        Mutant throwing = Mutant.of("a fold throws", new Rules() {
-            @Override
-            public long versionAfterDecline(long version) {
-                throw new IllegalStateException("of this test");
-            }
-        });
-        assertTrue(violations(throwing, SEEDS).anyMatch(outcome -> outcome.contains("of this test")));
-    }
-
-    @Test
-    void namesTellThemApart() {
-        List<String> names = Mutants.all().stream().map(Mutant::name).toList();
-        assertEquals(names.size(), new HashSet<>(names).size());
+    void anExceptionInALeaderIsAViolation() {
+        assertTrue(violations(THROWING, SEEDS, RunOptions.DEFAULT).anyMatch(message -> message.contains("injected")));
     }
 }

@@ -1,161 +1,84 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
-import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
-import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
-import io.trivet.core.consensus.protocol.Rules;
-import io.trivet.core.data.Ballot;
-import io.trivet.core.topology.PartitionConfig;
-import io.trivet.core.topology.Quorum;
-import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.scenario.Scenario;
-import io.trivet.simulation.world.SimStoreOptions;
-import io.vertx.core.Future;
-import java.util.List;
-import java.util.function.Function;
+import static io.trivet.simulation.mutant.SourcePatch.in;
 
-/** Mistakes of members: of promising, storing, joining and leaving. */
+import io.trivet.simulation.scenario.Scenario;
+import java.util.List;
+
+/** Bugs in how replicas promise, store, join and leave. */
 final class ReplicaMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a promise is sent before it is durable",
+                    in("AcceptorDecision").insertBefore("return storage.commit(write)", """
+                            if (write.acceptorState().isPresent() && write.rows().isEmpty()) {
+                                storage.commit(write);
+                                return Future.succeededFuture(toResponse.apply(new CommitResult(java.util.List.of())));
+                            }""")),
+            Mutant.of("an acceptor takes a lower ballot", in("Acceptor").remove("|| ballot.isBelow(state.promised())")),
+            Mutant.of(
+                    "a removed replica forgets its promise",
+                    Scenario.FORGOTTEN_PROMISE,
+                    in("Acceptor")
+                            .insertBefore(
+                                    "return Optional.of(Write.acceptorState(",
+                                    "if (drop) { state = AcceptorState.INITIAL; durablePromise = Ballot.NONE; }")),
+            Mutant.of(
+                    "a replica change uses a majority of all replicas",
+                    Scenario.MAJORITY_OF_THE_UNION,
+                    majorityOf("config.replicas()")),
+            Mutant.of("a replica change uses only the old voters", majorityOf("config.voters()")),
+            Mutant.of(
+                    "a replica change uses only the new voters",
+                    majorityOf("config.isJoint() ? config.nextVoters() : config.voters()")),
+            Mutant.of(
+                    "a joining replica keeps its old rows",
+                    Scenario.PREPARE_BEFORE_ACCEPT,
+                    in("Acceptor").replace("request.config().isJoining(self)", "false")),
+            Mutant.of(
+                    "F8: an accept lets a replica join without wiping",
+                    Scenario.ACCEPT_BEFORE_PREPARE,
+                    in("Acceptor").remove("&& !config.isJoining(self)")),
+            Mutant.of(
+                    "a replica change completes without copying rows",
+                    in("JoiningReplicaSync")
+                            .insertBefore(
+                                    "prepareJoiningReplicas(proposer)", "true ? Future.<Void>succeededFuture() :")),
+            Mutant.of(
+                    "F9: a joining replica may miss its epoch",
+                    Scenario.UNREACHABLE_JOINING_REPLICA,
+                    in("JoiningReplicaSync")
+                            .replace(
+                                    "proposer.config().joiningReplicas().minus(proposer.promised())",
+                                    "WorkerSet.empty()")
+                            .replace("storing.containsAll(config.joiningReplicas())", "true")),
+            Mutant.of(
+                    "F10: a replica drops its rows while it leads",
+                    in("PartitionReplica").replace("if (!member)", "if (false)")),
+            Mutant.of(
+                    "a removed replica stores delayed rows", in("Acceptor").replace("if (wasRemoved())", "if (false)")),
+            Mutant.of("a leader repairs a removed replica", in("Proposer").remove("|| !config.isReplica(worker)")),
+            Mutant.of(
+                    "R2: a restored database is not checked",
+                    6_000,
+                    in("SimWorkerProcess")
+                            .replace("map.get().workers().size() < 2", "true")
+                            .insertAfter("found).isPresent()", "&& false")),
+            Mutant.of("R3: a lane reconnects without fencing", storeWith("UNFENCED")),
+            Mutant.of("a replaced process can still commit", storeWith("COMMITS_UNFENCED")),
+            Mutant.of("a repair overwrites a newer row", storeWith("OVERWRITES")),
+            Mutant.of(
+                    "a replaced process confirms from memory",
+                    Scenario.REPLACED_PROCESS,
+                    storeWith("CONFIRMS_FROM_MEMORY")));
+
     private ReplicaMutants() {}
 
-    static List<Mutant> all() {
-        return List.of(
-                promiseAnsweredEarly(),
-                acceptsLowerBallot(),
-                forgetsPromise().directed(Scenario::forgottenPromise),
-                quorum("plain quorum in a change", config -> new Quorum.Majority(config.replicas()))
-                        .directed(Scenario::majorityOfTheUnion),
-                quorum("quorum of the old voters only", config -> new Quorum.Majority(config.voters())),
-                quorum("quorum of the new voters only", ReplicaMutants::next),
-                noWipe().directed(Scenario::prepareBeforeAccept),
-                wipeOnlyInPrepare().directed(Scenario::acceptBeforePrepare),
-                changeWithoutSync(),
-                joinerMissesEpoch().directed(Scenario::unreachableJoiningReplica),
-                dropsWhileLeading(),
-                storesOnceLeft(),
-                asksWhoeverWasAMember(),
-                noTestimony().within(6_000),
-                Mutant.of("R3: a lane that reconnects unfenced", SimStoreOptions::unfenced),
-                Mutant.of("a replaced writer that commits", SimStoreOptions::committingUnfenced),
-                Mutant.of("a repair that overwrites a newer row", SimStoreOptions::overwriting),
-                Mutant.of("a replaced process confirms from memory", SimStoreOptions::confirmingFromMemory)
-                        .directed(Scenario::replacedProcess));
+    private static SourcePatch majorityOf(String workers) {
+        return in("Proposer").replace("Quorum.of(config)", "new Quorum.Majority(" + workers + ")");
     }
 
-    private static Mutant promiseAnsweredEarly() {
-        return Mutant.of("a promise answered before it is durable", new Rules() {
-            @Override
-            public Future<ReplicaResponse> whenDurable(
-                    Future<CommitResult> commit, Write write, Function<CommitResult, ReplicaResponse> then) {
-                return write.acceptorState().isPresent() && write.rows().isEmpty()
-                        ? Future.succeededFuture(then.apply(new CommitResult(List.of())))
-                        : commit.map(then);
-            }
-        });
-    }
-
-    private static Mutant acceptsLowerBallot() {
-        return Mutant.of("an acceptor takes a lower ballot", new Rules() {
-            @Override
-            public boolean refuses(Ballot ballot, Ballot promised) {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant forgetsPromise() {
-        return Mutant.of("a removed member forgets its promise", new Rules() {
-            @Override
-            public AcceptorState keptAfterDrop(AcceptorState memory) {
-                return AcceptorState.INITIAL;
-            }
-        });
-    }
-
-    private static Quorum next(PartitionConfig config) {
-        WorkerSet voters = config.isJoint() ? config.nextVoters() : config.voters();
-        return new Quorum.Majority(voters);
-    }
-
-    private static Mutant quorum(String name, Function<PartitionConfig, Quorum> quorum) {
-        return Mutant.of(name, new Rules() {
-            @Override
-            public Quorum quorum(PartitionConfig config) {
-                return quorum.apply(config);
-            }
-        });
-    }
-
-    private static Mutant noWipe() {
-        return Mutant.of("a joiner does not wipe", new Rules() {
-            @Override
-            public boolean wipesOnPrepare(PartitionConfig config, int self, Ballot promised) {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant wipeOnlyInPrepare() {
-        return Mutant.of("F8: an accept lets a joiner in unwiped", new Rules() {
-            @Override
-            public boolean joinsByAccept() {
-                return true;
-            }
-        });
-    }
-
-    private static Mutant storesOnceLeft() {
-        return Mutant.of("a removed member stores what is still under way to it", new Rules() {
-            @Override
-            public boolean refusesOnceLeft() {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant asksWhoeverWasAMember() {
-        return Mutant.of("a leader brings a removed member what it missed", new Rules() {
-            @Override
-            public boolean asksMembersOnly() {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant dropsWhileLeading() {
-        return Mutant.of("F10: a member drops its rows while it leads", new Rules() {
-            @Override
-            public boolean endsBeforeDrop() {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant noTestimony() {
-        return Mutant.of("R2: a restored database is not asked for", new Rules() {
-            @Override
-            public boolean asksTestimony() {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant changeWithoutSync() {
-        return Mutant.of("a change completed without bringing the rows", new Rules() {
-            @Override
-            public boolean needsSync() {
-                return false;
-            }
-        });
-    }
-
-    private static Mutant joinerMissesEpoch() {
-        return Mutant.of("F9: a joiner may miss its epoch", new Rules() {
-            @Override
-            public boolean needsJoiners() {
-                return false;
-            }
-        });
+    private static SourcePatch storeWith(String flaw) {
+        return in("SimStoreOptions").replace("Set.of()", "Set.of(Flaw." + flaw + ")");
     }
 }

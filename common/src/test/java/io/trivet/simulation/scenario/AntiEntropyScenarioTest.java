@@ -12,7 +12,6 @@ import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.mutant.Mutant;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class AntiEntropyScenarioTest {
 
     @Test
     void anUnreachableReplicaDoesNotBlockOtherComparisons() {
-        ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.lead(A);
         isolateC(cluster, true);
         cluster.worker(A).put("k", "v");
@@ -51,7 +50,7 @@ class AntiEntropyScenarioTest {
     @Test
     void aReturningReplicaIsComparedAtOnce() {
         ScriptedCluster cluster = new ScriptedCluster(
-                Mutant.NONE, new Maintenance(ScriptedCluster.MAINTENANCE_PAUSE_MILLIS, NONE, NEVER_AGAIN, NEVER_AGAIN));
+                new Maintenance(ScriptedCluster.MAINTENANCE_PAUSE_MILLIS, NONE, NEVER_AGAIN, NEVER_AGAIN));
         isolateC(cluster, true);
         cluster.lead(A);
         cluster.run(5_000);
@@ -68,8 +67,7 @@ class AntiEntropyScenarioTest {
     /** Under the former config A asks C, to compare itself with it. That fails, and the next pass must come soon. */
     @Test
     void aReplicaChangeDoesNotWaitForTheRunningPass() {
-        ScriptedCluster cluster =
-                new ScriptedCluster(Mutant.NONE, new Maintenance(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));
+        ScriptedCluster cluster = new ScriptedCluster(new Maintenance(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));
         cluster.lead(A);
         cluster.worker(A).put("k", "v");
         cluster.run(100);

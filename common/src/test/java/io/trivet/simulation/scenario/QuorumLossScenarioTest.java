@@ -11,14 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.mutant.Mutant;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A and B are gone for good, and C goes on alone, until D and E have what it has. */
 class QuorumLossScenarioTest {
-    private final ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+    private final ScriptedCluster cluster = new ScriptedCluster();
 
     private Optional<String> read(int at, String key) {
         Future<OperationResponse> read = cluster.worker(at).get(key);

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.simulation.mutant.Mutant;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A read is confirmed by no more members than it takes, until one of them is slow. A leads; B and C are the others. */
 class ReadIndexScenarioTest {
     /** Other work of a leader asks members, too; there is none of it here. */
-    private final ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE, Maintenance.withoutCooldown(60_000));
+    private final ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
 
     private final List<Integer> asked = new ArrayList<>();
     private int silent = -1;

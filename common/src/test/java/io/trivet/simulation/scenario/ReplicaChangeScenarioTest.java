@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.mutant.Mutant;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is sent when A, which led, is gone for good, and B takes over and fills D in its place. */
 class ReplicaChangeScenarioTest {
-    private final ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+    private final ScriptedCluster cluster = new ScriptedCluster();
     private final Set<Integer> compared = new TreeSet<>();
     private final Set<Integer> filled = new TreeSet<>();
 

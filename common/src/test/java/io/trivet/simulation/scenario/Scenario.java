@@ -13,20 +13,39 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.mutant.Mutant;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Schedules for mistakes that random ones meet too rarely. Each says what went wrong, if anything did. */
-public final class Scenario {
-    private Scenario() {}
+public enum Scenario {
+    STALE_CONFIRMATION(Scenario::staleConfirmation),
+    LATE_PROMISES(Scenario::latePromises),
+    PAUSED_TRANSFER(Scenario::pausedTransfer),
+    REPLACED_PROCESS(Scenario::replacedProcess),
+    ACCEPT_BEFORE_PREPARE(Scenario::acceptBeforePrepare),
+    PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
+    UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
+    MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
+    FORGOTTEN_PROMISE(Scenario::forgottenPromise);
+
+    private final Supplier<Optional<String>> script;
+
+    Scenario(Supplier<Optional<String>> script) {
+        this.script = script;
+    }
+
+    /** Returns the violation, if there is one. */
+    public Optional<String> run() {
+        return script.get();
+    }
 
     /**
      * A leads. A read asks B for confirmation, and C since B is late; they say yes, and the answers are late. B takes
      * over with C and writes. A second read comes to A: the late answers must not count for it.
      */
-    public static Optional<String> staleConfirmation(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> staleConfirmation() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.lead(A);
         cluster.worker(A).put("k", "old");
         cluster.run(50);
@@ -55,8 +74,8 @@ public final class Scenario {
      * A leads, and has not noticed that B took over with C and wrote. Told of a new config it prepares again. The
      * promises, which name B's ballot, are late; that B goes by A's new ballot is no reason to answer a read.
      */
-    public static Optional<String> latePromises(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant, Maintenance.withoutCooldown(60_000));
+    private static Optional<String> latePromises() {
+        ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
         cluster.lead(A);
         cluster.worker(A).put("k", "old");
         cluster.run(50);
@@ -76,8 +95,8 @@ public final class Scenario {
      * over, and writes the second one where it is not chosen: in its own store and in A's. A has not noticed, prepares
      * again for a new config, and must not go on with the fill, for it would bring D what C wrote.
      */
-    public static Optional<String> pausedTransfer(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant, Maintenance.withoutCooldown(60_000));
+    private static Optional<String> pausedTransfer() {
+        ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
         String large = "v".repeat(200 << 10);
         cluster.lead(A);
         cluster.worker(A).put("first", large);
@@ -101,8 +120,8 @@ public final class Scenario {
      * A leads. B is frozen, and another process takes its database over; C and the new B choose something newer. Then
      * the old B, thawed, is asked by A whether it still goes by A's ballot.
      */
-    public static Optional<String> replacedProcess(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> replacedProcess() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.lead(A);
         cluster.worker(A).put("k", "old");
         cluster.run(50);
@@ -124,8 +143,8 @@ public final class Scenario {
      * D was a member once and still stores a value that has been purged since. It joins again; A's accept reaches it
      * before A's prepare. When it is a voter, a leader that reads from it must not find the value.
      */
-    public static Optional<String> acceptBeforePrepare(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> acceptBeforePrepare() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.plantStaleRow(D, "k", "ghost");
         cluster.lead(A);
         cluster.drop(message -> message.to() == D && message.isRequest(ReplicaRequest.Prepare.class));
@@ -140,8 +159,8 @@ public final class Scenario {
      * The same, but A's prepare comes first, as it should. The change is completed before any comparison of digests has
      * found what D should not have.
      */
-    public static Optional<String> prepareBeforeAccept(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> prepareBeforeAccept() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.plantStaleRow(D, "k", "ghost");
         cluster.lead(A);
         cluster.drop(message -> message.to() == D && message.isRequest(ReplicaRequest.Digest.class));
@@ -150,8 +169,8 @@ public final class Scenario {
     }
 
     /** The same, but D is away during the whole change. */
-    public static Optional<String> unreachableJoiningReplica(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> unreachableJoiningReplica() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.plantStaleRow(D, "k", "ghost");
         cluster.lead(A);
         cluster.drop(ScriptedCluster.isolate(D));
@@ -180,8 +199,8 @@ public final class Scenario {
      * B writes with C while A is away. Then A, D and E are three of the five members of a change from A, B, C to A, D,
      * E, but no quorum: not one of them knows of the write.
      */
-    public static Optional<String> majorityOfTheUnion(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> majorityOfTheUnion() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.drop(ScriptedCluster.isolate(A));
         cluster.lead(B);
         Future<OperationResponse> written = cluster.worker(B).put("k", "new");
@@ -199,8 +218,8 @@ public final class Scenario {
      * B leads in the first epoch and is cut off from A and D, who change the replicas to A, B, D. C, a member no more,
      * drops its rows. If it drops its promise and config too, B and C can still choose by the first epoch.
      */
-    public static Optional<String> forgottenPromise(Mutant mutant) {
-        ScriptedCluster cluster = new ScriptedCluster(mutant);
+    private static Optional<String> forgottenPromise() {
+        ScriptedCluster cluster = new ScriptedCluster();
         cluster.lead(B);
         cluster.worker(B).put("k", "old");
         cluster.run(50);

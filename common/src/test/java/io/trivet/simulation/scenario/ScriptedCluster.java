@@ -16,7 +16,6 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.cluster.Invariants;
-import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.world.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -54,7 +53,7 @@ final class ScriptedCluster {
 
     private final VirtualTime time = new VirtualTime();
     private final Invariants invariants = new Invariants();
-    private final Mutant mutant;
+
     private final ConsensusSettings.Maintenance maintenance;
     private final List<ScriptedWorker> scriptedWorkers = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
@@ -63,12 +62,12 @@ final class ScriptedCluster {
     private ClusterMap map;
 
     /** All five know a first map, by which the first three are the replicas. */
-    ScriptedCluster(Mutant mutant) {
-        this(mutant, ConsensusSettings.Maintenance.withoutCooldown(MAINTENANCE_PAUSE_MILLIS));
+    ScriptedCluster() {
+        this(ConsensusSettings.Maintenance.withoutCooldown(MAINTENANCE_PAUSE_MILLIS));
     }
 
-    ScriptedCluster(Mutant mutant, ConsensusSettings.Maintenance maintenance) {
-        this.mutant = mutant;
+    ScriptedCluster(ConsensusSettings.Maintenance maintenance) {
+
         this.maintenance = maintenance;
         PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(A, B, C));
         List<WorkerInfo> workers = IntStream.range(0, 5)
@@ -186,10 +185,6 @@ final class ScriptedCluster {
 
     VirtualTime time() {
         return time;
-    }
-
-    Mutant mutant() {
-        return mutant;
     }
 
     Invariants invariants() {

@@ -42,8 +42,7 @@ final class ScriptedWorker {
     }
 
     private LaneReplicas startProcess() {
-        boolean checksFence =
-                cluster.mutant().storeOptions(SimStoreOptions.defaults(1)).fenceOnConfirm();
+        boolean checksFence = SimStoreOptions.defaults(1).fenceOnConfirm();
         SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 number,
@@ -52,7 +51,6 @@ final class ScriptedWorker {
                 time,
                 () -> 0,
                 cluster.settings(),
-                cluster.mutant().rules(),
                 new ScriptListener());
         return LaneReplicas.open(
                         environment,

@@ -10,12 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.mutant.Mutant;
 import org.junit.jupiter.api.Test;
 
 /** A key that is written while D is filled, and that D is slow to tell of. */
 class SlowTransferScenarioTest {
-    private final ScriptedCluster cluster = new ScriptedCluster(Mutant.NONE);
+    private final ScriptedCluster cluster = new ScriptedCluster();
     private int pages;
 
     private static boolean isPage(ScriptedCluster.Message message) {

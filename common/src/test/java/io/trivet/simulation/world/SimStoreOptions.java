@@ -37,10 +37,6 @@ public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw
         return with(Flaw.UNFENCED);
     }
 
-    public SimStoreOptions committingUnfenced() {
-        return with(Flaw.COMMITS_UNFENCED);
-    }
-
     public SimStoreOptions readingUnfenced() {
         return with(Flaw.READS_UNFENCED);
     }
@@ -51,10 +47,6 @@ public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw
 
     public SimStoreOptions unsequenced() {
         return with(Flaw.UNSEQUENCED);
-    }
-
-    public SimStoreOptions overwriting() {
-        return with(Flaw.OVERWRITES);
     }
 
     private SimStoreOptions with(Flaw flaw) {

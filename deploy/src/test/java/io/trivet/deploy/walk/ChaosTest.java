@@ -1,5 +1,6 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.simulation.mutant.SourcePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,14 +46,17 @@ class ChaosTest {
         if (Boolean.getBoolean("chaos.compose")) {
             rage(new ComposeSite(), Optional.empty());
         } else {
-            List<Patch> patches = new ArrayList<>();
+            List<SourcePatch> patches = new ArrayList<>();
             mistake.map(Mutation::patch).ifPresent(patches::add);
             boolean clocks = Boolean.getBoolean("chaos.clocks");
             if (clocks) {
                 patches.add(Clocks.PATCH);
             }
             RealCluster cluster = new RealCluster(
-                    CONTROLLERS, WORKERS, patches.isEmpty() ? RealCluster.PROGRAM : Patch.program(patches), clocks);
+                    CONTROLLERS,
+                    WORKERS,
+                    patches.isEmpty() ? RealCluster.PROGRAM : PatchedProgram.command(patches),
+                    clocks);
             rage(cluster, Optional.of(cluster));
         }
     }

@@ -1,5 +1,6 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.simulation.mutant.SourcePatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,11 +15,8 @@ final class Clocks {
     private static final String FILE = "clock";
 
     /** The one place where the product asks for the time of day. */
-    static final Patch PATCH = new Patch(
-            "clocks",
-            "io/trivet/server/VertxScheduler.java",
-            "        return System.currentTimeMillis();",
-            """
+    static final SourcePatch PATCH =
+            SourcePatch.in("VertxScheduler").replace("return System.currentTimeMillis();", """
                     try {
                         String seconds = java.nio.file.Files.readString(java.nio.file.Path.of("%s"));
                         return System.currentTimeMillis() + 1_000L * Integer.parseInt(seconds);

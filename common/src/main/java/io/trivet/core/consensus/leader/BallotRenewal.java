@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -68,9 +67,9 @@ final class BallotRenewal {
                 || uninterrupted.contains(leader.env().self());
         boolean wiped = proposer.config().isJoining(leader.env().self())
                 && proposer.config().epoch() > former.epoch();
-        Rules rules = leader.env().rules();
-        boolean kept =
-                !(wiped && rules.forgetsWiped()) && rules.keepsKnowledge(own && proposer.isQuorum(uninterrupted));
+        // The cache is valid only if no other ballot came in between (R15). A leader that joins in this epoch has
+        // also just wiped the rows that its cache relied on.
+        boolean kept = !wiped && own && proposer.isQuorum(uninterrupted);
         if (!kept) {
             leader.invalidateCache();
         }

@@ -81,7 +81,7 @@ final class ChosenRow {
 
     /** Absent, it is what remains of purged keys. */
     KeyState state(PurgeWatermark watermark) {
-        return row.map(this::shown).orElseGet(watermark::absentKeyState);
+        return row.map(Row::state).orElseGet(watermark::absentKeyState);
     }
 
     long step() {
@@ -94,11 +94,7 @@ final class ChosenRow {
 
     /** What a read is answered. */
     Found readOutcome() {
-        return new Found(
-                row.filter(r -> !r.isTombstone()).map(r -> new Row(r.stamp(), shown(r).withoutRecentOperations())));
-    }
-
-    private KeyState shown(Row shown) {
-        return shown.state().withEtag(leader.env().rules().etag(shown));
+        return new Found(row.filter(r -> !r.isTombstone())
+                .map(r -> new Row(r.stamp(), r.state().withoutRecentOperations())));
     }
 }

@@ -5,7 +5,6 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
@@ -47,11 +46,9 @@ final class JoiningReplicaSync {
     /** Fails while a joiner does not answer: the change is then aborted by whoever plans. */
     Future<Void> run() {
         Proposer proposer = leader.proposer();
-        Rules rules = leader.env().rules();
-        Future<Void> copied = rules.needsSync()
-                ? prepareJoiningReplicas(proposer)
-                        .compose(all -> leader.lane().syncThrottle().run(() -> copyAll(proposer)))
-                : Future.succeededFuture();
+        // The change may complete only after every chosen row has reached the new voters.
+        Future<Void> copied = prepareJoiningReplicas(proposer)
+                .compose(all -> leader.lane().syncThrottle().run(() -> copyAll(proposer)));
         return copied.map(done -> {
             if (!proposer.hasEnded()) {
                 syncedBallot = proposer.ballot();
@@ -64,7 +61,7 @@ final class JoiningReplicaSync {
     /** Every joiner has promised in this epoch, and thereby started from nothing. */
     private Future<Void> prepareJoiningReplicas(Proposer proposer) {
         WorkerSet missing = proposer.config().joiningReplicas().minus(proposer.promised());
-        if (missing.isEmpty() || !leader.env().rules().needsJoiners()) {
+        if (missing.isEmpty()) {
             return Future.succeededFuture();
         }
         long timeoutMillis = leader.settings().times().prepareTimeoutMillis();
@@ -118,8 +115,8 @@ final class JoiningReplicaSync {
         });
     }
 
-    private Future<Void> copyChunk(Proposer begun, List<Bytes> keys) {
-        Proposer proposer = leader.env().rules().fillsUnderOneBallot() ? begun : leader.proposer();
+    /** Uses the ballot that started the sync. A newer ballot would vouch for unchosen rows stored in between (S1). */
+    private Future<Void> copyChunk(Proposer proposer, List<Bytes> keys) {
         WorkerSet self = WorkerSet.of(leader.env().self());
         return readLocalRows(proposer, keys).compose(entries -> replicate(proposer, entries, self));
     }
@@ -187,9 +184,9 @@ final class JoiningReplicaSync {
     }
 
     private boolean isEnough(PartitionConfig config, WorkerSet storing) {
-        Rules rules = leader.env().rules();
-        boolean joiners = storing.containsAll(config.joiningReplicas()) || !rules.needsJoiners();
-        return joiners && new Quorum.Majority(config.nextVoters()).isReachedBy(storing);
+        // Every joining replica must take part. Otherwise it could become a voter with stale rows (F9).
+        return storing.containsAll(config.joiningReplicas())
+                && new Quorum.Majority(config.nextVoters()).isReachedBy(storing);
     }
 
     /** A member that holds something newer has passed a row over: such a key is looked at in its turn. */

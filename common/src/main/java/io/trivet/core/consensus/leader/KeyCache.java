@@ -54,10 +54,8 @@ public final class KeyCache {
         for (int i = 0; i < maxCandidates && overLimit.getAsBoolean() && eldest.hasNext(); i++) {
             KeyQueue queue = eldest.next();
             boolean watermark = queue.key().equals(PurgeWatermark.KEY);
-            if (!watermark
-                    && leader.env()
-                            .rules()
-                            .mayForget(queue.isIdle(), queue.chosenRow().isStoredLocally())) {
+            // Evict a key only if no write is pending and the local replica stores exactly the chosen row (F7).
+            if (!watermark && queue.isIdle() && queue.chosenRow().isStoredLocally()) {
                 eldest.remove();
                 addBytes(-queue.chosenRow().valueBytes());
                 pack(queue);
@@ -144,9 +142,8 @@ public final class KeyCache {
         queues.clear();
         leader.lane().cacheBudget().remove(this, bytes);
         bytes = 0;
-        if (leader.env().rules().forgetsPacked()) {
-            packed.clear();
-        }
+        // Packed rows are cached rows too, and another leader may have changed them (R15).
+        packed.clear();
         all.forEach(queue -> queue.end(leaderHint));
     }
 

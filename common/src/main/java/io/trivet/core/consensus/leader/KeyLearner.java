@@ -111,18 +111,14 @@ final class KeyLearner {
         Row row = highest.get();
         WorkerSet storing = replicasStoring(row);
         boolean local = storing.contains(leader.env().self());
-        if (leader.env().rules().believes(proposer.isQuorum(storing), local)) {
+        if (proposer.isQuorum(storing)) {
             queue.chosenRow().learn(highest, local);
             return Future.succeededFuture();
         }
-        Row anew = leader.env().rules().adopted(row, proposer.ballot(), local);
-        Future<Void> finished = queue.propose(anew, "restamp");
-        return leader.env()
-                .rules()
-                .finished(
-                        finished,
-                        () -> new KeyLearner(leader, key).learn(queue),
-                        leader.env().scheduler());
+        // Too few replicas store this row to know whether it was chosen, so write it again under our own ballot.
+        // With its old stamp it could be read now and lost later (F1). The write must finish before the key's next
+        // task starts (F6).
+        return queue.propose(row.withBallot(proposer.ballot()), "restamp");
     }
 
     private WorkerSet replicasStoring(Row row) {

@@ -3,7 +3,6 @@ package io.trivet.core.consensus.leader;
 import io.trivet.core.consensus.leader.OperationIntake.Caller;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
@@ -142,7 +141,7 @@ final class KeyQueue {
             if (!caller.isRead()) {
                 caller.setOutcome(batch.apply(
                         caller.request().operation(), caller.request().mayBeDuplicate()));
-                answerAtOnce(caller, batch);
+                respondIfRejected(caller);
             }
         }
         if (!batch.hasChanges()) {
@@ -159,14 +158,10 @@ final class KeyQueue {
         });
     }
 
-    /** What was not taken rests on nothing and is told at once; all else waits for the fold to be chosen. */
-    private void answerAtOnce(Caller caller, WriteBatch batch) {
+    /** Only a rejection is answered at once. A decline depends on the batch, which may never be chosen (F5). */
+    private void respondIfRejected(Caller caller) {
         if (caller.outcome() instanceof Rejected refused) {
             leader.intake().respond(caller, refused);
-        } else if (batch.hasChanges()
-                && caller.outcome().isDecline()
-                && !rules().declineWaitsForFold(caller.request().mayBeDuplicate())) {
-            answerWhenConfirmed(caller);
         }
     }
 
@@ -203,10 +198,9 @@ final class KeyQueue {
 
     /** In turn: answers an orphan, a row of a lower ballot above what is known, so that it can never be chosen. */
     Future<Void> overwriteOrphan(Row orphan) {
-        boolean adopts = rules().adoptsOrphans();
-        Row anew = adopts ? orphan : chosenRow.row().orElse(orphan);
-        if (chosenRow.row().isPresent() || adopts) {
-            return propose(anew.withBallot(leader.proposer().ballot()), "restamp over an orphan");
+        // Never adopt the orphan: clients may already have read the chosen row (F16).
+        if (chosenRow.row().isPresent()) {
+            return propose(chosenRow.row().get().withBallot(leader.proposer().ballot()), "restamp over an orphan");
         }
         return leader.watermark().compose(watermark -> {
             Stamp first = new Stamp(leader.proposer().ballot(), 1);
@@ -229,10 +223,6 @@ final class KeyQueue {
 
     ChosenRow chosenRow() {
         return chosenRow;
-    }
-
-    private Rules rules() {
-        return leader.env().rules();
     }
 
     /** The leadership is over: what was begun is unknown, what was not goes to the leader hinted at. */

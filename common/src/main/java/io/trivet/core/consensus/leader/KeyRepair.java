@@ -2,7 +2,6 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
@@ -39,19 +38,8 @@ final class KeyRepair {
 
     Future<Void> repair(Bytes key) {
         KeyQueue queue = leader.cache().get(key);
-        Rules rules = leader.env().rules();
-        if (!rules.readsAgainInTurn()) {
-            return read(key)
-                    .onSuccess(stored -> rules.late(
-                            leader.env().scheduler(),
-                            () -> queue.enqueue(() -> queue.ensureKnown().compose(v -> reconcile(queue, stored)))))
-                    .mapEmpty();
-        }
-        if (!rules.repairsInTurn()) {
-            return queue.chosenRow().isKnown()
-                    ? read(key).compose(stored -> reconcile(queue, stored))
-                    : Future.succeededFuture();
-        }
+        // Both the read and the repair run in the key's queue. Otherwise the repair could race with a write (F6), or
+        // act on an outdated read (F16).
         return queue.enqueue(
                 () -> queue.ensureKnown().compose(known -> read(key)).compose(stored -> reconcile(queue, stored)));
     }
@@ -65,7 +53,7 @@ final class KeyRepair {
     private Future<Void> reconcile(KeyQueue queue, Optional<Row> stored) {
         Optional<Stamp> held = stored.map(Row::stamp);
         Optional<Stamp> known = queue.chosenRow().row().map(Row::stamp);
-        if (held.equals(known) || !leader.env().rules().repairs()) {
+        if (held.equals(known)) {
             return Future.succeededFuture();
         }
         boolean above = held.isPresent() && (known.isEmpty() || held.get().isAbove(known.get()));

@@ -103,8 +103,7 @@ final class OperationIntake {
     }
 
     WriteBatch newBatch(long stepBefore, KeyState state) {
-        return new WriteBatch(
-                leader.env().rules(), leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
+        return new WriteBatch(leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
     }
 
     /** An id that the leader holds: no gateway's id clock shall run behind it. */

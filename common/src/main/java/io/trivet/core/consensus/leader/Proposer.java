@@ -32,7 +32,7 @@ final class Proposer {
         this.partition = partition;
         this.config = config;
         this.ballot = ballot;
-        this.quorum = env.rules().quorum(config);
+        this.quorum = Quorum.of(config);
         this.onRefused = onRefused;
     }
 
@@ -41,7 +41,7 @@ final class Proposer {
      * member must not be asked, for by a prepare it would join in again.
      */
     Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-        if (ended || !config.isReplica(worker) && env.rules().asksMembersOnly()) {
+        if (ended || !config.isReplica(worker)) {
             return Future.failedFuture(REFUSED);
         }
         return env.client().send(worker, request).compose(response -> onResponse(worker, request, response));

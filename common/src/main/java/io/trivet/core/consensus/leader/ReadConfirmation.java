@@ -27,12 +27,7 @@ final class ReadConfirmation {
 
     /** Completes when a quorum, asked after this call, has confirmed the ballot. */
     Future<Void> request() {
-        if (!leader.env().rules().needsConfirmation()) {
-            return Future.succeededFuture();
-        }
-        if (leader.env().rules().joinsConfirmationUnderWay() && !inFlight.isEmpty()) {
-            return inFlight.iterator().next().future();
-        }
+        // Never join a round that is in flight. Its responses may be older than this read.
         if (!requested) {
             requested = true;
             leader.lane().confirmationBatcher().add(this);
@@ -49,7 +44,8 @@ final class ReadConfirmation {
 
     /** The part of this leader in a roll call that begins now; none if it is over, or holds still. */
     Optional<Vote> startVote() {
-        if (!requested || leader.isPaused() && !leader.env().rules().confirmsWhileHolding()) {
+        // During a ballot renewal, replicas confirm the new ballot before we learn whether another leader came between.
+        if (!requested || leader.isPaused()) {
             return Optional.empty();
         }
         Promise<Void> confirmation = next;

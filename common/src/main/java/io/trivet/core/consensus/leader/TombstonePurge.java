@@ -71,17 +71,17 @@ final class TombstonePurge {
 
     /** Every member has to have answered, not a quorum. */
     static boolean isEnough(Leader leader, WorkerSet answered) {
-        Proposer proposer = leader.proposer();
-        return leader.env().rules().purgesOnQuorum()
-                ? proposer.isQuorum(answered)
-                : answered.containsAll(proposer.replicas());
+        return answered.containsAll(leader.proposer().replicas());
     }
 
-    /** Whether the rules allow it under this ballot. */
+    /**
+     * A purge needs a ballot above the tombstone's, under which no row of the key was sent. Otherwise a delayed accept
+     * could bring the key back.
+     */
     static boolean isAllowed(Leader leader, Bytes key, Stamp tombstone) {
         boolean above = tombstone.ballot().isBelow(leader.ballot());
         boolean clean = !leader.sentKeys().mayContain(key);
-        return leader.env().rules().mayPurge(above, clean);
+        return above && clean;
     }
 
     /** Those that hold less get the tombstone, as it is, and are then read again. */
@@ -111,9 +111,7 @@ final class TombstonePurge {
     }
 
     private Future<Void> raiseWatermark(Row tombstone) {
-        if (!leader.env().rules().raisesFloor()) {
-            return Future.succeededFuture();
-        }
+        // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
         KeyQueue watermark = leader.cache().get(PurgeWatermark.KEY);
         return watermark.enqueue(() -> watermark.ensureKnown().compose(known -> {
             Optional<Row> before = watermark.chosenRow().row();

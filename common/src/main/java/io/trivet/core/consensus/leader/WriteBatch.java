@@ -2,7 +2,6 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
@@ -23,7 +22,6 @@ import java.util.function.Predicate;
  * once. Pure: what it makes is a row, and an outcome for each operation, which may be told when that row is chosen.
  */
 final class WriteBatch {
-    private final Rules rules;
     private final ConsensusSettings settings;
     private final long wallClockMillis;
     private final Ballot ballot;
@@ -32,14 +30,7 @@ final class WriteBatch {
     private KeyState state;
     private int changes;
 
-    WriteBatch(
-            Rules rules,
-            ConsensusSettings settings,
-            long wallClockMillis,
-            Ballot ballot,
-            long stepBefore,
-            KeyState state) {
-        this.rules = rules;
+    WriteBatch(ConsensusSettings settings, long wallClockMillis, Ballot ballot, long stepBefore, KeyState state) {
         this.settings = settings;
         this.wallClockMillis = wallClockMillis;
         this.ballot = ballot;
@@ -56,15 +47,14 @@ final class WriteBatch {
 
     /** Applies one operation to the state in memory. */
     OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
-        if (rules.looksUp(mayBeDuplicate)) {
-            Optional<RecentOperations.Entry> earlier = find(operation);
-            if (earlier.isPresent()) {
-                return new OperationOutcome.Done(repeat(earlier.get(), operation));
-            }
-            if (!operation.id().isAbove(state.recent().newestDroppedId())) {
-                // Above the newest of all: where many write, one just above what is dropped would soon be, too.
-                return OperationOutcome.Rejected.tooOld(state.recent().newestId());
-            }
+        // Look up every attempt, not only retries: the first attempt may arrive after its retry (F3).
+        Optional<RecentOperations.Entry> earlier = find(operation);
+        if (earlier.isPresent()) {
+            return new OperationOutcome.Done(repeat(earlier.get(), operation));
+        }
+        if (!operation.id().isAbove(state.recent().newestDroppedId())) {
+            // Above the newest of all: where many write, one just above what is dropped would soon be, too.
+            return OperationOutcome.Rejected.tooOld(state.recent().newestId());
         }
         if (isTooFarAhead(operation)) {
             return OperationOutcome.Rejected.because(OperationOutcome.Reason.ID_IN_FUTURE);
@@ -146,11 +136,12 @@ final class WriteBatch {
 
     private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, Kind kind) {
         WriteReply reply = reply(kind, 0);
-        if (!rules.recordsDecline(mayBeDuplicate)) {
+        // Record the decline if another attempt may exist. That attempt could otherwise be applied later (F2, F4).
+        if (!mayBeDuplicate) {
             return new OperationOutcome.Done(reply);
         }
+        // A recorded decline makes a new row, but changes neither the value, the ETag nor the version (R7, F14).
         changes++;
-        state = with(state.content(), state.etag(), rules.versionAfterDecline(state.version()), state.expiresAt());
         // A tombstone is purged when it is old enough, and with it goes what is remembered here for a retry.
         state = state.isPresent() ? state : state.withWrittenAt(wallClockMillis);
         return record(operation, reply);
@@ -166,7 +157,8 @@ final class WriteBatch {
     }
 
     private void write(KeyState.Content content, long version, long expiresAt) {
-        long step = rules.stepOfWrite(stepBefore, changes + 1);
+        // Each write gets its own ETag, although the batch produces only one row.
+        long step = stepBefore + changes + 1;
         change(content, new Stamp(ballot, step), version, expiresAt);
     }
 
@@ -194,9 +186,10 @@ final class WriteBatch {
         long horizon = wallClockMillis - settings.times().retention().retryWindowMillis();
         int most = settings.limits().recentIds();
         KeyState end = state;
-        RecentOperations before = stepBefore > 0 || rules.inheritsFloor() ? end.recent() : RecentOperations.NONE;
+        // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
+        RecentOperations before = end.recent();
         return new Row(
-                new Stamp(ballot, rules.stepOfWrite(stepBefore, changes)),
+                new Stamp(ballot, stepBefore + changes),
                 new KeyState(
                         end.content(),
                         end.etag(),

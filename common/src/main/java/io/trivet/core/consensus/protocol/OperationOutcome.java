@@ -41,11 +41,6 @@ public sealed interface OperationOutcome {
     /** The write was sent to the replicas, and may or may not take effect. */
     record Unknown() implements OperationOutcome {}
 
-    /** Whether the state of the key ruled the write out. */
-    default boolean isDecline() {
-        return this instanceof Done done && done.reply().isDecline();
-    }
-
     /** The reason for a rejection. */
     enum Reason {
         /** This worker does not lead the partition. */

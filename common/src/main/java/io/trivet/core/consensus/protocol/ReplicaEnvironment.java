@@ -17,7 +17,6 @@ public record ReplicaEnvironment(
         Scheduler scheduler,
         LongSupplier random,
         ConsensusSettings settings,
-        Rules rules,
         ConsensusListener listener) {
 
     /** False on a controller, which proposes rows but does not store them. */

@@ -7,7 +7,6 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
@@ -26,7 +25,6 @@ import java.util.function.Function;
 public final class Acceptor {
     private final int partition;
     private final int self;
-    private final Rules rules;
 
     /** Taken up; durable when the commits begun so far are. Nothing below {@code taken.promised()} is accepted. */
     private AcceptorState state;
@@ -39,10 +37,9 @@ public final class Acceptor {
 
     private boolean hasConflictingRows;
 
-    public Acceptor(int partition, int self, Rules rules, AcceptorState recovered) {
+    public Acceptor(int partition, int self, AcceptorState recovered) {
         this.partition = partition;
         this.self = self;
-        this.rules = rules;
         this.state = recovered;
         this.durablePromise = recovered.promised();
     }
@@ -81,7 +78,10 @@ public final class Acceptor {
         if (!repeated && !ballot.isAbove(state.promised())) {
             return new AcceptorDecision.Reply(new ReplicaResponse.Refused(state.promised()));
         }
-        boolean clear = !repeated && rules.wipesOnPrepare(request.config(), self, state.promised());
+        // A joining replica wipes its rows when its promise first enters the epoch. They may have been purged since.
+        boolean clear = !repeated
+                && request.config().isJoining(self)
+                && state.promised().epoch() < request.config().epoch();
         if (!repeated) {
             previousPromise = state.promised();
         }
@@ -99,10 +99,11 @@ public final class Acceptor {
         if (epoch > newestEpoch() || epoch > state.promised().epoch() && !mayEnterByAccept(epoch)) {
             return wrongEpoch();
         }
-        if (wasRemoved() && rules.refusesOnceLeft()) {
+        if (wasRemoved()) {
             return wrongEpoch();
         }
-        if (hasConflictingRows || rules.refuses(ballot, state.promised())) {
+        // A promise rules out every lower ballot. Otherwise an old leader could still get rows chosen.
+        if (hasConflictingRows || ballot.isBelow(state.promised())) {
             return new AcceptorDecision.Reply(new ReplicaResponse.Refused(state.promised()));
         }
         Optional<AcceptorState> raised = Optional.empty();
@@ -121,7 +122,7 @@ public final class Acceptor {
      */
     private boolean mayEnterByAccept(int epoch) {
         PartitionConfig config = state.config().orElseThrow();
-        return epoch == config.epoch() && (!config.isJoining(self) || rules.joinsByAccept());
+        return epoch == config.epoch() && !config.isJoining(self);
     }
 
     /**
@@ -186,10 +187,8 @@ public final class Acceptor {
             return Optional.empty();
         }
         boolean drop = !config.isReplica(self);
-        AcceptorState newer = new AcceptorState(state.promised(), state.session(), Optional.of(config));
-        state = drop ? rules.keptAfterDrop(newer) : newer;
-        // Dropping makes nothing durable: a promise that was only taken up must not be spoken for yet.
-        durablePromise = state.promised().isBelow(durablePromise) ? state.promised() : durablePromise;
+        // A removed replica keeps its promise. Otherwise it could help an old leader to form a quorum again.
+        state = new AcceptorState(state.promised(), state.session(), Optional.of(config));
         return Optional.of(Write.acceptorState(partition, state, drop));
     }
 

@@ -4,7 +4,6 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
-import io.trivet.core.consensus.protocol.Rules;
 import io.vertx.core.Future;
 import java.util.function.Function;
 
@@ -13,12 +12,12 @@ import java.util.function.Function;
  * so it cannot say a thing before it is durable.
  */
 public sealed interface AcceptorDecision {
-    Future<ReplicaResponse> execute(ReplicaStorage storage, Rules rules);
+    Future<ReplicaResponse> execute(ReplicaStorage storage);
 
     /** Nothing to store. */
     record Reply(ReplicaResponse response) implements AcceptorDecision {
         @Override
-        public Future<ReplicaResponse> execute(ReplicaStorage storage, Rules rules) {
+        public Future<ReplicaResponse> execute(ReplicaStorage storage) {
             return Future.succeededFuture(response);
         }
     }
@@ -26,8 +25,8 @@ public sealed interface AcceptorDecision {
     /** To be said when this is durable. */
     record Commit(Write write, Function<CommitResult, ReplicaResponse> toResponse) implements AcceptorDecision {
         @Override
-        public Future<ReplicaResponse> execute(ReplicaStorage storage, Rules rules) {
-            return rules.whenDurable(storage.commit(write), write, toResponse);
+        public Future<ReplicaResponse> execute(ReplicaStorage storage) {
+            return storage.commit(write).map(toResponse);
         }
     }
 
@@ -35,7 +34,7 @@ public sealed interface AcceptorDecision {
     record Query<T>(Function<ReplicaStorage, Future<T>> query, Function<T, ReplicaResponse> toResponse)
             implements AcceptorDecision {
         @Override
-        public Future<ReplicaResponse> execute(ReplicaStorage storage, Rules rules) {
+        public Future<ReplicaResponse> execute(ReplicaStorage storage) {
             return query.apply(storage).map(toResponse);
         }
     }

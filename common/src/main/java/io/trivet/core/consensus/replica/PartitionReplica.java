@@ -36,7 +36,7 @@ final class PartitionReplica {
         this.env = env;
         this.storage = storage;
         this.lane = lane;
-        this.acceptor = new Acceptor(partition, env.self(), env.rules(), recovered);
+        this.acceptor = new Acceptor(partition, env.self(), recovered);
         this.ballots = new BallotGenerator(env.self(), recovered.promised());
         this.preferredLeader = Rejected.NO_HINT;
     }
@@ -44,7 +44,7 @@ final class PartitionReplica {
     // ---------------------------------------------------------------- as a member
 
     Future<ReplicaResponse> handle(ReplicaRequest request) {
-        return acceptor.decide(request).execute(storage, env.rules()).onSuccess(response -> {
+        return acceptor.decide(request).execute(storage).onSuccess(response -> {
             if (acceptor.hasConflictingRows()) {
                 env.listener().onConflictingRows(partition);
                 resign("its own rows cannot be trusted");
@@ -174,7 +174,8 @@ final class PartitionReplica {
     Future<Void> applyConfig(PartitionConfig config, int newPreferredLeader) {
         preferredLeader = newPreferredLeader;
         boolean member = config.isReplica(env.self());
-        if (!member && env.rules().endsBeforeDrop()) {
+        if (!member) {
+            // Resign before the rows are dropped. Otherwise the leader would take them for absent (F10).
             leader.ifPresent(leading -> leading.resign("a member no more"));
         }
         Future<Void> stored = acceptor.applyConfig(config)

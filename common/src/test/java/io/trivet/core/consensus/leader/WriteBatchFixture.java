@@ -4,7 +4,6 @@ import static io.trivet.core.consensus.replica.ConsensusFixtures.WALL_CLOCK;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.ConsensusFixtures;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -29,7 +28,7 @@ final class WriteBatchFixture {
     private WriteBatch fold = begin();
 
     private WriteBatch begin() {
-        return new WriteBatch(new Rules(), ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
+        return new WriteBatch(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
     }
 
     /** Makes the key absent, in a partition with this purge watermark. */

@@ -3,7 +3,6 @@ package io.trivet.core.consensus.replica;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -31,7 +30,7 @@ final class AcceptorFixture {
 
     private final InMemoryRows rows = new InMemoryRows(0);
     private final DelayedStorage store = new DelayedStorage(new InMemoryStorage(rows));
-    private Acceptor acceptor = new Acceptor(P, SELF, new Rules(), AcceptorState.INITIAL);
+    private Acceptor acceptor = new Acceptor(P, SELF, AcceptorState.INITIAL);
 
     Acceptor acceptor() {
         return acceptor;
@@ -51,7 +50,7 @@ final class AcceptorFixture {
 
     /** Loses everything that is not durable. */
     void restart() {
-        acceptor = new Acceptor(P, SELF, new Rules(), durable());
+        acceptor = new Acceptor(P, SELF, durable());
     }
 
     void see(PartitionConfig config) {
@@ -59,7 +58,7 @@ final class AcceptorFixture {
     }
 
     Future<ReplicaResponse> ask(ReplicaRequest request) {
-        return acceptor.decide(request).execute(store, new Rules());
+        return acceptor.decide(request).execute(store);
     }
 
     ReplicaResponse say(ReplicaRequest request) {

@@ -7,7 +7,6 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -78,7 +77,7 @@ public final class ConsensusFixtures {
             Scheduler scheduler,
             ConsensusSettings settings,
             ConsensusListener listener) {
-        return new ReplicaEnvironment(self, 70 + self, client, scheduler, () -> 0, settings, new Rules(), listener);
+        return new ReplicaEnvironment(self, 70 + self, client, scheduler, () -> 0, settings, listener);
     }
 
     /** Creates an environment for worker 1 in which every request fails. */

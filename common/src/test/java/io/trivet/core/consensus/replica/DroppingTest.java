@@ -7,7 +7,6 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
-import io.trivet.core.consensus.protocol.Rules;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.PartitionConfig;
@@ -23,7 +22,7 @@ class DroppingTest {
     private static final Ballot OLD = Ballot.of(0, 1, 1);
     private static final Ballot NEW = Ballot.of(1, 1, 2);
 
-    private final Acceptor acceptor = new Acceptor(0, SELF, new Rules(), new AcceptorState(OLD, 7, Optional.empty()));
+    private final Acceptor acceptor = new Acceptor(0, SELF, new AcceptorState(OLD, 7, Optional.empty()));
 
     @Test
     void aPromiseThatIsNotDurableIsNotSpokenForWhenTheRowsAreDropped() {

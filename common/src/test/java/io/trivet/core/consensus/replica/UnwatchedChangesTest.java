@@ -16,7 +16,6 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.WatchPosition;
-import io.trivet.core.watch.WatchRules;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a returning watcher also gets the changes that were made while no watcher was connected. */
 class UnwatchedChangesTest {
     private final ThreeReplicas stage = new ThreeReplicas();
-    private final ChangeFeed lookout = new ChangeFeed(stage.scheduler, ChangeFeed.Limits.DEFAULTS, new WatchRules());
+    private final ChangeFeed lookout = new ChangeFeed(stage.scheduler, ChangeFeed.Limits.DEFAULTS);
     private long id;
 
     @BeforeEach
