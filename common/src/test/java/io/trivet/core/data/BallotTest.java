@@ -27,7 +27,7 @@ class BallotTest {
             HIGHEST);
 
     @Test
-    void epochRoundAndWorkerHaveTheirBits() {
+    void packsEpochRoundAndWorker() {
         assertEquals(1L << 43 | 2L << 16 | 3, Ballot.of(1, 2, 3).bits());
         assertEquals(Long.MAX_VALUE, HIGHEST.bits());
         assertEquals(0, Ballot.of(0, 0, 0).bits());
@@ -37,7 +37,7 @@ class BallotTest {
     }
 
     @Test
-    void theyAreOrderedByEpochThenRoundThenWorker() {
+    void sortsByEpochThenRoundThenWorker() {
         for (int i = 0; i < RISING.size(); i++) {
             for (int j = 0; j < RISING.size(); j++) {
                 Ballot a = RISING.get(i);
@@ -67,7 +67,7 @@ class BallotTest {
 
     @ParameterizedTest
     @CsvSource({"-1, 0, 0", "0, -1, 0", "0, 0, -1", "1048576, 0, 0", "0, 134217728, 0", "0, 0, 65536"})
-    void whatHasNoRoomInItsBitsIsNoBallot(int epoch, int round, int worker) {
+    void rejectsComponentsOutOfRange(int epoch, int round, int worker) {
         assertThrows(IllegalArgumentException.class, () -> Ballot.of(epoch, round, worker));
     }
 }

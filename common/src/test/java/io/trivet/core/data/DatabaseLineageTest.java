@@ -19,89 +19,109 @@ class DatabaseLineageTest {
     private static final String FAILED_OVER = "failed over";
 
     /** The third start, with nonce 30, timeline 1 and 100 commits. */
-    private static final DatabaseLineage OWN = life(3, 30, 1, 100);
+    private static final DatabaseLineage OWN = lineage(3, 30, 1, 100);
 
     private static final Optional<DatabaseLineage> NOTHING_SEEN = Optional.empty();
-    private static final Optional<DatabaseLineage> SEEN_BEFORE = Optional.of(life(2, 20, 1, 99));
+    private static final Optional<DatabaseLineage> SEEN_BEFORE = Optional.of(lineage(2, 20, 1, 99));
 
-    private static DatabaseLineage life(long incarnation, long nonce, long timeline, long beat) {
-        return new DatabaseLineage(new UUID(1, 2), incarnation, nonce, timeline, beat);
+    private static DatabaseLineage lineage(long incarnation, long nonce, long timeline, long commitCount) {
+        return new DatabaseLineage(new UUID(1, 2), incarnation, nonce, timeline, commitCount);
     }
 
-    private static Verdict judge(int others, List<Optional<DatabaseLineage>> seen) {
+    private static Verdict check(int others, List<Optional<DatabaseLineage>> seen) {
         return DatabaseLineage.checkAtStart(OWN, seen, others);
     }
 
-    private static void assertDoubted(String why, DatabaseLineage seen) {
-        Verdict verdict = judge(2, List.of(NOTHING_SEEN, Optional.of(seen)));
-        String told = assertInstanceOf(Verdict.Mismatch.class, verdict).reason();
-        assertTrue(told.contains(why), told);
+    private static void assertMismatch(String reason, DatabaseLineage seen) {
+        Verdict verdict = check(2, List.of(NOTHING_SEEN, Optional.of(seen)));
+        String message = assertInstanceOf(Verdict.Mismatch.class, verdict).reason();
+        assertTrue(message.contains(reason), message);
     }
 
     @Test
-    void whoSawNothingOrLessGivesNoDoubt() {
-        assertEquals(new Verdict.Serve(), judge(2, List.of(NOTHING_SEEN)));
-        assertEquals(new Verdict.Serve(), judge(2, List.of(SEEN_BEFORE)));
-        assertEquals(new Verdict.Serve(), judge(2, List.of(Optional.of(OWN))));
+    void servesIfNoReportIsAhead() {
+        assertEquals(new Verdict.Serve(), check(2, List.of(NOTHING_SEEN)));
+        assertEquals(new Verdict.Serve(), check(2, List.of(SEEN_BEFORE)));
+        assertEquals(new Verdict.Serve(), check(2, List.of(Optional.of(OWN))));
     }
 
     @Test
-    void aHigherBeatThanItsOwnShowsThatItWasRestored() {
-        assertDoubted(RESTORED, life(2, 20, 1, 101));
-        assertDoubted(RESTORED, life(3, 30, 1, 101));
+    void detectsARestoreByAHigherCommitCount() {
+        assertMismatch(RESTORED, lineage(2, 20, 1, 101));
+        assertMismatch(RESTORED, lineage(3, 30, 1, 101));
     }
 
     @Test
-    void anotherNonceOfItsStartOrALaterStartShowsThatItWasCopied() {
-        assertDoubted(COPIED, life(3, 31, 1, 100));
-        assertDoubted(COPIED, life(4, 40, 1, 100));
+    void detectsACopyByAnotherNonceOrALaterStart() {
+        assertMismatch(COPIED, lineage(3, 31, 1, 100));
+        assertMismatch(COPIED, lineage(4, 40, 1, 100));
     }
 
     @Test
-    void anotherTimelineShowsThatItHasFailedOver() {
-        assertDoubted(FAILED_OVER, life(2, 20, 2, 99));
+    void detectsAFailoverByAnotherTimeline() {
+        assertMismatch(FAILED_OVER, lineage(2, 20, 2, 99));
     }
 
     @Test
-    void oneDoubtCountsHoweverManyHaveNone() {
-        Optional<DatabaseLineage> doubt = Optional.of(life(2, 20, 1, 101));
-        assertInstanceOf(Verdict.Mismatch.class, judge(4, List.of(SEEN_BEFORE, SEEN_BEFORE, SEEN_BEFORE, doubt)));
-        assertInstanceOf(Verdict.Mismatch.class, judge(4, List.of(doubt)), "also before enough have answered");
+    void oneMismatchOutweighsAllOtherReports() {
+        Optional<DatabaseLineage> mismatch = Optional.of(lineage(2, 20, 1, 101));
+        assertInstanceOf(Verdict.Mismatch.class, check(4, List.of(SEEN_BEFORE, SEEN_BEFORE, SEEN_BEFORE, mismatch)));
+        assertInstanceOf(Verdict.Mismatch.class, check(4, List.of(mismatch)), "also before enough have answered");
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1", "2, 1", "3, 2", "4, 2", "5, 3", "6, 3"})
-    void thoseWhoAnswerAreAMajorityWithItself(int others, int needed) {
+    void requiresAMajorityIncludingItself(int others, int needed) {
         assertEquals(needed, DatabaseLineage.requiredReports(others));
         assertTrue(2 * (needed + 1) > others + 1, "a majority");
         assertTrue(2 * needed <= others + 1, "and no more than that");
     }
 
     @Test
-    void itWaitsUntilEnoughHaveAnswered() {
-        assertEquals(new Verdict.Serve(), judge(0, List.of()));
-        assertEquals(new Verdict.Wait(), judge(2, List.of()));
-        assertEquals(new Verdict.Wait(), judge(4, List.of(SEEN_BEFORE)));
-        assertEquals(new Verdict.Serve(), judge(4, List.of(SEEN_BEFORE, NOTHING_SEEN)));
+    void waitsForEnoughReports() {
+        assertEquals(new Verdict.Serve(), check(0, List.of()));
+        assertEquals(new Verdict.Wait(), check(2, List.of()));
+        assertEquals(new Verdict.Wait(), check(4, List.of(SEEN_BEFORE)));
+        assertEquals(new Verdict.Serve(), check(4, List.of(SEEN_BEFORE, NOTHING_SEEN)));
     }
 
     @Test
-    void aDatabaseThatWentOnIsNotDoubtedOnReconnect() {
+    void acceptsTheSameDatabaseOnReconnect() {
         assertEquals(Optional.empty(), DatabaseLineage.checkOnReconnect(OWN, OWN));
-        assertEquals(Optional.empty(), DatabaseLineage.checkOnReconnect(OWN, life(3, 30, 1, 101)));
+        assertEquals(Optional.empty(), DatabaseLineage.checkOnReconnect(OWN, lineage(3, 30, 1, 101)));
     }
 
     @Test
-    void aDatabaseThatIsAnotherIsDoubtedOnReconnect() {
-        assertDoubtedOnReconnect(REPLACED, life(4, 40, 1, 101));
-        assertDoubtedOnReconnect(RESTORED, life(2, 20, 1, 101));
-        assertDoubtedOnReconnect(RESTORED, life(3, 30, 1, 99));
-        assertDoubtedOnReconnect(RESTORED, life(3, 31, 1, 100));
-        assertDoubtedOnReconnect(FAILED_OVER, life(3, 30, 2, 101));
+    void rejectsAChangedDatabaseOnReconnect() {
+        assertMismatchOnReconnect(REPLACED, lineage(4, 40, 1, 101));
+        assertMismatchOnReconnect(RESTORED, lineage(2, 20, 1, 101));
+        assertMismatchOnReconnect(RESTORED, lineage(3, 30, 1, 99));
+        assertMismatchOnReconnect(RESTORED, lineage(3, 31, 1, 100));
+        assertMismatchOnReconnect(FAILED_OVER, lineage(3, 30, 2, 101));
     }
 
-    private static void assertDoubtedOnReconnect(String why, DatabaseLineage found) {
-        String told = DatabaseLineage.checkOnReconnect(OWN, found).orElse("no doubt");
-        assertTrue(told.contains(why), told);
+    private static void assertMismatchOnReconnect(String reason, DatabaseLineage found) {
+        String message = DatabaseLineage.checkOnReconnect(OWN, found).orElse("no mismatch");
+        assertTrue(message.contains(reason), message);
+    }
+
+    private static void assertMerged(DatabaseLineage expected, DatabaseLineage a, DatabaseLineage b) {
+        assertEquals(expected, DatabaseLineage.merge(a, b));
+        assertEquals(expected, DatabaseLineage.merge(b, a));
+    }
+
+    @Test
+    void mergeKeepsTheHigherCommitCount() {
+        assertMerged(lineage(3, 7, 1, 20), lineage(3, 7, 1, 10), lineage(3, 7, 1, 20));
+    }
+
+    @Test
+    void mergeKeepsTheLaterStart() {
+        assertMerged(lineage(4, 8, 1, 20), lineage(3, 7, 1, 10), lineage(4, 8, 1, 20));
+    }
+
+    @Test
+    void mergeKeepsAHigherCommitCountOfAnEarlierStart() {
+        assertMerged(lineage(4, 8, 1, 20), lineage(3, 7, 1, 20), lineage(4, 8, 1, 10));
     }
 }

@@ -13,7 +13,7 @@ class OperationIdTest {
     private static final long LAST_TIME = (1L << 48) - 1;
 
     @Test
-    void itIsAUuidOfVersion7WhateverTheRandomBits() {
+    void isAlwaysAVersion7Uuid() {
         for (long random : List.of(0L, -1L, 0x5555_5555_5555_5555L)) {
             OperationId id = OperationId.of(TIME, random, random);
             assertTrue(id.isVersion7());
@@ -44,7 +44,7 @@ class OperationIdTest {
     }
 
     @Test
-    void theyAreOrderedByTimeThenByTheirOtherBitsUnsigned() {
+    void sortsByTimeThenByUnsignedBits() {
         List<OperationId> rising = List.of(
                 OperationId.NONE,
                 OperationId.of(TIME, 0, 0),
@@ -64,7 +64,7 @@ class OperationIdTest {
     }
 
     @Test
-    void aTimeOfAll48BitsComesBack() {
+    void keepsAll48BitsOfTheTime() {
         assertEquals(LAST_TIME, OperationId.of(LAST_TIME, -1, -1).timeMillis());
         assertEquals(0, OperationId.of(0, -1, -1).timeMillis());
     }

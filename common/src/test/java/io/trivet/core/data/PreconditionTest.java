@@ -31,8 +31,8 @@ class PreconditionTest {
         assertEquals(Optional.empty(), condition.check(state));
     }
 
-    private static void refused(WriteReply.Kind why, Precondition condition, KeyState state) {
-        assertEquals(Optional.of(why), condition.check(state));
+    private static void refused(WriteReply.Kind reason, Precondition condition, KeyState state) {
+        assertEquals(Optional.of(reason), condition.check(state));
     }
 
     @Test
@@ -43,14 +43,14 @@ class PreconditionTest {
     }
 
     @Test
-    void ifMatchAnyWantsAKeyThatIsThere() {
+    void ifMatchAnyRequiresAPresentKey() {
         passes(Precondition.ifPresent(), PRESENT);
         refused(PRECONDITION_FAILED, Precondition.ifPresent(), DELETED);
         refused(PRECONDITION_FAILED, Precondition.ifPresent(), NEVER_THERE);
     }
 
     @Test
-    void ifMatchWantsOneOfItsEtags() {
+    void ifMatchRequiresAListedEtag() {
         passes(Precondition.ifMatch(ETAG), PRESENT);
         passes(new Precondition(tags(OTHER, ETAG), NOT_GIVEN, ANY_VERSION), PRESENT);
         refused(PRECONDITION_FAILED, Precondition.ifMatch(OTHER), PRESENT);
@@ -64,21 +64,21 @@ class PreconditionTest {
     }
 
     @Test
-    void ifNoneMatchAnyWantsAKeyThatIsNotThere() {
+    void ifNoneMatchAnyRequiresAnAbsentKey() {
         refused(PRECONDITION_FAILED, Precondition.ifAbsent(), PRESENT);
         passes(Precondition.ifAbsent(), DELETED);
         passes(Precondition.ifAbsent(), NEVER_THERE);
     }
 
     @Test
-    void ifNoneMatchWantsNoneOfItsEtags() {
+    void ifNoneMatchRejectsListedEtags() {
         refused(PRECONDITION_FAILED, new Precondition(NOT_GIVEN, tags(OTHER, ETAG), ANY_VERSION), PRESENT);
         passes(new Precondition(NOT_GIVEN, tags(OTHER), ANY_VERSION), PRESENT);
         passes(new Precondition(NOT_GIVEN, tags(), ANY_VERSION), PRESENT);
     }
 
     @Test
-    void ofBothBothMustHold() {
+    void bothHeadersMustHold() {
         passes(new Precondition(tags(ETAG), tags(OTHER), ANY_VERSION), PRESENT);
         refused(PRECONDITION_FAILED, new Precondition(tags(ETAG), tags(ETAG), ANY_VERSION), PRESENT);
         refused(PRECONDITION_FAILED, new Precondition(tags(OTHER), tags(OTHER), ANY_VERSION), PRESENT);
@@ -97,7 +97,7 @@ class PreconditionTest {
     }
 
     @Test
-    void anEtagThatDoesNotHoldIsToldBeforeAVersionThatDoesNot() {
+    void checksEtagsBeforeTheVersion() {
         refused(PRECONDITION_FAILED, new Precondition(tags(OTHER), NOT_GIVEN, 9), PRESENT);
         refused(VERSION_CONFLICT, new Precondition(tags(ETAG), NOT_GIVEN, 9), PRESENT);
     }

@@ -11,7 +11,7 @@ class PurgeWatermarkTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
     private static final VectorClock CLOCK =
             VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
-    private static final PurgeWatermark FLOOR = new PurgeWatermark(ID, CLOCK, new Stamp(Ballot.of(1, 1, 1), 9));
+    private static final PurgeWatermark WATERMARK = new PurgeWatermark(ID, CLOCK, new Stamp(Ballot.of(1, 1, 1), 9));
     private static final Stamp STAMP = new Stamp(Ballot.of(1, 2, 3), 4);
 
     private static Row tombstone(RecentOperations recent, VectorClock clock) {
@@ -25,51 +25,53 @@ class PurgeWatermarkTest {
     }
 
     @Test
-    void withoutARowThereIsNoFloor() {
+    void isEmptyWithoutARow() {
         assertEquals(PurgeWatermark.NONE, PurgeWatermark.of(Optional.empty()));
     }
 
     @Test
-    void aFloorComesBackFromItsRow() {
-        KeyState state = FLOOR.toState(1_000);
-        assertEquals(FLOOR, PurgeWatermark.of(Optional.of(new Row(STAMP, state))));
-        assertFalse(new Row(STAMP, state).isTombstone(), "else it would be purged itself");
+    void roundTripsThroughARow() {
+        KeyState state = WATERMARK.toState(1_000);
+        assertEquals(WATERMARK, PurgeWatermark.of(Optional.of(new Row(STAMP, state))));
+        assertFalse(new Row(STAMP, state).isTombstone(), "a tombstone would be purged");
         assertFalse(state.isExpired(Long.MAX_VALUE - 1));
     }
 
     @Test
-    void itCoversTheIdsOfAPurgedRowKeptAndDropped() {
+    void coversKeptAndDroppedIds() {
         assertEquals(OperationId.of(70, 0, 0), covering(recent(70, 60)));
         assertEquals(OperationId.of(80, 0, 0), covering(recent(70, 80)));
         assertEquals(ID, covering(recent(10, 20)), "it is never lowered");
     }
 
     private static OperationId covering(RecentOperations recent) {
-        return FLOOR.covering(tombstone(recent, CLOCK)).newestId();
+        return WATERMARK.covering(tombstone(recent, CLOCK)).newestId();
     }
 
     @Test
-    void itCoversTheClockOfAPurgedRow() {
+    void coversTheClockOfAPurgedRow() {
         VectorClock later = CLOCK.tick(VectorClock.LOCAL);
         assertEquals(
-                later, FLOOR.covering(tombstone(RecentOperations.NONE, later)).clock());
+                later,
+                WATERMARK.covering(tombstone(RecentOperations.NONE, later)).clock());
         assertEquals(
                 CLOCK,
-                FLOOR.covering(tombstone(RecentOperations.NONE, VectorClock.NONE))
+                WATERMARK
+                        .covering(tombstone(RecentOperations.NONE, VectorClock.NONE))
                         .clock());
     }
 
     @Test
-    void itCoversTheStampOfAPurgedRow() {
+    void coversTheStampOfAPurgedRow() {
         Row purged = tombstone(RecentOperations.NONE, CLOCK);
-        assertEquals(STAMP, FLOOR.covering(purged).highestStamp());
-        PurgeWatermark higher = FLOOR.covering(purged.withBallot(Ballot.of(2, 1, 1)));
+        assertEquals(STAMP, WATERMARK.covering(purged).highestStamp());
+        PurgeWatermark higher = WATERMARK.covering(purged.withBallot(Ballot.of(2, 1, 1)));
         assertEquals(higher, higher.covering(purged), "it is never lowered");
     }
 
     @Test
-    void anAbsentKeyStartsFromIt() {
-        KeyState absent = FLOOR.absentKeyState();
+    void anAbsentKeyInheritsTheWatermark() {
+        KeyState absent = WATERMARK.absentKeyState();
         assertFalse(absent.isPresent());
         assertEquals(0, absent.version());
         assertEquals(CLOCK, absent.clock());

@@ -18,7 +18,7 @@ class RowDigestTest {
 
     /** The values come from an independent implementation. Databases store such digests, so never change them. */
     @Test
-    void digestsAreWhatTheyHaveAlwaysBeen() {
+    void digestsAreStable() {
         assertEquals("57dc716c04fe4e12", hex(RowDigest.of(KEY, ROW, 0)));
         assertEquals("4d8a83d10738cb1", hex(RowDigest.of(KEY, ROW, 1)));
         assertEquals(
@@ -28,7 +28,7 @@ class RowDigestTest {
     }
 
     @Test
-    void bucketsAreWhatTheyHaveAlwaysBeen() {
+    void bucketsAreStable() {
         assertEquals(0x99, RowDigest.bucket(Bytes.EMPTY), "the lowest byte of XXH64 of nothing");
         assertEquals(52, RowDigest.bucket(KEY));
     }
@@ -112,7 +112,7 @@ class RowDigestTest {
     }
 
     @Test
-    void oneBitOfTheVersionTurnsAboutHalfOfTheDigest() {
+    void oneChangedBitFlipsAboutHalfOfTheDigest() {
         long flipped = 0;
         for (int bit = 0; bit < Long.SIZE; bit++) {
             flipped += Long.bitCount(withVersion(0) ^ withVersion(1L << bit));

@@ -23,7 +23,7 @@ class VectorClockTest {
     }
 
     @Test
-    void aTickLeavesTheClockBeforeAsItWas() {
+    void tickDoesNotModifyTheOriginal() {
         VectorClock before = VectorClock.NONE.tick(LOCAL);
         before.tick(LOCAL);
         assertEquals(1, before.count(LOCAL));
@@ -33,7 +33,7 @@ class VectorClockTest {
     }
 
     @Test
-    void aJoinHasTheHighestCountOfEachSiteFromEitherSide() {
+    void mergeKeepsTheHigherCountPerSite() {
         VectorClock joined = new VectorClock(Map.of(LOCAL, 3L, "b", 5L, "c", 4L));
         assertEquals(joined, HERE.merge(THERE));
         assertEquals(joined, THERE.merge(HERE));
@@ -41,7 +41,7 @@ class VectorClockTest {
     }
 
     @Test
-    void joiningNothingChangesNothing() {
+    void mergeWithAnEmptyOrEqualClockChangesNothing() {
         assertEquals(HERE, HERE.merge(VectorClock.NONE));
         assertEquals(HERE, VectorClock.NONE.merge(HERE));
         assertEquals(HERE, HERE.merge(HERE));

@@ -16,57 +16,58 @@ import org.junit.jupiter.api.Test;
 class BootstrapCheckTest {
     private static final List<String> MAP_VOTERS = List.of("b", "a", "c");
     private static final UUID CLUSTER = new UUID(7, 7);
-    private static final DiscoveredWorker A = free("a", 1);
-    private static final DiscoveredWorker B = free("b", 2);
-    private static final DiscoveredWorker C = free("c", 3);
+    private static final DiscoveredWorker A = fresh("a", 1);
+    private static final DiscoveredWorker B = fresh("b", 2);
+    private static final DiscoveredWorker C = fresh("c", 3);
 
-    private static DiscoveredWorker free(String name, long identity) {
+    private static DiscoveredWorker fresh(String name, long identity) {
         return new DiscoveredWorker(name, new UUID(0, identity), Optional.empty());
     }
 
-    private static DiscoveredWorker member(String name, long identity) {
+    private static DiscoveredWorker joined(String name, long identity) {
         return new DiscoveredWorker(name, new UUID(0, identity), Optional.of(CLUSTER));
     }
 
-    private static Verdict judge(DiscoveredWorker... heard) {
+    private static Verdict decide(DiscoveredWorker... discovered) {
         Map<String, DiscoveredWorker> byName = new TreeMap<>();
-        for (DiscoveredWorker worker : heard) {
+        for (DiscoveredWorker worker : discovered) {
             byName.put(worker.name(), worker);
         }
         return BootstrapCheck.decide(MAP_VOTERS, byName);
     }
 
-    private static void assertWaits(String why, DiscoveredWorker... heard) {
-        String told = assertInstanceOf(Verdict.Wait.class, judge(heard)).reason();
-        assertTrue(told.contains(why), told);
+    private static void assertWaits(String reason, DiscoveredWorker... discovered) {
+        String message =
+                assertInstanceOf(Verdict.Wait.class, decide(discovered)).reason();
+        assertTrue(message.contains(reason), message);
     }
 
     @Test
-    void aClusterIsFoundedWhenEachElectorAnswersInTheOrderOfTheSettings() {
-        assertEquals(new Verdict.Bootstrap(List.of(B, A, C)), judge(A, B, C));
-        assertEquals(new Verdict.Bootstrap(List.of(B, A, C)), judge(A, B, C, free("another", 4)));
+    void bootstrapsWithAllMapVotersInConfiguredOrder() {
+        assertEquals(new Verdict.Bootstrap(List.of(B, A, C)), decide(A, B, C));
+        assertEquals(new Verdict.Bootstrap(List.of(B, A, C)), decide(A, B, C, fresh("another", 4)));
     }
 
     @Test
-    void aMajorityOfTheElectorsIsNotEnough() {
+    void aMajorityOfMapVotersIsNotEnough() {
         assertWaits("map voter c", A, B);
-        assertWaits("map voter b", A, C, free("another", 4));
+        assertWaits("map voter b", A, C, fresh("another", 4));
         assertWaits("map voter b");
     }
 
     @Test
-    void whereOneBelongsToAClusterNoneIsFounded() {
-        assertEquals(new Verdict.Join(CLUSTER), judge(A, B, member("c", 3)));
-        assertEquals(new Verdict.Join(CLUSTER), judge(A, member("c", 3)), "also while electors are missing");
+    void joinsTheClusterOfAMapVoter() {
+        assertEquals(new Verdict.Join(CLUSTER), decide(A, B, joined("c", 3)));
+        assertEquals(new Verdict.Join(CLUSTER), decide(A, joined("c", 3)), "even while map voters are missing");
     }
 
     @Test
-    void aWorkerThatIsNoElectorCountsToo() {
-        assertEquals(new Verdict.Join(CLUSTER), judge(A, B, C, member("another", 4)));
+    void joinsTheClusterOfAnyOtherWorker() {
+        assertEquals(new Verdict.Join(CLUSTER), decide(A, B, C, joined("another", 4)));
     }
 
     @Test
-    void twoElectorsOnOneDatabaseAreNotTwo() {
-        assertWaits("Map voter c uses the database of another", A, B, free("c", 1));
+    void waitsIfTwoMapVotersShareADatabase() {
+        assertWaits("Map voter c uses the database of another", A, B, fresh("c", 1));
     }
 }

@@ -23,39 +23,39 @@ class BallotGeneratorTest {
 
     @Test
     void noRoundIsTakenTwice() {
-        BallotGenerator seen = new BallotGenerator(SELF, Ballot.NONE);
-        assertEquals(ballot(2, 1), seen.next(SECOND));
-        assertEquals(ballot(2, 2), seen.next(SECOND));
+        BallotGenerator ballots = new BallotGenerator(SELF, Ballot.NONE);
+        assertEquals(ballot(2, 1), ballots.next(SECOND));
+        assertEquals(ballot(2, 2), ballots.next(SECOND));
     }
 
     @Test
     void theNextBallotIsAboveEveryOneSeen() {
-        BallotGenerator seen = new BallotGenerator(SELF, Ballot.NONE);
-        seen.observe(Ballot.of(2, 9, 3));
-        seen.observe(Ballot.of(2, 5, 5));
-        assertEquals(ballot(2, 10), seen.next(SECOND));
-        seen.observe(Ballot.of(2, 10, 5));
-        assertEquals(ballot(2, 11), seen.next(SECOND));
+        BallotGenerator ballots = new BallotGenerator(SELF, Ballot.NONE);
+        ballots.observe(Ballot.of(2, 9, 3));
+        ballots.observe(Ballot.of(2, 5, 5));
+        assertEquals(ballot(2, 10), ballots.next(SECOND));
+        ballots.observe(Ballot.of(2, 10, 5));
+        assertEquals(ballot(2, 11), ballots.next(SECOND));
     }
 
     @Test
     void aNewEpochBeginsWithItsFirstRound() {
-        BallotGenerator seen = new BallotGenerator(SELF, Ballot.of(2, 7, 5));
-        assertEquals(ballot(3, 1), seen.next(SECOND.withNextEpoch()));
+        BallotGenerator ballots = new BallotGenerator(SELF, Ballot.of(2, 7, 5));
+        assertEquals(ballot(3, 1), ballots.next(SECOND.withNextEpoch()));
     }
 
     @Test
-    void thereIsNoneInAnEpochThatIsPast() {
-        BallotGenerator seen = new BallotGenerator(SELF, Ballot.of(3, 1, 5));
-        assertEquals(Optional.empty(), seen.next(SECOND));
-        assertEquals(Ballot.of(3, 1, 5), seen.highest());
+    void hasNoBallotForAPastEpoch() {
+        BallotGenerator ballots = new BallotGenerator(SELF, Ballot.of(3, 1, 5));
+        assertEquals(Optional.empty(), ballots.next(SECOND));
+        assertEquals(Ballot.of(3, 1, 5), ballots.highest());
     }
 
     @Test
-    void thereIsNoneWhenTheRoundsHaveRunOut() {
-        BallotGenerator seen = new BallotGenerator(SELF, Ballot.of(2, Ballot.MAX_ROUND - 1, 3));
-        assertEquals(ballot(2, Ballot.MAX_ROUND), seen.next(SECOND));
-        assertEquals(Optional.empty(), seen.next(SECOND));
-        assertEquals(ballot(3, 1), seen.next(SECOND.withNextEpoch()));
+    void hasNoBallotWhenRoundsAreExhausted() {
+        BallotGenerator ballots = new BallotGenerator(SELF, Ballot.of(2, Ballot.MAX_ROUND - 1, 3));
+        assertEquals(ballot(2, Ballot.MAX_ROUND), ballots.next(SECOND));
+        assertEquals(Optional.empty(), ballots.next(SECOND));
+        assertEquals(ballot(3, 1), ballots.next(SECOND.withNextEpoch()));
     }
 }

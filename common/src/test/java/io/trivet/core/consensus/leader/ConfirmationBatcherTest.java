@@ -27,22 +27,22 @@ class ConfirmationBatcherTest {
     private static final long HEDGE = ConsensusSettings.DEFAULT.times().hedgeMillis();
 
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final List<Asked> asked = new ArrayList<>();
+    private final List<SentRequest> sent = new ArrayList<>();
     private final ReplicaEnvironment env =
-            ConsensusFixtures.environment(1, new ByHand(), scheduler, ConsensusSettings.DEFAULT);
-    private final ConfirmationBatcher.QuorumSelector quickest = new ConfirmationBatcher.QuorumSelector(env);
+            ConsensusFixtures.environment(1, new ManualClient(), scheduler, ConsensusSettings.DEFAULT);
+    private final ConfirmationBatcher.QuorumSelector selector = new ConfirmationBatcher.QuorumSelector(env);
 
-    private record Asked(int worker, List<PartitionBallot> ballots, Promise<ReplicaResponse> response) {
+    private record SentRequest(int worker, List<PartitionBallot> ballots, Promise<ReplicaResponse> response) {
         void confirms(PartitionBallot... refused) {
             response.complete(new ReplicaResponse.Confirmed(List.of(refused)));
         }
     }
 
-    private final class ByHand implements ReplicaClient {
+    private final class ManualClient implements ReplicaClient {
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
             Promise<ReplicaResponse> response = Promise.promise();
-            asked.add(new Asked(worker, ((ReplicaRequest.Confirm) request).ballots(), response));
+            sent.add(new SentRequest(worker, ((ReplicaRequest.Confirm) request).ballots(), response));
             return response.future();
         }
 
@@ -56,7 +56,7 @@ class ConfirmationBatcherTest {
         return Ballot.of(1, 10 + partition, 1);
     }
 
-    private static PartitionBallot held(int partition) {
+    private static PartitionBallot partitionBallot(int partition) {
         return new PartitionBallot(partition, ballot(partition));
     }
 
@@ -66,12 +66,12 @@ class ConfirmationBatcherTest {
                 new Proposer(env, partition, config, ballot(partition), by -> won.fail("refused by " + by)), won);
     }
 
-    private Future<Void> call(Vote... votes) {
-        return new ConfirmationBatcher.Round(env, quickest, List.of(votes)).start();
+    private Future<Void> startRound(Vote... votes) {
+        return new ConfirmationBatcher.Round(env, selector, List.of(votes)).start();
     }
 
-    private Asked of(int worker, int at) {
-        return asked.stream().filter(one -> one.worker == worker).toList().get(at);
+    private SentRequest of(int worker, int at) {
+        return sent.stream().filter(one -> one.worker == worker).toList().get(at);
     }
 
     @Test
@@ -79,12 +79,12 @@ class ConfirmationBatcherTest {
         Promise<Void> one = Promise.promise();
         Promise<Void> two = Promise.promise();
         Promise<Void> three = Promise.promise();
-        Future<Void> answered = call(vote(3, one), vote(12, two), vote(5, three));
-        assertEquals(4, asked.size());
-        assertEquals(List.of(held(3), held(5)), of(2, 0).ballots);
-        assertEquals(List.of(held(12)), of(2, 1).ballots);
+        Future<Void> answered = startRound(vote(3, one), vote(12, two), vote(5, three));
+        assertEquals(4, sent.size());
+        assertEquals(List.of(partitionBallot(3), partitionBallot(5)), of(2, 0).ballots);
+        assertEquals(List.of(partitionBallot(12)), of(2, 1).ballots);
         of(1, 0).confirms();
-        assertFalse(one.future().isComplete(), "the leader alone is no quorum");
+        assertFalse(one.future().isComplete(), "the leader alone is not a quorum");
         of(2, 0).confirms();
         assertTrue(one.future().succeeded() && three.future().succeeded());
         assertFalse(two.future().isComplete() || answered.isComplete());
@@ -97,7 +97,7 @@ class ConfirmationBatcherTest {
     void aHigherBallotEndsTheVoteThatItRefusesAndNoOther() {
         Promise<Void> one = Promise.promise();
         Promise<Void> two = Promise.promise();
-        call(vote(3, one), vote(5, two));
+        startRound(vote(3, one), vote(5, two));
         of(1, 0).confirms();
         of(2, 0).confirms(new PartitionBallot(3, Ballot.of(1, 99, 2)));
         assertTrue(one.future().failed());
@@ -106,40 +106,40 @@ class ConfirmationBatcherTest {
 
     /** The round cancels its timer here, so nothing else would complete it. */
     @Test
-    void isAnsweredWhenItsVotesAreOverThoughSomebodyIsSilent() {
+    void completesWhenAllVotesAreDoneDespiteASilentReplica() {
         Promise<Void> won = Promise.promise();
-        Future<Void> answered = call(vote(3, won));
+        Future<Void> answered = startRound(vote(3, won));
         of(1, 0).confirms(new PartitionBallot(3, Ballot.of(1, 99, 2)));
         assertTrue(won.future().failed());
         assertTrue(answered.isComplete());
     }
 
     @Test
-    void whoIsSilentKeepsTheNextOneWaitingForTheHedgeOnlyAndIsPassedBy() {
+    void skipsASilentReplicaAfterTheHedgeDelay() {
         Promise<Void> won = Promise.promise();
-        Future<Void> answered = call(vote(3, won));
+        Future<Void> answered = startRound(vote(3, won));
         of(1, 0).confirms();
         scheduler.advance(HEDGE - 1);
         assertFalse(answered.isComplete());
         scheduler.advance(1);
         assertTrue(answered.isComplete());
-        assertEquals(List.of(1, 2, 2, 3), asked.stream().map(Asked::worker).toList());
+        assertEquals(List.of(1, 2, 2, 3), sent.stream().map(SentRequest::worker).toList());
         of(3, 0).confirms();
         assertTrue(won.future().succeeded());
-        asked.clear();
-        call(vote(5, Promise.promise()));
-        assertEquals(List.of(1, 3), asked.stream().map(Asked::worker).toList());
+        sent.clear();
+        startRound(vote(5, Promise.promise()));
+        assertEquals(List.of(1, 3), sent.stream().map(SentRequest::worker).toList());
     }
 
     @Test
-    void aVoteWithoutAQuorumIsLostInTheEnd() {
+    void aVoteWithoutAQuorumTimesOut() {
         Promise<Void> won = Promise.promise();
-        call(vote(3, won));
+        startRound(vote(3, won));
         of(1, 0).confirms();
         scheduler.advance(2 * ConsensusSettings.DEFAULT.times().quorumTimeoutMillis());
         assertTrue(won.future().failed());
-        int before = asked.size();
+        int before = sent.size();
         scheduler.advance(60_000);
-        assertEquals(before, asked.size());
+        assertEquals(before, sent.size());
     }
 }

@@ -35,10 +35,10 @@ class IdempotencyCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRepeatGetsTheVerySameReplyMarkedOrNot(boolean mayBeDuplicate) {
+    void aDuplicateAlwaysGetsTheOriginalReply(boolean mayBeDuplicate) {
         OperationOutcome first = key.send(WRITE, false);
         key.apply(put("z"));
-        assertEquals(first, key.send(WRITE, mayBeDuplicate), "in the same fold");
+        assertEquals(first, key.send(WRITE, mayBeDuplicate), "in the same batch");
         key.chosen(1);
         key.apply(DELETE);
         key.chosen(1);
@@ -67,7 +67,7 @@ class IdempotencyCheckTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anIdNotAboveTheNewestDroppedIsTooOld(boolean mayBeDuplicate) {
-        key.above(id(5), VectorClock.NONE);
+        key.withWatermark(id(5), VectorClock.NONE);
         assertEquals(Rejected.tooOld(id(5)), key.send(operation(4, put("a"), Precondition.NONE), mayBeDuplicate));
         assertEquals(Rejected.tooOld(id(5)), key.send(WRITE, mayBeDuplicate));
         assertFalse(key.changed());
@@ -78,17 +78,17 @@ class IdempotencyCheckTest {
     }
 
     @Test
-    void anIdOlderThanTheRetryHorizonIsDroppedAndThenTooOld() {
+    void anIdOutsideTheRetryWindowIsDroppedAndThenTooOld() {
         key.send(WRITE, false);
         long retry = ConsensusSettings.DEFAULT.times().retention().retryWindowMillis();
         key.chosen(retry + 6);
         key.send(operation(retry + 6, put("b"), Precondition.NONE), false);
         assertEquals(id(5), key.chosen(1).state().recent().newestDroppedId());
-        assertEquals(Rejected.tooOld(id(retry + 6)), key.send(WRITE, true), "one above the newest will do for long");
+        assertEquals(Rejected.tooOld(id(retry + 6)), key.send(WRITE, true), "reports the newest id");
     }
 
     @Test
-    void whereNothingWasDroppedAnOldIdWillDo() {
+    void acceptsAnOldIdIfNoneWasDropped() {
         assertEquals(
                 Kind.CREATED,
                 reply(key.send(operation(-1_000_000, put("a"), Precondition.NONE), true))
@@ -96,7 +96,7 @@ class IdempotencyCheckTest {
     }
 
     @Test
-    void anIdTooFarInTheFutureIsNotTaken() {
+    void rejectsAnIdTooFarInTheFuture() {
         OperationOutcome refused = Rejected.because(Reason.ID_IN_FUTURE);
         assertEquals(refused, key.send(operation(AHEAD + 1, put("a"), Precondition.NONE), false));
         assertEquals(refused, key.send(operation(AHEAD + 1, put("a"), Precondition.ifPresent()), true));
@@ -109,13 +109,13 @@ class IdempotencyCheckTest {
 
     @Test
     void theNewestIdOfTheRowCountsAsAClockToo() {
-        key.above(id(500), VectorClock.NONE);
+        key.withWatermark(id(500), VectorClock.NONE);
         Operation ahead = operation(AHEAD + 500, put("a"), Precondition.NONE);
         assertEquals(Kind.CREATED, reply(key.send(ahead, false)).kind());
     }
 
     @Test
-    void theDeclineOfAMarkedSendIsRecorded() {
+    void recordsTheDeclineOfAPossibleDuplicate() {
         key.apply(put("a"));
         key.chosen(1);
         OperationOutcome declined = key.send(DECLINED, true);
@@ -127,7 +127,7 @@ class IdempotencyCheckTest {
     }
 
     @Test
-    void theDeclineOfAnUnmarkedSendIsNot() {
+    void doesNotRecordTheDeclineOfAnOnlyAttempt() {
         key.apply(put("a"));
         key.chosen(1);
         assertEquals(Kind.PRECONDITION_FAILED, reply(key.send(DECLINED, false)).kind());
@@ -160,14 +160,14 @@ class IdempotencyCheckTest {
     }
 
     @Test
-    void aKeyThatIsMadeInheritsTheFloor() {
+    void aNewKeyInheritsThePurgeWatermark() {
         VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
-        key.above(id(5), clock);
+        key.withWatermark(id(5), clock);
         key.send(operation(7, put("a"), Precondition.NONE), false);
         Row row = key.chosen(1);
         assertEquals(id(5), row.state().recent().newestDroppedId());
         assertEquals(clock.tick(VectorClock.LOCAL), row.state().clock());
         Operation late = operation(3, put("late"), Precondition.NONE);
-        assertEquals(Rejected.tooOld(id(7)), key.send(late, false), "it may be one that was purged with the key");
+        assertEquals(Rejected.tooOld(id(7)), key.send(late, false), "the id may have been purged with the key");
     }
 }

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Test;
 /** Tests packed rows. A leader caches one unpacked key here, and a lane has room for four packed rows. */
 class KeyCachePackingTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
-    private static final int BESIDE_THE_ROW = 121;
-    private static final int ROW = BESIDE_THE_ROW + RowCodec.PACKING.pack(row(1)).length;
+    private static final int OVERHEAD_BYTES = 121;
+    private static final int ROW_BYTES = OVERHEAD_BYTES + RowCodec.PACKING.pack(row(1)).length;
     private static final ConsensusSettings SETTINGS = new ConsensusSettings(
             ConsensusSettings.Times.DEFAULT,
-            new ConsensusSettings.Limits(8, 1, 1 << 20, 1 << 20, 4 * ROW, 100, 100, 10));
+            new ConsensusSettings.Limits(8, 1, 1 << 20, 1 << 20, 4 * ROW_BYTES, 100, 100, 10));
 
     private final LaneContext lane =
             new LaneContext(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS), RowCodec.PACKING);
-    private final KeyCache keys = keys(0);
+    private final KeyCache cache = cache(0);
 
-    private KeyCache keys(int partition) {
+    private KeyCache cache(int partition) {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
         return new Leader(lane, partition, config, BALLOT, new BallotGenerator(1, BALLOT)).cache();
     }
@@ -41,83 +41,83 @@ class KeyCachePackingTest {
         return TestRows.value(new Stamp(BALLOT, step), "v" + step);
     }
 
-    private static KeyQueue know(KeyCache keys, char key, Optional<Row> row, boolean held) {
-        KeyQueue queue = get(keys, key);
-        queue.chosenRow().learn(row, held);
+    private static KeyQueue learn(KeyCache cache, char key, Optional<Row> row, boolean storedLocally) {
+        KeyQueue queue = get(cache, key);
+        queue.chosenRow().learn(row, storedLocally);
         return queue;
     }
 
-    private static KeyQueue get(KeyCache keys, char key) {
-        return keys.get(Bytes.utf8(String.valueOf(key)));
+    private static KeyQueue get(KeyCache cache, char key) {
+        return cache.get(Bytes.utf8(String.valueOf(key)));
     }
 
     /** Returns those of the given one-letter keys that are cached. */
-    private static String known(KeyCache keys, String of) {
+    private static String known(KeyCache cache, String of) {
         StringBuilder known = new StringBuilder();
         of.chars()
-                .filter(key -> keys.contains(Bytes.utf8(String.valueOf((char) key))))
+                .filter(key -> cache.contains(Bytes.utf8(String.valueOf((char) key))))
                 .forEach(key -> known.append((char) key));
         return known.toString();
     }
 
-    private static void knowAll(KeyCache keys, String all) {
-        all.chars().forEach(key -> know(keys, (char) key, Optional.of(row(1)), true));
+    private static void learnAll(KeyCache cache, String all) {
+        all.chars().forEach(key -> learn(cache, (char) key, Optional.of(row(1)), true));
     }
 
     @Test
-    void isKnownAgainWhenItIsUsed() {
-        know(keys, 'a', Optional.of(row(7)), true);
-        know(keys, 'b', Optional.empty(), true);
-        KeyQueue a = get(keys, 'a');
+    void unpacksARowOnUse() {
+        learn(cache, 'a', Optional.of(row(7)), true);
+        learn(cache, 'b', Optional.empty(), true);
+        KeyQueue a = get(cache, 'a');
         assertTrue(a.chosenRow().isStoredLocally());
         assertEquals(Optional.of(row(7)), a.chosenRow().row());
-        KeyQueue b = get(keys, 'b');
+        KeyQueue b = get(cache, 'b');
         assertTrue(b.chosenRow().isStoredLocally());
         assertEquals(Optional.empty(), b.chosenRow().row());
     }
 
     @Test
-    void whatTheOwnAcceptorDoesNotHoldIsNeverPacked() {
-        know(keys, 'a', Optional.of(row(7)), false);
-        know(keys, 'b', Optional.of(row(1)), true);
-        assertEquals(2, keys.all().size());
+    void packsOnlyRowsThatAreStoredLocally() {
+        learn(cache, 'a', Optional.of(row(7)), false);
+        learn(cache, 'b', Optional.of(row(1)), true);
+        assertEquals(2, cache.all().size());
     }
 
     @Test
-    void theLongestUnusedGoWhenThereIsNoRoom() {
-        knowAll(keys, "abcde");
-        get(keys, 'a');
-        knowAll(keys, "fg");
-        assertEquals("adefg", known(keys, "abcdefg"));
+    void dropsTheOldestPackedRows() {
+        learnAll(cache, "abcde");
+        get(cache, 'a');
+        learnAll(cache, "fg");
+        assertEquals("adefg", known(cache, "abcdefg"));
     }
 
     @Test
-    void leadersShareTheRoom() {
-        knowAll(keys, "abcde");
-        KeyCache others = keys(1);
-        knowAll(others, "abcde");
+    void leadersShareTheBudget() {
+        learnAll(cache, "abcde");
+        KeyCache others = cache(1);
+        learnAll(others, "abcde");
         assertEquals("cde", known(others, "abcde"));
-        knowAll(keys, "f");
-        assertEquals("def", known(keys, "abcdef"));
+        learnAll(cache, "f");
+        assertEquals("def", known(cache, "abcdef"));
         others.clear(Rejected.NO_HINT);
-        knowAll(keys, "gh");
-        assertEquals("defgh", known(keys, "abcdefgh"));
+        learnAll(cache, "gh");
+        assertEquals("defgh", known(cache, "abcdefgh"));
     }
 
     @Test
-    void whatIsPackedNeedsRoomAtHandAsAnyOtherKey() {
-        know(keys, 'a', Optional.of(row(7)), true);
-        "bcdefghijklmnopqrstu".chars().forEach(key -> know(keys, (char) key, Optional.of(row(1)), false));
-        assertTrue(keys.contains(Bytes.utf8("a")));
-        assertTrue(keys.hasNoRoomFor(Bytes.utf8("a")));
-        assertFalse(keys.hasNoRoomFor(Bytes.utf8("b")));
+    void aPackedKeyNeedsRoomToBeUnpacked() {
+        learn(cache, 'a', Optional.of(row(7)), true);
+        "bcdefghijklmnopqrstu".chars().forEach(key -> learn(cache, (char) key, Optional.of(row(1)), false));
+        assertTrue(cache.contains(Bytes.utf8("a")));
+        assertTrue(cache.hasNoRoomFor(Bytes.utf8("a")));
+        assertFalse(cache.hasNoRoomFor(Bytes.utf8("b")));
     }
 
     @Test
-    void goesWithTheLeadership() {
-        knowAll(keys, "ab");
-        keys.clear(Rejected.NO_HINT);
-        assertEquals("", known(keys, "ab"));
-        assertFalse(get(keys, 'a').chosenRow().isKnown());
+    void clearingDropsPackedRows() {
+        learnAll(cache, "ab");
+        cache.clear(Rejected.NO_HINT);
+        assertEquals("", known(cache, "ab"));
+        assertFalse(get(cache, 'a').chosenRow().isKnown());
     }
 }

@@ -28,9 +28,9 @@ class KeyCacheTest {
 
     private final ReplicaEnvironment env = ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS);
     private final LaneContext lane = new LaneContext(env, RowCodec.PACKING);
-    private KeyCache keys = keysOf(0);
+    private KeyCache cache = cacheOf(0);
 
-    private KeyCache keysOf(int partition) {
+    private KeyCache cacheOf(int partition) {
         return new Leader(
                         lane,
                         partition,
@@ -40,70 +40,70 @@ class KeyCacheTest {
                 .cache();
     }
 
-    private KeyQueue know(String key, int bytes, boolean held) {
-        KeyQueue queue = keys.get(Bytes.utf8(key));
+    private KeyQueue learn(String key, int bytes, boolean storedLocally) {
+        KeyQueue queue = cache.get(Bytes.utf8(key));
         Row row = TestRows.value(new Stamp(BALLOT, 1), "v".repeat(bytes));
-        queue.chosenRow().learn(Optional.of(row), held);
+        queue.chosenRow().learn(Optional.of(row), storedLocally);
         return queue;
     }
 
     private boolean isKept(String key) {
-        return keys.contains(Bytes.utf8(key));
+        return cache.contains(Bytes.utf8(key));
     }
 
     @Test
-    void theLongestUnusedOfTooManyKeysGoes() {
+    void evictsTheLeastRecentlyUsedKey() {
         for (int i = 0; i < 6; i++) {
-            know("k" + i, 1, true);
+            learn("k" + i, 1, true);
         }
-        assertEquals(4, keys.all().size());
+        assertEquals(4, cache.all().size());
         assertFalse(isKept("k1"));
         assertTrue(isKept("k2") && isKept("k5"));
     }
 
     @Test
-    void largeValuesGoBeforeThereAreManyKeys() {
-        know("a", 20, true);
-        know("b", 20, true);
-        assertFalse(isKept("a"), "it makes room as soon as the other is known");
-        know("b", 5, true);
-        know("c", 20, true);
-        assertTrue(isKept("b"), "what has become smaller counts as that");
+    void evictsWhenValuesExceedTheByteLimit() {
+        learn("a", 20, true);
+        learn("b", 20, true);
+        assertFalse(isKept("a"), "evicted as soon as b is learned");
+        learn("b", 5, true);
+        learn("c", 20, true);
+        assertTrue(isKept("b"), "b counts with its new size");
     }
 
     @Test
-    void whatTheOwnStoreDoesNotHoldStays() {
-        know("a", 20, false);
-        know("b", 20, true);
+    void keepsKeysThatAreNotStoredLocally() {
+        learn("a", 20, false);
+        learn("b", 20, true);
         assertTrue(isKept("a"));
     }
 
     @Test
-    void whatIsUsedStays() {
-        KeyQueue used = know("a", 20, true);
-        Promise<Void> turn = Promise.promise();
-        keys.get(Bytes.utf8("a")).enqueue(turn::future);
-        know("b", 20, true);
+    void keepsKeysInUse() {
+        KeyQueue used = learn("a", 20, true);
+        Promise<Void> task = Promise.promise();
+        cache.get(Bytes.utf8("a")).enqueue(task::future);
+        learn("b", 20, true);
         assertFalse(used.isIdle());
         assertTrue(isKept("a"));
     }
 
     @Test
     void thePartitionsOfALaneShareOneLimit() {
-        KeyCache first = keys;
-        know("a", 30, true);
-        keys = keysOf(1);
-        know("b", 30, true);
+        KeyCache first = cache;
+        learn("a", 30, true);
+        cache = cacheOf(1);
+        learn("b", 30, true);
         assertFalse(first.contains(Bytes.utf8("a")));
         assertTrue(isKept("b"));
     }
 
     @Test
     void noKeyIsLoadedWhileTooManyBytesCannotBeEvicted() {
-        know("a", 101, false);
-        assertTrue(keys.hasNoRoomFor(Bytes.utf8("b")));
+        learn("a", 101, false);
+        assertTrue(cache.hasNoRoomFor(Bytes.utf8("b")));
         assertFalse(lane.cacheBudget().tryReserve(1));
-        keys.get(Bytes.utf8("a")).chosenRow().markStoredLocally();
+        cache.get(Bytes.utf8("a")).chosenRow().markStoredLocally();
         assertTrue(lane.cacheBudget().tryReserve(1));
     }
 }

@@ -18,53 +18,53 @@ class MissedWritesTest {
     private static final Stamp OLD = new Stamp(Ballot.NONE, 1);
     private static final Stamp NEW = new Stamp(Ballot.NONE, 2);
 
-    private final MissedWrites behind = new MissedWrites(2);
+    private final MissedWrites missed = new MissedWrites(2);
 
     @Test
-    void whoWasOnlyLateIsNotBehind() {
-        behind.add(1, X, OLD);
-        behind.add(1, Y, OLD);
-        behind.remove(1, X, OLD);
-        behind.remove(2, Y, OLD);
-        assertEquals(Map.of(Y, OLD), behind.take(1));
-        behind.add(1, X, OLD);
-        behind.remove(1, X, OLD);
-        assertTrue(behind.isEmpty());
+    void aLateAcknowledgementClearsTheRecord() {
+        missed.add(1, X, OLD);
+        missed.add(1, Y, OLD);
+        missed.remove(1, X, OLD);
+        missed.remove(2, Y, OLD);
+        assertEquals(Map.of(Y, OLD), missed.take(1));
+        missed.add(1, X, OLD);
+        missed.remove(1, X, OLD);
+        assertTrue(missed.isEmpty());
     }
 
     /** The replica missed two writes, and then acknowledges the first. */
     @Test
-    void whatWasMissedSinceStaysNoted() {
-        behind.add(1, X, OLD);
-        behind.add(1, X, NEW);
-        behind.add(1, X, OLD);
-        behind.remove(1, X, OLD);
-        assertEquals(Map.of(X, NEW), behind.take(1));
-        behind.add(1, X, OLD);
-        behind.remove(1, X, NEW);
-        assertTrue(behind.isEmpty());
+    void aLateAcknowledgementKeepsNewerMisses() {
+        missed.add(1, X, OLD);
+        missed.add(1, X, NEW);
+        missed.add(1, X, OLD);
+        missed.remove(1, X, OLD);
+        assertEquals(Map.of(X, NEW), missed.take(1));
+        missed.add(1, X, OLD);
+        missed.remove(1, X, NEW);
+        assertTrue(missed.isEmpty());
     }
 
     @Test
-    void whatIsTooMuchToNoteIsToBeLookedForAtWhoMissedIt() {
-        List.of("a", "b", "b", "a").forEach(key -> behind.add(1, Bytes.utf8(key), OLD));
-        assertFalse(behind.takeNeedsComparison(1));
-        behind.add(1, Bytes.utf8("c"), OLD);
-        behind.take(1);
-        assertFalse(behind.isEmpty());
-        assertEquals(List.of(1), behind.workers());
-        assertTrue(behind.takeNeedsComparison(1));
-        assertTrue(behind.isEmpty());
-        behind.requireComparison(1);
-        behind.retainReplicas(WorkerSet.of(2));
-        assertTrue(behind.isEmpty());
+    void overflowRequiresAComparison() {
+        List.of("a", "b", "b", "a").forEach(key -> missed.add(1, Bytes.utf8(key), OLD));
+        assertFalse(missed.takeNeedsComparison(1));
+        missed.add(1, Bytes.utf8("c"), OLD);
+        missed.take(1);
+        assertFalse(missed.isEmpty());
+        assertEquals(List.of(1), missed.workers());
+        assertTrue(missed.takeNeedsComparison(1));
+        assertTrue(missed.isEmpty());
+        missed.requireComparison(1);
+        missed.retainReplicas(WorkerSet.of(2));
+        assertTrue(missed.isEmpty());
     }
 
     @Test
-    void thereIsABoundForEach() {
-        List.of("a", "b", "c").forEach(key -> behind.add(1, Bytes.utf8(key), OLD));
-        behind.add(2, X, OLD);
-        assertEquals(2, behind.take(1).size());
-        assertEquals(1, behind.take(2).size());
+    void theLimitAppliesPerReplica() {
+        List.of("a", "b", "c").forEach(key -> missed.add(1, Bytes.utf8(key), OLD));
+        missed.add(2, X, OLD);
+        assertEquals(2, missed.take(1).size());
+        assertEquals(1, missed.take(2).size());
     }
 }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class ScanThrottleTest {
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final ScanThrottle scans = new ScanThrottle(scheduler);
-    private final List<Promise<String>> begun = new ArrayList<>();
+    private final ScanThrottle throttle = new ScanThrottle(scheduler);
+    private final List<Promise<String>> started = new ArrayList<>();
 
     private static Proposer proposer() {
         return new Proposer(
@@ -29,101 +29,101 @@ class ScanThrottleTest {
                 refused -> {});
     }
 
-    private Future<String> take(Proposer proposer) {
-        return take(proposer, false);
+    private Future<String> submit(Proposer proposer) {
+        return submit(proposer, false);
     }
 
-    private Future<String> take(Proposer proposer, boolean urgent) {
-        return scans.submit(
+    private Future<String> submit(Proposer proposer, boolean urgent) {
+        return throttle.submit(
                 proposer,
                 urgent,
                 () -> {
                     Promise<String> scan = Promise.promise();
-                    begun.add(scan);
+                    started.add(scan);
                     return scan.future();
                 },
                 "few rows"::equals);
     }
 
     @Test
-    void whatIsUrgentComesFirst() {
-        Future<String> first = take(proposer());
-        Future<String> second = take(proposer());
-        Future<String> urgent = take(proposer(), true);
-        begun.get(0).complete("one");
-        begun.get(1).complete("two");
+    void urgentScansRunFirst() {
+        Future<String> first = submit(proposer());
+        Future<String> second = submit(proposer());
+        Future<String> urgent = submit(proposer(), true);
+        started.get(0).complete("one");
+        started.get(1).complete("two");
         assertTrue(first.succeeded() && urgent.succeeded());
-        assertEquals(3, begun.size());
+        assertEquals(3, started.size());
         assertTrue(!second.isComplete(), "the last");
     }
 
     @Test
-    void fewRowsNeedNoRest() {
-        take(proposer());
-        take(proposer());
+    void smallScansNeedNoCooldown() {
+        submit(proposer());
+        submit(proposer());
         scheduler.advance(1_000);
-        begun.get(0).complete("few rows");
-        assertEquals(2, begun.size());
+        started.get(0).complete("few rows");
+        assertEquals(2, started.size());
     }
 
     @Test
-    void oneBeginsWhenTheOneBeforeHasEnded() {
-        Future<String> first = take(proposer());
-        Future<String> second = take(proposer());
-        assertEquals(1, begun.size());
-        begun.get(0).complete("rows");
+    void runsOneScanAtATime() {
+        Future<String> first = submit(proposer());
+        Future<String> second = submit(proposer());
+        assertEquals(1, started.size());
+        started.get(0).complete("rows");
         assertEquals("rows", first.result());
-        assertEquals(2, begun.size());
-        begun.get(1).fail("too few members answered in time");
+        assertEquals(2, started.size());
+        started.get(1).fail("timed out");
         assertTrue(second.failed());
     }
 
     @Test
     void aFailureLetsTheNextBegin() {
-        take(proposer());
-        take(proposer());
-        begun.get(0).fail("too few members answered in time");
-        assertEquals(2, begun.size());
+        submit(proposer());
+        submit(proposer());
+        started.get(0).fail("timed out");
+        assertEquals(2, started.size());
     }
 
     @Test
-    void whoseLeadershipIsOverIsNotAskedFor() {
-        take(proposer());
+    void skipsScansOfEndedLeaderships() {
+        submit(proposer());
         Proposer lost = proposer();
-        Future<String> never = take(lost);
-        Future<String> last = take(proposer());
+        Future<String> never = submit(lost);
+        Future<String> last = submit(proposer());
         lost.end();
-        begun.get(0).complete("");
+        started.get(0).complete("");
         assertTrue(never.failed());
-        assertEquals(2, begun.size(), "the one after it");
-        begun.get(1).complete("rows");
+        assertEquals(2, started.size(), "the one after it");
+        started.get(1).complete("rows");
         assertEquals("rows", last.result());
     }
 
     @Test
-    void theLongerOneTookTheLongerTheNextWaits() {
-        take(proposer());
-        take(proposer());
-        take(proposer());
+    void theCooldownGrowsWithTheScanDuration() {
+        submit(proposer());
+        submit(proposer());
+        submit(proposer());
         scheduler.advance(20);
-        begun.get(0).complete("rows");
+        started.get(0).complete("rows");
         scheduler.advance(79);
-        assertEquals(1, begun.size());
+        assertEquals(1, started.size());
         scheduler.advance(1);
-        assertEquals(2, begun.size());
+        assertEquals(2, started.size());
         scheduler.advance(60_000);
-        begun.get(1).complete("rows");
+        started.get(1).complete("rows");
         scheduler.advance(500);
-        assertEquals(3, begun.size(), "no rest is long");
+        assertEquals(3, started.size(), "the cooldown is capped");
     }
 
     @Test
-    void manyThatEndAtOnceDoNotGrowTheStack() {
+    void immediateResultsDoNotGrowTheStack() {
         Promise<String> first = Promise.promise();
-        scans.submit(proposer(), false, first::future, rows -> false);
+        throttle.submit(proposer(), false, first::future, rows -> false);
         List<Future<String>> many = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            many.add(scans.submit(proposer(), false, () -> Future.succeededFuture("at once"), rows -> false));
+            many.add(throttle.submit(proposer(), false, () -> Future.succeededFuture("at once"), rows -> false));
         }
         first.complete("");
         assertTrue(many.stream().allMatch(Future::succeeded));

@@ -25,16 +25,16 @@ final class WriteBatchFixture {
     private long step;
     private long wallClockMillis = WALL_CLOCK;
     private long ids;
-    private WriteBatch fold = begin();
+    private WriteBatch batch = begin();
 
     private WriteBatch begin() {
         return new WriteBatch(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
     }
 
     /** Makes the key absent, in a partition with this purge watermark. */
-    WriteBatchFixture above(OperationId watermark, VectorClock clock) {
+    WriteBatchFixture withWatermark(OperationId watermark, VectorClock clock) {
         state = KeyState.absent(clock, watermark);
-        fold = begin();
+        batch = begin();
         return this;
     }
 
@@ -44,24 +44,24 @@ final class WriteBatchFixture {
         state = row.state();
         step = row.stamp().step();
         wallClockMillis += millis;
-        fold = begin();
+        batch = begin();
         return row;
     }
 
     Row row() {
-        return fold.toRow(recorded -> false);
+        return batch.toRow(recorded -> false);
     }
 
     void expireIfDue() {
-        fold.expireIfDue();
+        batch.expireIfDue();
     }
 
     boolean changed() {
-        return fold.hasChanges();
+        return batch.hasChanges();
     }
 
     OperationOutcome send(Operation operation, boolean mayBeDuplicate) {
-        return fold.apply(operation, mayBeDuplicate);
+        return batch.apply(operation, mayBeDuplicate);
     }
 
     WriteReply apply(Operation.Action action) {

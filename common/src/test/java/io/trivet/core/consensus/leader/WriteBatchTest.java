@@ -51,7 +51,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void aRememberedDeclineIsNoOldTombstone() {
+    void aRecordedDeclineRestartsTheTombstoneGracePeriod() {
         key.send(WriteBatchFixture.operation(1, DELETE, Precondition.NONE), true);
         assertEquals(WALL_CLOCK, key.chosen(700_000).state().writtenAt());
         key.send(WriteBatchFixture.operation(2, DELETE, Precondition.NONE), true);
@@ -59,7 +59,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void stepsGoOnRisingFromFoldToFold() {
+    void stepsIncreaseAcrossBatches() {
         key.apply(put("a"));
         key.apply(put("b"));
         assertEquals(etag(2), key.chosen(1).stamp());
@@ -83,7 +83,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void aPutSetsTheTimeToLiveAnew() {
+    void aPutResetsTheTimeToLive() {
         key.apply(new Operation.Action.Put(Bytes.utf8("a"), "text/x", 500));
         assertEquals(WALL_CLOCK + 500, key.row().state().expiresAt());
         key.apply(put("b"));
@@ -109,7 +109,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void aDeclineTellsTheStateThatItWasDeclinedFor() {
+    void aDeclineReportsTheCurrentState() {
         key.apply(put("a"));
         assertEquals(reply(Kind.PRECONDITION_FAILED, 1, 1), key.apply(put("b"), Precondition.ifAbsent()));
         assertEquals(reply(Kind.VERSION_CONFLICT, 1, 1), key.apply(DELETE, Precondition.ifNextVersion(1)));
@@ -118,7 +118,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void aConditionHoldsForTheStateLeftByTheOperationBefore() {
+    void aPreconditionSeesEarlierWritesOfTheBatch() {
         Stamp first = key.apply(put("a")).etag();
         assertEquals(
                 Kind.REPLACED, key.apply(put("b"), Precondition.ifMatch(first)).kind());
@@ -148,7 +148,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void aValueThatIsNotDueStays() {
+    void anUnexpiredValueStays() {
         key.apply(new Operation.Action.Put(Bytes.utf8("a"), "text/x", 500));
         key.chosen(499);
         key.expireIfDue();
@@ -174,21 +174,21 @@ class WriteBatchTest {
 
     @ParameterizedTest
     @CsvSource({"007, 8", "+5, 6", "-1, 0", "9223372036854775806, 9223372036854775807"})
-    void digitsOfAsciiWithASignAreANumber(String before, long after) {
+    void incrementsSignedAsciiDigits(String before, long after) {
         key.apply(put(before));
         assertEquals(after, key.apply(new Operation.Action.Increment(1)).counter());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "x", " 1", "1.0", "0x1", "1-2", "1_000", "٣", "１", "9223372036854775808"})
-    void whatElseIsNoNumberIsDeclined(String before) {
+    void declinesToIncrementOtherText(String before) {
         key.apply(put(before));
         assertEquals(reply(Kind.NOT_A_NUMBER, 1, 1), key.apply(new Operation.Action.Increment(1)));
         assertEquals(value(before), key.row().state().content());
     }
 
     @Test
-    void aSumThatIsNoNumberIsDeclined() {
+    void declinesAnIncrementThatOverflows() {
         key.apply(put(Long.toString(Long.MAX_VALUE)));
         assertEquals(reply(Kind.NOT_A_NUMBER, 1, 1), key.apply(new Operation.Action.Increment(1)));
         key.apply(put(Long.toString(Long.MIN_VALUE)));

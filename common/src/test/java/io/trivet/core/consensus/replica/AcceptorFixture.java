@@ -25,8 +25,8 @@ final class AcceptorFixture {
     /** Configs in which the worker is a voter, is joining, and has been removed. */
     static final PartitionConfig VOTER = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
 
-    static final PartitionConfig JOINER = new PartitionConfig(2, WorkerSet.of(2, 3, 4), WorkerSet.of(1, 2, 3));
-    static final PartitionConfig GONE = PartitionConfig.of(3, WorkerSet.of(2, 3, 4));
+    static final PartitionConfig JOINING = new PartitionConfig(2, WorkerSet.of(2, 3, 4), WorkerSet.of(1, 2, 3));
+    static final PartitionConfig REMOVED = PartitionConfig.of(3, WorkerSet.of(2, 3, 4));
 
     private final InMemoryRows rows = new InMemoryRows(0);
     private final DelayedStorage store = new DelayedStorage(new InMemoryStorage(rows));
@@ -53,20 +53,20 @@ final class AcceptorFixture {
         acceptor = new Acceptor(P, SELF, durable());
     }
 
-    void see(PartitionConfig config) {
+    void applyConfig(PartitionConfig config) {
         acceptor.applyConfig(config).ifPresent(store::commit);
     }
 
-    Future<ReplicaResponse> ask(ReplicaRequest request) {
+    Future<ReplicaResponse> send(ReplicaRequest request) {
         return acceptor.decide(request).execute(store);
     }
 
-    ReplicaResponse say(ReplicaRequest request) {
-        return ask(request).result();
+    ReplicaResponse call(ReplicaRequest request) {
+        return send(request).result();
     }
 
     ReplicaResponse prepare(Ballot ballot, long session, PartitionConfig config) {
-        return say(new ReplicaRequest.Prepare(P, ballot, session, config));
+        return call(new ReplicaRequest.Prepare(P, ballot, session, config));
     }
 
     ReplicaResponse prepare(Ballot ballot, PartitionConfig config) {
@@ -74,7 +74,7 @@ final class AcceptorFixture {
     }
 
     ReplicaResponse accept(Ballot ballot, Row.Entry... entries) {
-        return say(new ReplicaRequest.Accept(P, ballot, List.of(entries)));
+        return call(new ReplicaRequest.Accept(P, ballot, List.of(entries)));
     }
 
     static Row.Entry entry(String key, Ballot ballot, String value) {

@@ -33,104 +33,104 @@ class AcceptorTest {
     private static final Ballot MIDDLE = Ballot.of(1, 2, 2);
     private static final Ballot HIGH = Ballot.of(1, 3, 3);
 
-    private final AcceptorFixture member = new AcceptorFixture();
+    private final AcceptorFixture replica = new AcceptorFixture();
 
     @BeforeEach
     void promiseTheMiddle() {
-        assertEquals(new ReplicaResponse.Promised(Ballot.NONE), member.prepare(MIDDLE, VOTER));
+        assertEquals(new ReplicaResponse.Promised(Ballot.NONE), replica.prepare(MIDDLE, VOTER));
     }
 
     @Test
     void aPromiseIsDurableWithItsSessionAndConfig() {
-        assertEquals(new AcceptorState(MIDDLE, SESSION, Optional.of(VOTER)), member.durable());
+        assertEquals(new AcceptorState(MIDDLE, SESSION, Optional.of(VOTER)), replica.durable());
     }
 
     @Test
-    void aPromiseNamesTheBallotBefore() {
-        assertEquals(new ReplicaResponse.Promised(MIDDLE), member.prepare(HIGH, VOTER));
+    void aPromiseReportsThePreviousBallot() {
+        assertEquals(new ReplicaResponse.Promised(MIDDLE), replica.prepare(HIGH, VOTER));
     }
 
     @Test
     void theSameBallotOfTheSameSessionGetsTheSameAnswer() {
-        member.prepare(HIGH, VOTER);
-        assertEquals(new ReplicaResponse.Promised(MIDDLE), member.prepare(HIGH, VOTER));
+        replica.prepare(HIGH, VOTER);
+        assertEquals(new ReplicaResponse.Promised(MIDDLE), replica.prepare(HIGH, VOTER));
     }
 
     @Test
     void theSameBallotOfAnotherSessionIsRefused() {
-        assertEquals(refused(MIDDLE), member.prepare(MIDDLE, OTHER_SESSION, VOTER));
-        member.restart();
-        assertEquals(refused(MIDDLE), member.prepare(MIDDLE, OTHER_SESSION, VOTER));
-        assertEquals(new ReplicaResponse.Promised(Ballot.NONE), member.prepare(MIDDLE, SESSION, VOTER));
+        assertEquals(refused(MIDDLE), replica.prepare(MIDDLE, OTHER_SESSION, VOTER));
+        replica.restart();
+        assertEquals(refused(MIDDLE), replica.prepare(MIDDLE, OTHER_SESSION, VOTER));
+        assertEquals(new ReplicaResponse.Promised(Ballot.NONE), replica.prepare(MIDDLE, SESSION, VOTER));
     }
 
     @Test
     void aLowerBallotIsRefused() {
-        assertEquals(refused(MIDDLE), member.prepare(LOW, VOTER));
-        assertEquals(refused(MIDDLE), member.accept(LOW, entry("k", LOW, "v")));
-        assertEquals(Optional.empty(), member.stored("k"));
+        assertEquals(refused(MIDDLE), replica.prepare(LOW, VOTER));
+        assertEquals(refused(MIDDLE), replica.accept(LOW, entry("k", LOW, "v")));
+        assertEquals(Optional.empty(), replica.stored("k"));
     }
 
     @Test
-    void nothingBelowIsAcceptedFromTheMomentOfThePrepareOn() {
-        member.store().hold();
-        Future<ReplicaResponse> promise = member.ask(new ReplicaRequest.Prepare(P, HIGH, SESSION, VOTER));
-        assertFalse(promise.isComplete(), "a promise is told when it is durable");
-        assertEquals(refused(HIGH), member.accept(MIDDLE, entry("k", MIDDLE, "v")));
-        member.store().release();
+    void refusesLowerBallotsBeforeThePromiseIsDurable() {
+        replica.store().hold();
+        Future<ReplicaResponse> promise = replica.send(new ReplicaRequest.Prepare(P, HIGH, SESSION, VOTER));
+        assertFalse(promise.isComplete(), "the promise is not durable yet");
+        assertEquals(refused(HIGH), replica.accept(MIDDLE, entry("k", MIDDLE, "v")));
+        replica.store().release();
         assertEquals(new ReplicaResponse.Promised(MIDDLE), promise.result());
     }
 
     @Test
     void anAcceptTellsWhichRowsAreStored() {
-        member.accept(MIDDLE, entry("k", MIDDLE, "v"));
+        replica.accept(MIDDLE, entry("k", MIDDLE, "v"));
         Row.Entry older = entry("k", LOW, "older");
-        assertEquals(accepted(false, true), member.accept(MIDDLE, older, entry("other", LOW, "v")));
-        assertEquals(accepted(true), member.accept(MIDDLE, entry("k", MIDDLE, "v")), "a repeat");
-        assertEquals(Optional.of(entry("k", MIDDLE, "v").row()), member.stored("k"));
+        assertEquals(accepted(false, true), replica.accept(MIDDLE, older, entry("other", LOW, "v")));
+        assertEquals(accepted(true), replica.accept(MIDDLE, entry("k", MIDDLE, "v")), "a repeat");
+        assertEquals(Optional.of(entry("k", MIDDLE, "v").row()), replica.stored("k"));
     }
 
     @Test
-    void anAcceptIsToldWhenItIsDurable() {
-        member.store().hold();
+    void acknowledgesAnAcceptOnlyWhenItIsDurable() {
+        replica.store().hold();
         Future<ReplicaResponse> answer =
-                member.ask(new ReplicaRequest.Accept(P, MIDDLE, List.of(entry("k", MIDDLE, "v"))));
+                replica.send(new ReplicaRequest.Accept(P, MIDDLE, List.of(entry("k", MIDDLE, "v"))));
         assertFalse(answer.isComplete());
-        member.store().release();
+        replica.store().release();
         assertEquals(accepted(true), answer.result());
     }
 
     @Test
     void anAcceptRaisesThePromiseWithoutASession() {
-        assertEquals(accepted(true), member.accept(HIGH, entry("k", HIGH, "v")));
-        assertEquals(new AcceptorState(HIGH, Write.NO_SESSION, Optional.of(VOTER)), member.durable());
-        assertEquals(refused(HIGH), member.accept(MIDDLE, entry("k", MIDDLE, "v")));
+        assertEquals(accepted(true), replica.accept(HIGH, entry("k", HIGH, "v")));
+        assertEquals(new AcceptorState(HIGH, Write.NO_SESSION, Optional.of(VOTER)), replica.durable());
+        assertEquals(refused(HIGH), replica.accept(MIDDLE, entry("k", MIDDLE, "v")));
     }
 
     @Test
     void aPrepareOfABallotThatAnAcceptRaisedIsRefused() {
-        member.accept(HIGH, entry("k", HIGH, "v"));
-        assertEquals(refused(HIGH), member.prepare(HIGH, VOTER));
-        assertTrue(member.acceptor().hasPromised(HIGH));
+        replica.accept(HIGH, entry("k", HIGH, "v"));
+        assertEquals(refused(HIGH), replica.prepare(HIGH, VOTER));
+        assertTrue(replica.acceptor().hasPromised(HIGH));
     }
 
     @Test
     void onlyThePromisedBallotIsAnswered() {
-        member.accept(MIDDLE, entry("k", MIDDLE, "v"));
+        replica.accept(MIDDLE, entry("k", MIDDLE, "v"));
         ReplicaResponse found = new ReplicaResponse.Rows(
                 List.of(Optional.of(entry("k", MIDDLE, "v").row())));
-        assertEquals(found, member.say(read(MIDDLE, "k")));
-        assertTrue(member.acceptor().hasPromised(MIDDLE));
+        assertEquals(found, replica.call(read(MIDDLE, "k")));
+        assertTrue(replica.acceptor().hasPromised(MIDDLE));
         for (Ballot other : List.of(LOW, HIGH)) {
-            assertFalse(member.acceptor().hasPromised(other));
-            for (ReplicaRequest question : questions(other)) {
-                assertEquals(refused(MIDDLE), member.say(question));
+            assertFalse(replica.acceptor().hasPromised(other));
+            for (ReplicaRequest query : queries(other)) {
+                assertEquals(refused(MIDDLE), replica.call(query));
             }
         }
-        assertEquals(MIDDLE, member.acceptor().promise(), "a question raises nothing");
+        assertEquals(MIDDLE, replica.acceptor().promise(), "queries do not raise the promise");
     }
 
-    private static List<ReplicaRequest> questions(Ballot ballot) {
+    private static List<ReplicaRequest> queries(Ballot ballot) {
         return List.of(
                 read(ballot, "k"),
                 new ReplicaRequest.Digest(P, ballot),
@@ -138,13 +138,13 @@ class AcceptorTest {
     }
 
     @Test
-    void noQuestionIsAnsweredWhenThePromiseMovedMeanwhile() {
-        for (ReplicaRequest question : questions(MIDDLE)) {
+    void refusesAQueryIfThePromiseChangesMeanwhile() {
+        for (ReplicaRequest query : queries(MIDDLE)) {
             AcceptorFixture moved = new AcceptorFixture();
             moved.prepare(MIDDLE, VOTER);
             moved.store().hold();
-            Future<ReplicaResponse> answer = moved.ask(question);
-            moved.ask(new ReplicaRequest.Prepare(P, HIGH, SESSION, VOTER));
+            Future<ReplicaResponse> answer = moved.send(query);
+            moved.send(new ReplicaRequest.Prepare(P, HIGH, SESSION, VOTER));
             assertFalse(answer.isComplete());
             moved.store().release();
             assertEquals(refused(HIGH), answer.result());
@@ -153,35 +153,35 @@ class AcceptorTest {
 
     @Test
     void aBallotIsNotConfirmedBeforeItsPromiseIsDurable() {
-        member.store().hold();
-        member.ask(new ReplicaRequest.Prepare(P, HIGH, SESSION, VOTER));
-        assertFalse(member.acceptor().hasPromised(HIGH));
-        member.store().release();
-        assertTrue(member.acceptor().hasPromised(HIGH));
+        replica.store().hold();
+        replica.send(new ReplicaRequest.Prepare(P, HIGH, SESSION, VOTER));
+        assertFalse(replica.acceptor().hasPromised(HIGH));
+        replica.store().release();
+        assertTrue(replica.acceptor().hasPromised(HIGH));
     }
 
     @Test
-    void onlyTheVeryStampIsPurgedAndOnlyForThePromisedBallot() {
-        member.accept(MIDDLE, entry("k", MIDDLE, "v"));
+    void purgesOnlyTheExactStampUnderThePromisedBallot() {
+        replica.accept(MIDDLE, entry("k", MIDDLE, "v"));
         Stamp stamp = new Stamp(MIDDLE, 1);
-        assertEquals(refused(MIDDLE), member.say(purge(LOW, "k", stamp)));
-        assertEquals(refused(MIDDLE), member.say(purge(HIGH, "k", stamp)));
-        assertEquals(new ReplicaResponse.Purged(), member.say(purge(MIDDLE, "k", new Stamp(MIDDLE, 2))));
-        assertTrue(member.stored("k").isPresent());
-        assertEquals(new ReplicaResponse.Purged(), member.say(purge(MIDDLE, "k", stamp)));
-        assertEquals(Optional.empty(), member.stored("k"));
+        assertEquals(refused(MIDDLE), replica.call(purge(LOW, "k", stamp)));
+        assertEquals(refused(MIDDLE), replica.call(purge(HIGH, "k", stamp)));
+        assertEquals(new ReplicaResponse.Purged(), replica.call(purge(MIDDLE, "k", new Stamp(MIDDLE, 2))));
+        assertTrue(replica.stored("k").isPresent());
+        assertEquals(new ReplicaResponse.Purged(), replica.call(purge(MIDDLE, "k", stamp)));
+        assertEquals(Optional.empty(), replica.stored("k"));
     }
 
     @Test
-    void twoRowsOfOneStampEndEverythingButPromises() {
-        member.accept(MIDDLE, entry("k", MIDDLE, "v"));
-        assertEquals(refused(MIDDLE), member.accept(MIDDLE, entry("k", MIDDLE, "twin")));
-        assertTrue(member.acceptor().hasConflictingRows());
-        assertEquals(refused(MIDDLE), member.accept(MIDDLE, entry("other", MIDDLE, "v")));
-        assertFalse(member.acceptor().hasPromised(MIDDLE));
-        assertEquals(refused(MIDDLE), member.say(read(MIDDLE, "k")));
-        assertEquals(refused(MIDDLE), member.say(purge(MIDDLE, "k", new Stamp(MIDDLE, 1))));
-        assertEquals(new ReplicaResponse.Promised(MIDDLE), member.prepare(HIGH, VOTER));
-        assertFalse(member.acceptor().hasPromised(HIGH));
+    void refusesEverythingButPreparesAfterConflictingRows() {
+        replica.accept(MIDDLE, entry("k", MIDDLE, "v"));
+        assertEquals(refused(MIDDLE), replica.accept(MIDDLE, entry("k", MIDDLE, "conflicting")));
+        assertTrue(replica.acceptor().hasConflictingRows());
+        assertEquals(refused(MIDDLE), replica.accept(MIDDLE, entry("other", MIDDLE, "v")));
+        assertFalse(replica.acceptor().hasPromised(MIDDLE));
+        assertEquals(refused(MIDDLE), replica.call(read(MIDDLE, "k")));
+        assertEquals(refused(MIDDLE), replica.call(purge(MIDDLE, "k", new Stamp(MIDDLE, 1))));
+        assertEquals(new ReplicaResponse.Promised(MIDDLE), replica.prepare(HIGH, VOTER));
+        assertFalse(replica.acceptor().hasPromised(HIGH));
     }
 }

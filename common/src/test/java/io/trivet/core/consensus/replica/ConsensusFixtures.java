@@ -82,7 +82,7 @@ public final class ConsensusFixtures {
 
     /** Creates an environment for worker 1 in which every request fails. */
     public static ReplicaEnvironment isolatedEnvironment(Scheduler scheduler, ConsensusSettings settings) {
-        return environment(1, (worker, request) -> Future.failedFuture("nobody is there"), scheduler, settings);
+        return environment(1, (worker, request) -> Future.failedFuture("no replica is reachable"), scheduler, settings);
     }
 
     /** A scheduler whose clock moves only when the test advances it. */

@@ -19,7 +19,7 @@ class InMemoryRowsTest {
     private final InMemoryRows rows = new InMemoryRows(0);
 
     @Test
-    void aCopyGoesItsOwnWay() {
+    void aCopyIsIndependent() {
         rows.apply(write(1, entry("a", 1, 1, "one")));
         List<Long> digests = rows.digests(1);
         InMemoryRows copy = rows.copy();
@@ -32,7 +32,7 @@ class InMemoryRowsTest {
     }
 
     @Test
-    void ofOneTransactionOnlyWhatIsStoredAtItsEndCounts() {
+    void reportsTheStateAtTheEndOfTheTransaction() {
         List<ReplicaStorage.CommitResult> committed = rows.apply(List.of(
                 write(1, entry("a", 1, 1, "one"), entry("b", 1, 1, "b")),
                 write(2, entry("a", 1, 1, "one")),

@@ -11,6 +11,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -18,6 +19,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
 import io.vertx.core.Future;
@@ -30,256 +32,305 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how leaderships start and end, and the outcome of operations that are in flight at the end. */
 class LaneReplicasTest {
     private static final ConsensusSettings.Times TIMES = ConsensusSettings.DEFAULT.times();
+    private static final int MAX_RECENT_IDS = ConsensusSettings.DEFAULT.limits().recentIds();
+    private static final int WAITING_GATEWAY = 1;
+    private static final int BUSY_GATEWAY = 2;
 
-    private final ThreeReplicas stage = new ThreeReplicas();
-    private final ManualScheduler timing = stage.scheduler;
+    private final ThreeReplicas cluster = new ThreeReplicas();
+    private final ManualScheduler scheduler = cluster.scheduler;
 
     private Future<OperationResponse> put(String key, long id) {
-        return stage.execute(
+        return cluster.execute(
                 key, id, new Operation.Action.Put(Bytes.utf8("v"), "text/plain", Operation.Action.NO_TTL), false);
     }
 
     private void otherLeads() {
-        stage.replicas.get(OTHER).tryToLead(P);
-        assertEquals(OTHER, stage.replicas.get(OTHER).leaderBallots().get(P).worker());
+        cluster.replicas.get(OTHER).tryToLead(P);
+        assertEquals(OTHER, cluster.replicas.get(OTHER).leaderBallots().get(P).worker());
     }
 
-    private static Rejected notTaken(Future<OperationResponse> performed) {
-        return (Rejected) performed.result().outcome();
+    private static Rejected rejection(Future<OperationResponse> response) {
+        return (Rejected) response.result().outcome();
     }
 
-    private void assertLeadsNothingWhateverComes() {
-        stage.sent.clear();
-        stage.replica().tryToLead(P);
-        assertEquals(Reason.NOT_LEADER, notTaken(put("late", 90)).reason());
+    private void assertNeverLeadsAgain() {
+        cluster.sent.clear();
+        cluster.replica().tryToLead(P);
+        assertEquals(Reason.NOT_LEADER, rejection(put("late", 90)).reason());
         assertEquals(
                 Reason.NOT_LEADER,
-                notTaken(stage.execute("late", 91, new Operation.Action.Get(), true))
+                rejection(cluster.execute("late", 91, new Operation.Action.Get(), true))
                         .reason());
-        timing.advance(60_000);
-        assertEquals(Map.of(), stage.replica().leaderBallots());
-        assertTrue(stage.replica().activeLeader(P).isEmpty());
-        assertEquals(List.of(), stage.sent, "it asks nobody for anything");
+        scheduler.advance(60_000);
+        assertEquals(Map.of(), cluster.replica().leaderBallots());
+        assertTrue(cluster.replica().activeLeader(P).isEmpty());
+        assertEquals(List.of(), cluster.sent, "no requests are sent");
     }
 
     @Test
-    void whoeverIsAskedLeadsAndServes() {
-        stage.open(SELF);
+    void becomesLeaderOnTheFirstOperation() {
+        cluster.open(SELF);
         Future<OperationResponse> written = put("k", 1);
-        timing.advance(10);
+        scheduler.advance(10);
         OperationOutcome.Done done = (OperationOutcome.Done) written.result().outcome();
         assertEquals(WriteReply.Kind.CREATED, done.reply().kind());
-        assertEquals(Map.of(P, Ballot.of(1, 1, SELF)), stage.replica().leaderBallots());
+        assertEquals(Map.of(P, Ballot.of(1, 1, SELF)), cluster.replica().leaderBallots());
     }
 
     /** The delete may still fail, so a listing must not trust the stored tombstone. */
     @Test
-    void aDeletionUnderWayIsNamedToWhoeverLists() {
-        stage.open(SELF);
+    void aKeyIsDirtyWhileItsDeleteIsInFlight() {
+        cluster.open(SELF);
         put("k", 1);
-        timing.advance(10);
+        scheduler.advance(10);
         assertEquals(
-                List.of(), stage.replica().activeLeader(P).orElseThrow().cache().dirtyKeys());
-        stage.othersAreSilent = true;
-        stage.execute("k", 2, new Operation.Action.Delete(), false);
-        timing.advance(10);
+                List.of(),
+                cluster.replica().activeLeader(P).orElseThrow().cache().dirtyKeys());
+        cluster.othersAreSilent = true;
+        cluster.execute("k", 2, new Operation.Action.Delete(), false);
+        scheduler.advance(10);
         assertEquals(
                 List.of(Bytes.utf8("k")),
-                stage.replica().activeLeader(P).orElseThrow().cache().dirtyKeys());
+                cluster.replica().activeLeader(P).orElseThrow().cache().dirtyKeys());
     }
 
     /** Its acceptor now refuses everything, but the other replicas would still treat the worker as leader (S3). */
     @Test
-    void whoseRowsCannotBeTrustedLeadsNoMore() {
-        stage.open(SELF);
+    void conflictingRowsEndTheLeadership() {
+        cluster.open(SELF);
         put("k", 1);
-        timing.advance(10);
-        Ballot ballot = stage.replica().leaderBallots().get(P);
+        scheduler.advance(10);
+        Ballot ballot = cluster.replica().leaderBallots().get(P);
         Bytes key = Bytes.utf8("k");
-        ReplicaResponse.Rows held = (ReplicaResponse.Rows) stage.replica()
+        ReplicaResponse.Rows stored = (ReplicaResponse.Rows) cluster.replica()
                 .handle(new ReplicaRequest.Read(P, ballot, List.of(key)))
                 .result();
-        Row row = held.rows().get(0).orElseThrow();
-        Row twin = new Row(row.stamp(), row.state().withWrittenAt(1));
-        stage.replica().handle(new ReplicaRequest.Accept(P, ballot, List.of(new Row.Entry(key, twin))));
-        assertEquals(Map.of(), stage.replica().leaderBallots());
-        assertEquals(Reason.STALE_MAP, notTaken(put("k", 2)).reason());
+        Row row = stored.rows().get(0).orElseThrow();
+        Row conflicting = new Row(row.stamp(), row.state().withWrittenAt(1));
+        cluster.replica().handle(new ReplicaRequest.Accept(P, ballot, List.of(new Row.Entry(key, conflicting))));
+        assertEquals(Map.of(), cluster.replica().leaderBallots());
+        assertEquals(Reason.STALE_MAP, rejection(put("k", 2)).reason());
     }
 
     @Test
     void aReadIsConfirmedWhileItsKeyIsLearned() {
-        stage.open(SELF);
-        stage.replica().tryToLead(P);
-        stage.othersAreSilent = true;
-        stage.sent.clear();
-        Future<OperationResponse> read = stage.execute("k", 1, new Operation.Action.Get(), false);
-        timing.advance(1);
+        cluster.open(SELF);
+        cluster.replica().tryToLead(P);
+        cluster.othersAreSilent = true;
+        cluster.sent.clear();
+        Future<OperationResponse> read = cluster.execute("k", 1, new Operation.Action.Get(), false);
+        scheduler.advance(1);
         assertFalse(read.isComplete());
-        assertTrue(stage.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Read), "it is learned");
-        assertTrue(stage.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Confirm), "and confirmed");
+        assertTrue(cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Read), "it is learned");
+        assertTrue(
+                cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Confirm), "and confirmed");
     }
 
     @Test
     void aClosedReplicaLeadsNothing() {
-        stage.open(SELF);
-        stage.replica().tryToLead(P);
-        assertEquals(1, stage.replica().leaderBallots().size());
-        stage.replica().close("test");
-        assertLeadsNothingWhateverComes();
-        assertTrue(
-                stage.replica().handle(new ReplicaRequest.ProbeLeader(P, true)).failed());
+        cluster.open(SELF);
+        cluster.replica().tryToLead(P);
+        assertEquals(1, cluster.replica().leaderBallots().size());
+        cluster.replica().close("test");
+        assertNeverLeadsAgain();
+        assertTrue(cluster.replica()
+                .handle(new ReplicaRequest.ProbeLeader(P, true))
+                .failed());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTakeoversQuestionThatOutlivesTheReplicaLeadsToNothing(boolean answered) {
-        stage.open(OTHER);
+    void aFailoverStopsIfTheLaneClosesDuringTheProbe(boolean answered) {
+        cluster.open(OTHER);
         otherLeads();
-        stage.othersAreSilent = true;
-        Future<OperationResponse> performed = stage.execute("k", 1, new Operation.Action.Get(), true);
+        cluster.othersAreSilent = true;
+        Future<OperationResponse> response = cluster.execute("k", 1, new Operation.Action.Get(), true);
         assertEquals(
-                List.of(new ReplicaRequest.ProbeLeader(P, false), new ReplicaRequest.ProbeLeader(P, true)), stage.sent);
-        stage.replica().close("test");
-        stage.sent.clear();
+                List.of(new ReplicaRequest.ProbeLeader(P, false), new ReplicaRequest.ProbeLeader(P, true)),
+                cluster.sent);
+        cluster.replica().close("test");
+        cluster.sent.clear();
         if (answered) {
-            stage.pendingResponses.get(0).complete(new ReplicaResponse.NotLeading());
+            cluster.pendingResponses.get(0).complete(new ReplicaResponse.NotLeading());
         }
-        timing.advance(TIMES.probeTimeoutMillis());
-        assertFalse(performed.result().outcome() instanceof OperationOutcome.Unknown);
-        assertEquals(OperationOutcome.Rejected.NO_HINT, notTaken(performed).leaderHint());
-        assertEquals(List.of(), stage.sent);
-        assertLeadsNothingWhateverComes();
+        scheduler.advance(TIMES.probeTimeoutMillis());
+        assertFalse(response.result().outcome() instanceof OperationOutcome.Unknown);
+        assertEquals(OperationOutcome.Rejected.NO_HINT, rejection(response).leaderHint());
+        assertEquals(List.of(), cluster.sent);
+        assertNeverLeadsAgain();
     }
 
     @Test
-    void aTakeoverGoesOnWhereTheReplicaIsOpen() {
-        stage.open(OTHER);
+    void aFailoverPreparesAfterAFailedProbe() {
+        cluster.open(OTHER);
         otherLeads();
-        stage.othersAreSilent = true;
-        stage.execute("k", 1, new Operation.Action.Get(), true);
-        stage.pendingResponses.get(0).complete(new ReplicaResponse.NotLeading());
-        assertTrue(stage.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Prepare));
+        cluster.othersAreSilent = true;
+        cluster.execute("k", 1, new Operation.Action.Get(), true);
+        cluster.pendingResponses.get(0).complete(new ReplicaResponse.NotLeading());
+        assertTrue(cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Prepare));
     }
 
     @Test
-    void aPrimaryThatWaitsToLeadDoesNotOnceItIsClosed() {
-        stage.open(SELF);
-        stage.replica().close("test");
-        assertLeadsNothingWhateverComes();
+    void aPreferredLeaderDoesNotLeadAfterClosing() {
+        cluster.open(SELF);
+        cluster.replica().close("test");
+        assertNeverLeadsAgain();
     }
 
     @Test
-    void aPrimaryThatWaitsToLeadLeadsAfterwards() {
-        stage.open(SELF);
-        timing.advance(TIMES.probeTimeoutMillis() - 1);
-        assertEquals(Map.of(), stage.replica().leaderBallots());
-        timing.advance(1);
-        assertEquals(1, stage.replica().leaderBallots().size());
+    void aPreferredLeaderLeadsAfterADelay() {
+        cluster.open(SELF);
+        scheduler.advance(TIMES.probeTimeoutMillis() - 1);
+        assertEquals(Map.of(), cluster.replica().leaderBallots());
+        scheduler.advance(1);
+        assertEquals(1, cluster.replica().leaderBallots().size());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aStoreThatFailsWithTheFirstPrepareLeavesNoLeaderBehind(boolean byOperation) {
-        stage.open(OTHER);
-        stage.storage.fail();
+        cluster.open(OTHER);
+        cluster.storage.fail();
         if (byOperation) {
             assertEquals(
                     OperationOutcome.Rejected.NO_HINT,
-                    notTaken(stage.execute("k", 1, new Operation.Action.Get(), true))
+                    rejection(cluster.execute("k", 1, new Operation.Action.Get(), true))
                             .leaderHint());
         } else {
-            stage.replica().tryToLead(P);
+            cluster.replica().tryToLead(P);
         }
-        assertEquals(1, stage.sent.size(), "its own acceptor, and nobody after that");
-        assertLeadsNothingWhateverComes();
+        assertEquals(1, cluster.sent.size(), "only the local acceptor is asked");
+        assertNeverLeadsAgain();
     }
 
     @Test
     void aStoreThatIsLostWhileLeadingEndsTheLeadership() {
-        stage.open(SELF);
-        stage.replica().tryToLead(P);
+        cluster.open(SELF);
+        cluster.replica().tryToLead(P);
         assertTrue(put("k", 1).isComplete());
-        stage.storage.hold();
-        stage.othersAreSilent = true;
-        Future<OperationResponse> begun = put("k", 2);
-        assertFalse(begun.isComplete());
-        stage.storage.fail();
-        stage.replica()
+        cluster.storage.hold();
+        cluster.othersAreSilent = true;
+        Future<OperationResponse> inFlight = put("k", 2);
+        assertFalse(inFlight.isComplete());
+        cluster.storage.fail();
+        cluster.replica()
                 .handle(new ReplicaRequest.Confirm(List.of(new ReplicaRequest.PartitionBallot(
-                        P, stage.replica().leaderBallots().get(P)))));
-        assertEquals(new OperationOutcome.Unknown(), begun.result().outcome());
-        stage.storage.release();
-        assertLeadsNothingWhateverComes();
+                        P, cluster.replica().leaderBallots().get(P)))));
+        assertEquals(new OperationOutcome.Unknown(), inFlight.result().outcome());
+        cluster.storage.release();
+        assertNeverLeadsAgain();
     }
 
     @Test
-    void aConfirmationSaysWhatIsPromisedWhenTheFenceHasBeenSeen() {
-        stage.open(OTHER);
+    void aConfirmationReportsThePromiseAfterTheFenceCheck() {
+        cluster.open(OTHER);
         otherLeads();
-        Ballot led = stage.replicas.get(OTHER).leaderBallots().get(P);
+        Ballot led = cluster.replicas.get(OTHER).leaderBallots().get(P);
         Ballot higher = Ballot.of(led.epoch(), 9, 3);
         ReplicaRequest confirm = new ReplicaRequest.Confirm(List.of(
                 new ReplicaRequest.PartitionBallot(P, led), new ReplicaRequest.PartitionBallot(P + 1, Ballot.NONE)));
         assertEquals(
                 new ReplicaResponse.Confirmed(List.of()),
-                stage.replica().handle(confirm).result());
-        stage.storage.hold();
-        Future<ReplicaResponse> late = stage.replica().handle(confirm);
-        stage.replica()
+                cluster.replica().handle(confirm).result());
+        cluster.storage.hold();
+        Future<ReplicaResponse> late = cluster.replica().handle(confirm);
+        cluster.replica()
                 .handle(new ReplicaRequest.Prepare(
                         P, higher, 1, ConsensusFixtures.map(OTHER).assignment(P).config()));
         assertFalse(late.isComplete());
-        stage.storage.release();
+        cluster.storage.release();
         assertEquals(
                 new ReplicaResponse.Confirmed(List.of(new ReplicaRequest.PartitionBallot(P, higher))), late.result());
     }
 
     @Test
-    void aLeaderThatYieldsFinishesWhatItBeganAndSendsTheRestOn() {
-        stage.open(SELF);
-        stage.replica().tryToLead(P);
+    void aTransferFinishesStartedWritesAndRedirectsTheRest() {
+        cluster.open(SELF);
+        cluster.replica().tryToLead(P);
         assertTrue(put("known", 1).isComplete());
-        stage.othersAreSilent = true;
-        Future<OperationResponse> begun = put("known", 2);
-        Future<Void> yielded = stage.replica().transferLeadership(P, OTHER);
+        cluster.othersAreSilent = true;
+        Future<OperationResponse> inFlight = put("known", 2);
+        Future<Void> transferred = cluster.replica().transferLeadership(P, OTHER);
         Future<OperationResponse> queued = put("known", 3);
         Future<OperationResponse> other = put("other", 4);
-        assertFalse(yielded.isComplete() || begun.isComplete() || queued.isComplete() || other.isComplete());
-        stage.othersAreSilent = false;
-        timing.advance(TIMES.resendMillis());
-        assertTrue(yielded.succeeded());
+        assertFalse(transferred.isComplete() || inFlight.isComplete() || queued.isComplete() || other.isComplete());
+        cluster.othersAreSilent = false;
+        scheduler.advance(TIMES.resendMillis());
+        assertTrue(transferred.succeeded());
         assertEquals(
                 WriteReply.Kind.REPLACED,
-                ((OperationOutcome.Done) begun.result().outcome()).reply().kind());
+                ((OperationOutcome.Done) inFlight.result().outcome()).reply().kind());
         assertEquals(Rejected.notLeader(OTHER), queued.result().outcome());
         assertEquals(Rejected.notLeader(OTHER), other.result().outcome());
-        assertEquals(Map.of(), stage.replica().leaderBallots());
+        assertEquals(Map.of(), cluster.replica().leaderBallots());
     }
 
     @Test
-    void whoComesAfterAYieldIsSentToTheHeir() {
-        stage.open(SELF);
-        stage.replica().tryToLead(P);
+    void redirectsToTheSuccessorAfterATransfer() {
+        cluster.open(SELF);
+        cluster.replica().tryToLead(P);
         assertTrue(put("known", 1).isComplete());
-        assertTrue(stage.replica().transferLeadership(P, OTHER).succeeded());
+        assertTrue(cluster.replica().transferLeadership(P, OTHER).succeeded());
         Future<OperationResponse> late = put("known", 2);
         assertEquals(Rejected.notLeader(OTHER), late.result().outcome());
-        assertEquals(Map.of(), stage.replica().leaderBallots());
+        assertEquals(Map.of(), cluster.replica().leaderBallots());
     }
 
     @Test
-    void aYieldThatCannotFinishIsGivenUpAndTheLeaderGoesOn() {
-        stage.open(SELF);
-        stage.replica().tryToLead(P);
+    void keepsLeadingIfATransferTimesOut() {
+        cluster.open(SELF);
+        cluster.replica().tryToLead(P);
         assertTrue(put("known", 1).isComplete());
-        stage.othersAreSilent = true;
-        Future<OperationResponse> begun = put("known", 2);
-        Future<Void> yielded = stage.replica().transferLeadership(P, OTHER);
-        timing.advance(TIMES.prepareTimeoutMillis());
-        assertTrue(yielded.failed());
-        stage.othersAreSilent = false;
-        timing.advance(TIMES.maxResendMillis());
-        assertTrue(begun.result().outcome() instanceof OperationOutcome.Done);
-        assertEquals(1, stage.replica().leaderBallots().size());
+        cluster.othersAreSilent = true;
+        Future<OperationResponse> inFlight = put("known", 2);
+        Future<Void> transferred = cluster.replica().transferLeadership(P, OTHER);
+        scheduler.advance(TIMES.prepareTimeoutMillis());
+        assertTrue(transferred.failed());
+        cluster.othersAreSilent = false;
+        scheduler.advance(TIMES.maxResendMillis());
+        assertTrue(inFlight.result().outcome() instanceof OperationOutcome.Done);
+        assertEquals(1, cluster.replica().leaderBallots().size());
+    }
+
+    /** Writes through a gateway that has answered all its earlier operations. */
+    private OperationOutcome putVia(int gateway, long id) {
+        Operation.Action put = new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL);
+        Operation operation = new Operation(
+                ConsensusFixtures.id(id),
+                Bytes.utf8("k"),
+                put,
+                Precondition.NONE,
+                0,
+                gateway,
+                ConsensusFixtures.id(id));
+        Future<OperationResponse> response =
+                cluster.replica().execute(new OperationRequest(P, operation, false, false, Long.MAX_VALUE, 1));
+        cluster.scheduler.advance(10);
+        return response.result().outcome();
+    }
+
+    @Test
+    void aFullRowDropsAnsweredOperationsFirst() {
+        cluster.open(SELF);
+        OperationOutcome first = putVia(WAITING_GATEWAY, 1);
+        for (int id = 2; id <= 2 * MAX_RECENT_IDS; id++) {
+            putVia(BUSY_GATEWAY, id);
+        }
+        assertEquals(first, putVia(WAITING_GATEWAY, 1), "the oldest operation is kept for a retry");
+    }
+
+    /** An unanswered operation would never release its memory reservation. */
+    @Test
+    void answersAllWaitingOperationsIfTheFirstOneEndsTheLeadership() {
+        cluster.open(SELF);
+        cluster.othersAreSilent = true;
+        Future<OperationResponse> first = cluster.execute("a", 1, new Operation.Action.Get(), false);
+        Future<OperationResponse> second = cluster.execute("b", 2, new Operation.Action.Get(), false);
+        cluster.replicas.get(3).tryToLead(P);
+        cluster.othersAreSilent = false;
+        List.copyOf(cluster.pendingResponses)
+                .forEach(promise -> promise.complete(new ReplicaResponse.Promised(Ballot.NONE)));
+        cluster.scheduler.advance(60_000);
+        assertTrue(first.isComplete() && second.isComplete());
     }
 }

@@ -15,111 +15,112 @@ import org.junit.jupiter.api.Test;
 
 class LeaderProbeTest {
     private static final int LEADER = 2;
-    private static final long LIMIT = ConsensusSettings.DEFAULT.times().probeTimeoutMillis();
-    private static final ReplicaResponse LEADS = new ReplicaResponse.Leading(Ballot.of(1, 1, LEADER));
+    private static final long TIMEOUT_MILLIS = ConsensusSettings.DEFAULT.times().probeTimeoutMillis();
+    private static final ReplicaResponse LEADING = new ReplicaResponse.Leading(Ballot.of(1, 1, LEADER));
 
-    private final ManualScheduler timing = new ManualScheduler();
-    private final Promise<ReplicaResponse> firstWord = Promise.promise();
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final Promise<ReplicaResponse> firstResponse = Promise.promise();
     private final Promise<ReplicaResponse> proof = Promise.promise();
 
-    private final ReplicaClient peers = new ReplicaClient() {
+    private final ReplicaClient client = new ReplicaClient() {
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-            return ((ReplicaRequest.ProbeLeader) request).needsQuorum() ? proof.future() : firstWord.future();
+            return ((ReplicaRequest.ProbeLeader) request).needsQuorum() ? proof.future() : firstResponse.future();
         }
 
         @Override
         public boolean isUnreachable(int worker) {
-            return away;
+            return unreachable;
         }
 
         @Override
         public long adaptiveTimeoutMillis() {
-            return patience;
+            return adaptiveTimeoutMillis;
         }
     };
-    private boolean away;
-    private long patience;
+    private boolean unreachable;
+    private long adaptiveTimeoutMillis;
 
-    private Future<Boolean> begun() {
-        return new LeaderProbe(ConsensusFixtures.environment(1, peers, timing, ConsensusSettings.DEFAULT), 0, LEADER)
+    private Future<Boolean> startProbe() {
+        return new LeaderProbe(
+                        ConsensusFixtures.environment(1, client, scheduler, ConsensusSettings.DEFAULT), 0, LEADER)
                 .run();
     }
 
     @Test
-    void whoIsKnownToBeAwayIsReplacedAtOnce() {
-        away = true;
-        assertFalse(begun().result());
+    void failsImmediatelyIfTheLeaderIsUnreachable() {
+        unreachable = true;
+        assertFalse(startProbe().result());
     }
 
     @Test
-    void whoProvesItselfGoesOn() {
-        Future<Boolean> met = begun();
-        proof.complete(LEADS);
-        assertTrue(met.result());
+    void succeedsIfAQuorumConfirmsTheLeader() {
+        Future<Boolean> probe = startProbe();
+        proof.complete(LEADING);
+        assertTrue(probe.result());
     }
 
     @Test
-    void whoSaysNothingIsNotWaitedFor() {
-        Future<Boolean> met = begun();
-        timing.advance(LIMIT - 1);
-        assertFalse(met.isComplete());
-        timing.advance(1);
-        assertFalse(met.result());
+    void failsIfTheLeaderIsSilent() {
+        Future<Boolean> probe = startProbe();
+        scheduler.advance(TIMEOUT_MILLIS - 1);
+        assertFalse(probe.isComplete());
+        scheduler.advance(1);
+        assertFalse(probe.result());
     }
 
     @Test
-    void whoHasMuchToDoIsGivenTime() {
-        Future<Boolean> met = begun();
-        timing.advance(LIMIT / 2);
-        firstWord.complete(LEADS);
-        timing.advance(2 * LIMIT);
-        assertFalse(met.isComplete());
-        proof.complete(LEADS);
-        assertTrue(met.result());
+    void waitsLongerForABusyLeader() {
+        Future<Boolean> probe = startProbe();
+        scheduler.advance(TIMEOUT_MILLIS / 2);
+        firstResponse.complete(LEADING);
+        scheduler.advance(2 * TIMEOUT_MILLIS);
+        assertFalse(probe.isComplete());
+        proof.complete(LEADING);
+        assertTrue(probe.result());
     }
 
     @Test
-    void butNotForEver() {
-        Future<Boolean> met = begun();
-        firstWord.complete(LEADS);
-        timing.advance(4 * LIMIT);
-        assertFalse(met.isComplete());
-        timing.advance(LIMIT);
-        assertFalse(met.result());
+    void eventuallyGivesUpOnABusyLeader() {
+        Future<Boolean> probe = startProbe();
+        firstResponse.complete(LEADING);
+        scheduler.advance(4 * TIMEOUT_MILLIS);
+        assertFalse(probe.isComplete());
+        scheduler.advance(TIMEOUT_MILLIS);
+        assertFalse(probe.result());
     }
 
     @Test
-    void aWordThatComesLateChangesNothing() {
-        Future<Boolean> met = begun();
-        timing.advance(LIMIT);
-        firstWord.complete(LEADS);
-        proof.complete(LEADS);
-        assertFalse(met.result());
+    void ignoresLateResponses() {
+        Future<Boolean> probe = startProbe();
+        scheduler.advance(TIMEOUT_MILLIS);
+        firstResponse.complete(LEADING);
+        proof.complete(LEADING);
+        assertFalse(probe.result());
     }
 
     @Test
-    void whoSaysThatItDoesNotLeadIsReplacedAtOnce() {
-        Future<Boolean> met = begun();
-        firstWord.complete(new ReplicaResponse.NotLeading());
-        assertFalse(met.result());
+    void failsImmediatelyIfTheWorkerDoesNotLead() {
+        Future<Boolean> probe = startProbe();
+        firstResponse.complete(new ReplicaResponse.NotLeading());
+        assertFalse(probe.result());
     }
 
     @Test
-    void whoCannotProveItIsReplacedAtOnce() {
-        Future<Boolean> met = begun();
-        firstWord.complete(LEADS);
+    void failsImmediatelyIfNoQuorumConfirms() {
+        Future<Boolean> probe = startProbe();
+        firstResponse.complete(LEADING);
         proof.complete(new ReplicaResponse.NotLeading());
-        assertFalse(met.result());
+        assertFalse(probe.result());
     }
 
     @Test
     void aLeaderGetsMoreTimeWhileAllReplicasAreSlow() {
-        patience = 8 * LIMIT;
-        Future<Boolean> met = begun();
-        timing.advance(7 * LIMIT);
-        assertFalse(met.isComplete());
-        timing.advance(LIMIT);
-        assertFalse(met.result());
+        adaptiveTimeoutMillis = 8 * TIMEOUT_MILLIS;
+        Future<Boolean> probe = startProbe();
+        scheduler.advance(7 * TIMEOUT_MILLIS);
+        assertFalse(probe.isComplete());
+        scheduler.advance(TIMEOUT_MILLIS);
+        assertFalse(probe.result());
     }
 }

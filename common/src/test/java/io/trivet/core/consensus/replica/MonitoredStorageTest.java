@@ -18,61 +18,62 @@ import org.junit.jupiter.api.Test;
 
 class MonitoredStorageTest {
     private static final int P = 5;
-    private static final long LIMIT = 100;
+    private static final long STALL_MILLIS = 100;
 
-    private final ManualScheduler timing = new ManualScheduler();
+    private final ManualScheduler scheduler = new ManualScheduler();
     private final DelayedStorage store = new DelayedStorage(new InMemoryStorage(new InMemoryRows(0)));
-    private final List<String> told = new ArrayList<>();
-    private final MonitoredStorage watched = new MonitoredStorage(store, timing, () -> LIMIT, listener());
+    private final List<String> events = new ArrayList<>();
+    private final MonitoredStorage monitored = new MonitoredStorage(store, scheduler, () -> STALL_MILLIS, listener());
 
     private MonitoredStorage.Listener listener() {
         return new MonitoredStorage.Listener() {
             @Override
             public void onLost(Throwable cause) {
-                told.add("lost");
+                events.add("lost");
             }
 
             @Override
             public void onStalled() {
-                told.add("stalled");
+                events.add("stalled");
             }
 
             @Override
             public void onRecovered() {
-                told.add("answers");
+                events.add("recovered");
             }
         };
     }
 
     private Future<ReplicaStorage.CommitResult> commit() {
-        return watched.commit(write(P, entry("k", 1, 1, "v")));
+        return monitored.commit(write(P, entry("k", 1, 1, "v")));
     }
 
     @Test
-    void whatTheStoreAnswersIsPassedOn() {
+    void passesResultsThrough() {
         assertEquals(List.of(ReplicaStorage.RowStatus.STORED), commit().result().rows());
-        assertTrue(watched.read(P, List.of(Bytes.utf8("k"))).result().get(0).isPresent());
-        assertEquals(1, watched.listKeys(P, -1, Bytes.EMPTY, 10).result().keys().size());
-        assertTrue(watched.digests(P).succeeded() && watched.checkFence().succeeded());
-        assertTrue(watched.recover().succeeded());
-        timing.advance(10 * LIMIT);
-        assertEquals(List.of(), told);
+        assertTrue(monitored.read(P, List.of(Bytes.utf8("k"))).result().get(0).isPresent());
+        assertEquals(
+                1, monitored.listKeys(P, -1, Bytes.EMPTY, 10).result().keys().size());
+        assertTrue(monitored.digests(P).succeeded() && monitored.checkFence().succeeded());
+        assertTrue(monitored.recover().succeeded());
+        scheduler.advance(10 * STALL_MILLIS);
+        assertEquals(List.of(), events);
     }
 
     @Test
-    void anyStatementThatFailsLosesTheStore() {
+    void reportsAnyFailureAsLost() {
         List<Supplier<Future<?>>> statements = List.of(
-                watched::recover,
+                monitored::recover,
                 this::commit,
-                () -> watched.read(P, List.of()),
-                () -> watched.digests(P),
-                () -> watched.listKeys(P, -1, Bytes.EMPTY, 10),
-                watched::checkFence);
+                () -> monitored.read(P, List.of()),
+                () -> monitored.digests(P),
+                () -> monitored.listKeys(P, -1, Bytes.EMPTY, 10),
+                monitored::checkFence);
         store.fail();
         for (Supplier<Future<?>> statement : statements) {
             assertTrue(statement.get().failed());
         }
-        assertEquals(List.of("lost"), told, "told once");
+        assertEquals(List.of("lost"), events, "reported once");
     }
 
     @Test
@@ -81,36 +82,36 @@ class MonitoredStorageTest {
         commit();
         store.fail();
         commit();
-        timing.advance(10 * LIMIT);
-        assertEquals(List.of("lost"), told);
+        scheduler.advance(10 * STALL_MILLIS);
+        assertEquals(List.of("lost"), events);
     }
 
     @Test
     void aCommitWithoutAnAnswerStallsTheStoreOnce() {
         store.hold();
         commit();
-        timing.advance(LIMIT - 1);
-        assertEquals(List.of(), told);
-        timing.advance(1);
-        assertTrue(watched.isStalled());
+        scheduler.advance(STALL_MILLIS - 1);
+        assertEquals(List.of(), events);
+        scheduler.advance(1);
+        assertTrue(monitored.isStalled());
         commit();
-        timing.advance(10 * LIMIT);
-        assertEquals(List.of("stalled"), told);
+        scheduler.advance(10 * STALL_MILLIS);
+        assertEquals(List.of("stalled"), events);
     }
 
     @Test
-    void anAnswerEndsTheStallAndTheNextIsToldAgain() {
+    void reportsRecoveryAndTheNextStall() {
         store.hold();
         commit();
-        timing.advance(LIMIT);
+        scheduler.advance(STALL_MILLIS);
         store.release();
-        assertFalse(watched.isStalled());
-        assertEquals(List.of("stalled", "answers"), told);
+        assertFalse(monitored.isStalled());
+        assertEquals(List.of("stalled", "recovered"), events);
         store.hold();
         commit();
-        timing.advance(2 * LIMIT);
-        assertTrue(watched.isStalled());
-        assertEquals(List.of("stalled", "answers", "stalled"), told);
+        scheduler.advance(2 * STALL_MILLIS);
+        assertTrue(monitored.isStalled());
+        assertEquals(List.of("stalled", "recovered", "stalled"), events);
     }
 
     @Test
@@ -118,19 +119,19 @@ class MonitoredStorageTest {
         for (int i = 0; i < 10; i++) {
             store.hold();
             commit();
-            timing.advance(LIMIT - 10);
+            scheduler.advance(STALL_MILLIS - 10);
             store.release();
         }
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), events);
     }
 
     @Test
     void aQuietStoreDoesNotStall() {
         commit();
-        timing.advance(10 * LIMIT);
+        scheduler.advance(10 * STALL_MILLIS);
         store.hold();
         commit();
-        timing.advance(LIMIT - 1);
-        assertEquals(List.of(), told);
+        scheduler.advance(STALL_MILLIS - 1);
+        assertEquals(List.of(), events);
     }
 }

@@ -51,7 +51,7 @@ public abstract class StorageContract {
 
     /** The storage may need several queries for these values. */
     @Test
-    void manyLargeValuesComeBackInTheirPlaces() {
+    void readsManyLargeValuesInOrder() {
         List<Row.Entry> entries = IntStream.range(0, 40)
                 .mapToObj(i -> entry("k" + i, 1, 1, i % 3 == 0 ? "small" + i : i + "x".repeat(40_000)))
                 .toList();
@@ -81,27 +81,27 @@ public abstract class StorageContract {
     }
 
     @Test
-    void aLowerStampIsPassedOver() {
+    void aLowerStampIsSuperseded() {
         commit(entry("a", 2, 2, "two"));
         assertEquals(List.of(SUPERSEDED, SUPERSEDED), commit(entry("a", 2, 1, "older"), entry("a", 1, 9, "oldest")));
         assertEquals("two", text("a"));
     }
 
     @Test
-    void theVerySameRowCountsAsStored() {
+    void anIdenticalRowCountsAsStored() {
         commit(entry("a", 1, 1, "one"));
         assertEquals(List.of(STORED), commit(entry("a", 1, 1, "one")));
     }
 
     @Test
-    void anotherContentUnderTheSameStampIsATwin() {
+    void aDifferentRowWithTheSameStampIsAConflict() {
         commit(entry("a", 1, 1, "one"));
         assertEquals(List.of(CONFLICT, STORED), commit(entry("a", 1, 1, "another"), entry("b", 1, 1, "b")));
         assertEquals("one", text("a"));
     }
 
     @Test
-    void ofTwoRowsOfAKeyInOneWriteTheHigherIsStored() {
+    void theHigherOfTwoRowsInOneWriteIsStored() {
         assertEquals(List.of(SUPERSEDED, STORED), commit(entry("a", 1, 1, "one"), entry("a", 1, 2, "two")));
         assertEquals("two", text("a"));
     }
@@ -123,7 +123,7 @@ public abstract class StorageContract {
     }
 
     @Test
-    void clearingEmptiesThePartitionBeforeTheRowsCome() {
+    void clearsThePartitionBeforeStoringRows() {
         commit(entry("a", 9, 9, "old"), entry("b", 9, 9, "old"));
         await(store().commit(write(P + 1, entry("a", 1, 1, "elsewhere"))));
         List<Row.Entry> fresh = List.of(entry("b", 1, 1, "new"));
@@ -137,7 +137,7 @@ public abstract class StorageContract {
     }
 
     @Test
-    void onlyExactlyTheStampNamedIsRemoved() {
+    void removesOnlyTheExactStamp() {
         commit(entry("a", 1, 2, "a"), entry("b", 1, 2, "b"), entry("c", 1, 2, "c"));
         await(store().commit(ReplicaStorage.Write.removal(P, Bytes.utf8("a"), stamp(1, 1))));
         await(store().commit(ReplicaStorage.Write.removal(P, Bytes.utf8("b"), stamp(1, 3))));
@@ -149,7 +149,7 @@ public abstract class StorageContract {
     }
 
     @Test
-    void whatIsCommittedTogetherIsCommittedInOrder() {
+    void appliesConcurrentCommitsInOrder() {
         List<Future<ReplicaStorage.CommitResult>> all = new ArrayList<>();
         for (int step = 1; step <= 20; step++) {
             all.add(store().commit(write(P, entry("a", 1, step, "v" + step), entry("k" + step, 1, 1, "k"))));
@@ -161,7 +161,7 @@ public abstract class StorageContract {
     }
 
     @Test
-    void theFenceIsOwn() {
+    void holdsItsFence() {
         await(store().checkFence());
     }
 

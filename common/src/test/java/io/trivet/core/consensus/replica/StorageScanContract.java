@@ -34,7 +34,7 @@ public abstract class StorageScanContract extends StorageContract {
     }
 
     @Test
-    void aDigestIsThatOfTheRowsOfItsBucket() {
+    void aBucketDigestIsTheXorOfItsRows() {
         Row.Entry entry = entry("a", 1, 1, "one");
         commit(entry("a", 0, 1, "before"), entry("b", 1, 1, "b"));
         List<Long> before = digests();
@@ -45,7 +45,7 @@ public abstract class StorageScanContract extends StorageContract {
     }
 
     @Test
-    void equalRowsGiveEqualDigestsHoweverTheyCameThere() {
+    void digestsDoNotDependOnHistory() {
         commit(entry("a", 1, 1, "1"), entry("b", 1, 1, "1"), entry("c", 1, 1, "1"));
         await(store().commit(ReplicaStorage.Write.removal(P, Bytes.utf8("c"), stamp(1, 1))));
         await(store().commit(write(P + 1, entry("b", 1, 1, "1"))));
@@ -91,14 +91,14 @@ public abstract class StorageScanContract extends StorageContract {
     }
 
     @Test
-    void theFloorIsOnTheFirstPage() {
+    void thePurgeWatermarkIsOnTheFirstPage() {
         commit(
-                new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "floor").row()),
+                new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "watermark").row()),
                 entry("a", 1, 1, "a"),
                 entry("b", 1, 1, "b"));
         assertEquals(List.of(Bytes.EMPTY, Bytes.utf8("a")), keys(page(ALL, Bytes.EMPTY, 2)));
         assertEquals(List.of(Bytes.EMPTY), keys(page(RowDigest.bucket(Bytes.EMPTY), Bytes.EMPTY, 2)));
-        assertEquals(2, page(ALL, Bytes.EMPTY, 1).keys().size(), "else nobody would get past it");
+        assertEquals(2, page(ALL, Bytes.EMPTY, 1).keys().size(), "paging must get past the empty key");
     }
 
     @Test
@@ -114,7 +114,7 @@ public abstract class StorageScanContract extends StorageContract {
     }
 
     @Test
-    void oneCanPageThroughAPartition() {
+    void pagesThroughAWholePartition() {
         TreeSet<Bytes> all = fill(100);
         List<Bytes> seen = new ArrayList<>();
         Bytes after = Bytes.EMPTY;

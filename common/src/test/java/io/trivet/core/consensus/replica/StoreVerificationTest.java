@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class StoreVerificationTest {
     private static final int PARTITIONS = 60;
 
-    private final ManualScheduler timing = new ManualScheduler();
+    private final ManualScheduler scheduler = new ManualScheduler();
     private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
     private final Set<Integer> verified = new TreeSet<>();
     /** The number of digest requests, by worker and partition. */
@@ -38,65 +38,69 @@ final class StoreVerificationTest {
     /** Computes digests slowly and one at a time, like a database with a single connection. */
     private final class LargePartitions extends DelayedStorage {
         private final int worker;
-        private final long each;
+        private final long digestMillis;
         private long busyUntil;
 
-        private LargePartitions(int worker, long each) {
+        private LargePartitions(int worker, long digestMillis) {
             super(new InMemoryStorage(new InMemoryRows(0)));
             this.worker = worker;
-            this.each = each;
+            this.digestMillis = digestMillis;
         }
 
         @Override
         public Future<List<Long>> digests(int partition) {
             digests.merge(List.of(worker, partition), 1, Integer::sum);
-            busyUntil = Math.max(busyUntil, timing.nowMillis()) + each;
+            busyUntil = Math.max(busyUntil, scheduler.nowMillis()) + digestMillis;
             Promise<List<Long>> done = Promise.promise();
-            timing.schedule(
-                    busyUntil - timing.nowMillis(),
+            scheduler.schedule(
+                    busyUntil - scheduler.nowMillis(),
                     () -> super.digests(partition).onComplete(done));
             return done.future();
         }
     }
 
-    private void open(int worker, long each) {
-        ConsensusListener watcher = new ConsensusListener() {
+    private void open(int worker, long digestMillis) {
+        ConsensusListener listener = new ConsensusListener() {
             @Override
             public void onVerified(int partition, Ballot ballot) {
                 verified.add(partition);
             }
         };
-        ReplicaEnvironment host = ConsensusFixtures.environment(
-                worker, (to, request) -> replicas.get(to).handle(request), timing, ConsensusSettings.DEFAULT, watcher);
+        ReplicaEnvironment env = ConsensusFixtures.environment(
+                worker,
+                (to, request) -> replicas.get(to).handle(request),
+                scheduler,
+                ConsensusSettings.DEFAULT,
+                listener);
         replicas.put(
                 worker,
-                LaneReplicas.open(host, new LargePartitions(worker, each), RowCodec.PACKING, partition -> true)
+                LaneReplicas.open(env, new LargePartitions(worker, digestMillis), RowCodec.PACKING, partition -> true)
                         .result());
     }
 
-    private void lead(long each) {
-        List.of(1, 2, 3).forEach(worker -> open(worker, each));
+    private void lead(long digestMillis) {
+        List.of(1, 2, 3).forEach(worker -> open(worker, digestMillis));
         ClusterMap map = ConsensusFixtures.map(1, PARTITIONS);
         replicas.values().forEach(replica -> replica.applyMap(map));
     }
 
     @Test
-    void allAreVerifiedThoughTogetherTheyTakeLongerThanOneMay() {
+    void verifiesAllPartitionsEvenIfTheTotalExceedsTheTimeout() {
         lead(300);
-        timing.advance(PARTITIONS * (300 + 1_000));
+        scheduler.advance(PARTITIONS * (300 + 1_000));
         assertEquals(PARTITIONS, verified.size());
     }
 
     /** A single voter is not a joint quorum, so the leader must not wait before it asks the joining replicas. */
     @Test
-    void whoLedAloneAsksJoinersAtOnce() {
+    void aSingleVoterAsksJoiningReplicasImmediately() {
         lead(1);
-        timing.advance(10_000);
+        scheduler.advance(10_000);
         change(config -> config.recoverFrom(WorkerSet.of(1)));
-        timing.advance(10_000);
+        scheduler.advance(10_000);
         verified.clear();
         change(config -> config.beginChange(WorkerSet.of(1, 2, 3)));
-        timing.advance(PARTITIONS * 100);
+        scheduler.advance(PARTITIONS * 100);
         assertEquals(PARTITIONS, verified.size());
     }
 
@@ -112,13 +116,13 @@ final class StoreVerificationTest {
 
     /** The cooldown depends on the duration of the comparison, and not on the time spent in the queue. */
     @Test
-    void eachIsSoonComparedWithEveryMember() {
+    void comparesEveryPartitionWithEveryReplicaSoon() {
         lead(20);
-        timing.advance(60_000);
+        scheduler.advance(60_000);
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            for (int member : List.of(2, 3)) {
-                int asked = digests.getOrDefault(List.of(member, partition), 0);
-                assertTrue(asked > 1, "worker %d, partition %d: %d digests".formatted(member, partition, asked));
+            for (int worker : List.of(2, 3)) {
+                int asked = digests.getOrDefault(List.of(worker, partition), 0);
+                assertTrue(asked > 1, "worker %d, partition %d: %d digests".formatted(worker, partition, asked));
             }
         }
     }

@@ -23,44 +23,44 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a returning watcher also gets the changes that were made while no watcher was connected. */
 class UnwatchedChangesTest {
-    private final ThreeReplicas stage = new ThreeReplicas();
-    private final ChangeFeed lookout = new ChangeFeed(stage.scheduler, ChangeFeed.Limits.DEFAULTS);
+    private final ThreeReplicas cluster = new ThreeReplicas();
+    private final ChangeFeed feed = new ChangeFeed(cluster.scheduler, ChangeFeed.Limits.DEFAULTS);
     private long id;
 
     @BeforeEach
     void lead() {
-        stage.open(SELF);
-        lookout.attach(() -> Optional.of(stage.replica()));
-        stage.replica().tryToLead(P);
-        stage.scheduler.advance(1_000);
+        cluster.open(SELF);
+        feed.attach(() -> Optional.of(cluster.replica()));
+        cluster.replica().tryToLead(P);
+        cluster.scheduler.advance(1_000);
     }
 
     private void put(String key) {
-        stage.execute(key, ++id, new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL), false);
-        stage.scheduler.advance(10);
+        cluster.execute(key, ++id, new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL), false);
+        cluster.scheduler.advance(10);
         ReplicaRequest read =
-                new ReplicaRequest.Read(P, stage.replica().leaderBallots().get(P), List.of(Bytes.utf8(key)));
-        Row row = ((ReplicaResponse.Rows) stage.replica().handle(read).result())
+                new ReplicaRequest.Read(P, cluster.replica().leaderBallots().get(P), List.of(Bytes.utf8(key)));
+        Row row = ((ReplicaResponse.Rows) cluster.replica().handle(read).result())
                 .rows()
                 .get(0)
                 .orElseThrow();
-        lookout.onChosen(P, Bytes.utf8(key), row);
+        feed.onChosen(P, Bytes.utf8(key), row);
     }
 
     private ChangeBatch.PartitionChanges since(WatchPosition position) {
         ChangePoll poll = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, position)), false, 0);
-        return lookout.poll("gateway", poll).result().partitions().get(0);
+        return feed.poll("gateway", poll).result().partitions().get(0);
     }
 
     /** The new ballot may never be promised. A position under it would then be ahead of the real leader's. */
     @Test
-    void nobodyBeginsWhileTheLeaderPreparesAgain() {
-        stage.othersAreSilent = true;
-        stage.replica().activeLeader(P).orElseThrow().reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
+    void noWatchStartsDuringABallotRenewal() {
+        cluster.othersAreSilent = true;
+        cluster.replica().activeLeader(P).orElseThrow().reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
         ChangePoll first = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, WatchPosition.NONE)), false, 0);
-        ChangeBatch told = lookout.poll("gateway", first).result();
-        assertEquals(List.of(), told.partitions());
-        assertEquals(List.of(P), told.notLeading());
+        ChangeBatch received = feed.poll("gateway", first).result();
+        assertEquals(List.of(), received.partitions());
+        assertEquals(List.of(P), received.notLeading());
     }
 
     private static List<String> keys(ChangeBatch.PartitionChanges part) {
@@ -71,15 +71,16 @@ class UnwatchedChangesTest {
     }
 
     @Test
-    void areToldToWhoComesBackMuchLater() {
+    void aReturningWatcherGetsAllMissedChanges() {
         WatchPosition before = since(WatchPosition.NONE).to();
         put("a");
-        ChangeBatch.PartitionChanges told = since(before);
-        assertEquals(List.of("a"), keys(told));
-        stage.scheduler.advance(60_001);
+        ChangeBatch.PartitionChanges received = since(before);
+        assertEquals(List.of("a"), keys(received));
+        cluster.scheduler.advance(60_001);
         put("b");
         put("c");
         assertEquals(
-                List.of("a", "b", "c"), keys(since(told.to())).stream().sorted().toList());
+                List.of("a", "b", "c"),
+                keys(since(received.to())).stream().sorted().toList());
     }
 }
