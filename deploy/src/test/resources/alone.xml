@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- For a launcher that was told -cluster: a cluster of its own, which looks for nobody. -->
+<!-- For the test of the -cluster option: keeps Hazelcast from looking for other nodes. -->
 <hazelcast xmlns="http://www.hazelcast.com/schema/config">
   <network>
     <port auto-increment="true">15701</port>

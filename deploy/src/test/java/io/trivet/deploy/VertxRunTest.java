@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker and a controller as {@code vertx run VERTICLE -conf FILE} starts them, in processes of their own. */
+/** Starts a worker and a controller with {@code vertx run VERTICLE -conf FILE}. */
 class VertxRunTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -59,24 +59,24 @@ class VertxRunTest {
 
         for (Process process : processes) {
             process.destroy();
-            assertTrue(process.waitFor(30, TimeUnit.SECONDS), "ends when it is asked to");
+            assertTrue(process.waitFor(30, TimeUnit.SECONDS), "exits on SIGTERM");
         }
     }
 
-    /** A cluster that the launcher made could not be joined again after a pause. */
+    /** After a pause, a node could not rejoin a cluster that the launcher has created. */
     @Test
-    void saysThatItJoinsItsClusterByItself() throws Exception {
+    void rejectsTheClusterOption() throws Exception {
         startBoth("-cluster", "-cluster-host", "127.0.0.1");
         for (Process process : processes) {
-            assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "does not go on without a cluster");
-            assertEquals(15, process.exitValue(), "whoever supervises it sees that it has not started");
+            assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "exits instead of running");
+            assertEquals(15, process.exitValue(), "a supervisor must see the failure");
         }
         assertTrue(log("c1").contains("leave -cluster out"), log("c1"));
         assertTrue(log("w1").contains("leave -cluster out"), log("w1"));
     }
 
     private void startBoth(String... options) throws IOException {
-        // A list with one member may be written without brackets.
+        // A list with one element may be written without brackets.
         run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"), options);
         run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()), options);
     }
@@ -108,7 +108,7 @@ class VertxRunTest {
         while (code != 200) {
             assertTrue(System.nanoTime() - begun < LIMIT.toNanos(), this::logs);
             assertTrue(processes.stream().allMatch(Process::isAlive), this::logs);
-            // Between two looks, a wait for the end that should not come.
+            // Serves as the polling interval.
             processes.get(node).waitFor(100, TimeUnit.MILLISECONDS);
             code = client.sendAsync(request, BodyHandlers.discarding())
                     .thenApply(HttpResponse::statusCode)

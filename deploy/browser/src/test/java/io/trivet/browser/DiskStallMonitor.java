@@ -1,6 +1,6 @@
 package io.trivet.browser;
 
-import io.trivet.deploy.availability.DiskWatcher;
+import io.trivet.deploy.tools.StallMonitor;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class DiskStallMonitor implements AutoCloseable {
     private final Queue<Stall> stalls = new ConcurrentLinkedQueue<>();
-    private final DiskWatcher watcher;
+    private final StallMonitor watcher;
 
     private record Stall(long from, long until) {}
 
     DiskStallMonitor() throws IOException {
-        watcher = new DiskWatcher(this::slow);
+        watcher = StallMonitor.ofDisk(this::slow);
     }
 
     private void slow(long from, long until) {
-        if (until - from > DiskWatcher.STANDS_STILL) {
+        if (until - from > StallMonitor.DISK_STALL_NANOS) {
             stalls.add(new Stall(from, until));
         }
     }

@@ -7,15 +7,32 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** All there is of a server on the disk: its data, its log and its password. */
+/** The files of one server: its database, settings, log and password. */
 record DataDirectory(Path home) {
     private static final int LOG_TAIL_BYTES = 16_384;
+    private static final String SETTINGS_FILE = "embedded.conf";
+
+    /** Small enough for four servers and five JVMs on a laptop. None of these settings reduces durability. */
+    private static final Map<String, String> DEFAULT_SETTINGS = Map.of(
+            "listen_addresses", PostgresAccess.HOST,
+            "unix_socket_directories", "",
+            "shared_buffers", "128MB",
+            "max_connections", "50",
+            "max_wal_size", "1GB",
+            "min_wal_size", "32MB",
+            "max_wal_senders", "0",
+            "max_logical_replication_workers", "0",
+            "max_parallel_workers", "0",
+            "jit", "off");
 
     Path data() {
         return home.resolve("data");
@@ -29,13 +46,11 @@ record DataDirectory(Path home) {
         return home.resolve("password");
     }
 
-    SettingsFile settings() {
-        return new SettingsFile(data());
+    private Path settingsFile() {
+        return data().resolve(SETTINGS_FILE);
     }
 
-    // ---------------------------------------------------------------- the first start
-
-    /** Makes a database, unless there is one. What was made only by half is made anew. */
+    /** Creates the database unless it exists. Discards the remains of an interrupted attempt. */
     void create(PostgresBinaries binaries, PostgresOsUser user, boolean durable) throws IOException {
         Files.createDirectories(home);
         boolean isNew = !Files.exists(data());
@@ -51,13 +66,14 @@ record DataDirectory(Path home) {
 
     private void claim(PostgresOsUser user) throws IOException {
         if (!FileTrees.isEmpty(home) && !Files.exists(passwordFile())) {
-            throw new PostgresException(home + " holds something, but no database of ours. Choose another directory.");
+            throw new PostgresException(
+                    home + " is not empty and does not contain a Trivet database. Choose another directory.");
         }
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
         user.takeOwnership(home);
     }
 
-    /** Those that can read the database; where there is none, those for a new one. */
+    /** Returns the binaries that match the database's version, or the default ones if no database exists yet. */
     PostgresBinaries binaries() throws IOException {
         Path versionFile = data().resolve("PG_VERSION");
         if (!Files.exists(versionFile)) {
@@ -65,10 +81,10 @@ record DataDirectory(Path home) {
         }
         int version = Integer.parseInt(Files.readString(versionFile).strip());
         return PostgresBinaries.of(version)
-                .orElseThrow(() -> new PostgresException("The database in " + home + " was made by PostgreSQL "
-                        + version
-                        + ". This is PostgreSQL " + PostgresBinaries.current().version() + ", which cannot read it; "
-                        + PostgresBinaries.HOME_VARIABLE + " can name another."));
+                .orElseThrow(() -> new PostgresException(
+                        "The database in " + home + " was created by PostgreSQL " + version + ", so PostgreSQL "
+                                + PostgresBinaries.current().version() + " cannot read it. Set "
+                                + PostgresBinaries.HOME_VARIABLE + " to an installation of version " + version + "."));
     }
 
     private void createDatabase(PostgresBinaries binaries, PostgresOsUser user, boolean durable) throws IOException {
@@ -83,7 +99,7 @@ record DataDirectory(Path home) {
     }
 
     private void initialize(Path staging, PostgresBinaries binaries, PostgresOsUser user) throws IOException {
-        String failure = "No database can be made in " + home;
+        String failure = "Cannot create a database in " + home;
         user.command(binaries.tool("initdb"), "--no-sync", "-D", staging.toString())
                 .with("--username=" + PostgresAccess.NAME, "--pwfile=" + passwordFile(), "--auth=scram-sha-256")
                 .with("--encoding=UTF8", "--locale=C", "--data-checksums")
@@ -91,14 +107,18 @@ record DataDirectory(Path home) {
         byte[] statement = ("create database " + PostgresAccess.NAME + ";\n").getBytes(StandardCharsets.UTF_8);
         user.command(binaries.tool("postgres"), "--single", "-F", "-D", staging.toString(), "postgres")
                 .run(failure, new ByteArrayInputStream(statement));
-        SettingsFile.include(staging);
+        // Included last, so that our settings override the generated ones.
+        Files.writeString(
+                staging.resolve("postgresql.conf"),
+                "include_if_exists '" + SETTINGS_FILE + "'\n",
+                StandardOpenOption.APPEND);
     }
 
     private void sync(Path staging, PostgresBinaries binaries, PostgresOsUser user) {
         SystemCommand command = PostgresBinaries.Platform.current().supportsSyncfs()
                 ? user.command("sync", "-f", staging.toString())
                 : user.command(binaries.tool("initdb"), "--sync-only", "-D", staging.toString());
-        command.run("The new database in " + home + " cannot be brought to the disk");
+        command.run("Cannot sync the new database in " + home + " to disk");
     }
 
     private void writePassword(PostgresOsUser user) throws IOException {
@@ -109,20 +129,41 @@ record DataDirectory(Path home) {
         user.takeOwnership(passwordFile());
     }
 
+    void writeSettings(Map<String, String> overrides, int port, PostgresOsUser user) throws IOException {
+        Map<String, String> settings = new TreeMap<>(DEFAULT_SETTINGS);
+        if (PostgresBinaries.Platform.current().supportsSyncfs()) {
+            settings.put("recovery_init_sync_method", "syncfs");
+        }
+        settings.putAll(overrides);
+        settings.put("port", Integer.toString(port));
+        StringBuilder text = new StringBuilder("# Do not edit: Trivet overwrites this file at every start.\n");
+        settings.forEach((name, value) -> text.append(
+                "%s = '%s'%n".formatted(name, value.replace("\\", "\\\\").replace("'", "''"))));
+        Files.writeString(settingsFile(), text);
+        user.takeOwnership(settingsFile());
+    }
+
+    Optional<Integer> lastPort() throws IOException {
+        if (!Files.exists(settingsFile())) {
+            return Optional.empty();
+        }
+        return Files.readAllLines(settingsFile()).stream()
+                .filter(line -> line.startsWith("port = "))
+                .map(line -> Integer.valueOf(line.replaceAll("\\D", "")))
+                .findFirst();
+    }
+
     String password() throws IOException {
         return Files.readString(passwordFile());
     }
 
-    // ---------------------------------------------------------------- the process
-
-    /** The server that runs on it. */
     Optional<LocalProcess> process() throws IOException {
         return recordedProcess().filter(LocalProcess::isAlive);
     }
 
     /**
-     * Takes away the note of a server that ended without a goodbye when its number is another process' by now, which
-     * PostgreSQL takes for a server. Otherwise the note stays: with it PostgreSQL finds what the server left behind.
+     * Deletes the PID file of a crashed server if another process has reused the PID. PostgreSQL would mistake that
+     * process for a running server. Otherwise the file stays, because PostgreSQL needs it to clean up after the crash.
      */
     void removePidFileIfPidReused() throws IOException {
         Optional<LocalProcess> recorded = recordedProcess();
@@ -140,13 +181,10 @@ record DataDirectory(Path home) {
         return data().resolve("postmaster.pid");
     }
 
-    // ---------------------------------------------------------------- log and copies
-
     long logSize() throws IOException {
         return Files.exists(log()) ? Files.size(log()) : 0;
     }
 
-    /** What has been logged since there was so much of it. */
     String readLogFrom(long offset) throws IOException {
         if (logSize() <= offset) {
             return "";
@@ -162,10 +200,9 @@ record DataDirectory(Path home) {
     void copyTo(Path target) throws IOException {
         Files.createDirectories(target);
         if (!FileTrees.isEmpty(target)) {
-            throw new PostgresException(target + " is not empty; nothing has been copied there.");
+            throw new PostgresException(target + " is not empty. Nothing was copied. Choose another directory.");
         }
-        // Java's own copy does not keep the owners. The dot stands for what is in it.
-        SystemCommand.of("cp", "-pR", home + "/.", target.toString())
-                .run("The PostgreSQL in " + home + " cannot be copied to " + target);
+        // Files.copy would not preserve the owners.
+        SystemCommand.of("cp", "-pR", home + "/.", target.toString()).run("Cannot copy " + home + " to " + target);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is done to a directory with all that is in it. */
+/** Operations on whole directory trees. */
 public final class FileTrees {
     private FileTrees() {}
 

@@ -16,18 +16,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * A process of this machine that somebody may have started long ago, with all the processes that it started.
+ * Pauses, resumes and stops a process and its descendants. The process need not be a child of this JVM.
  *
- * @param marker what its command line holds and no other's does: a number alone may be a stranger's by now
+ * @param marker a text that is unique to the process's command line, which guards against a reused PID
  */
 public record LocalProcess(long pid, String marker) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration EXEC_TIMEOUT = Duration.ofSeconds(1);
-    /** Its place among the fields of stat, counted from that of the state. */
+    /** The index of num_threads in /proc/PID/stat, counted from the state field. */
     private static final int THREAD_COUNT_FIELD = 17;
 
-    /** Also false of one that has ended and that nobody has asked for its exit code: its command line is gone. */
+    /** Returns false for a zombie, because a zombie has no command line. */
     public boolean isAlive() {
         return handle().flatMap(LocalProcess::commandLine)
                 .filter(line -> line.contains(marker))
@@ -48,10 +48,10 @@ public record LocalProcess(long pid, String marker) {
         return line.get();
     }
 
-    /** Freezes it as it stands (SIGSTOP); returns when nothing of it moves any more. */
+    /** Sends SIGSTOP to the process tree, and waits until all its processes have stopped. */
     public void pause() {
         Set<Long> stopped = new HashSet<>();
-        // A parent that is stopped has no more children, so the second look is usually the last.
+        // Repeat for children that were forked in the meantime. A stopped parent cannot fork, so this terminates.
         for (List<Long> rest = processTree(); !rest.isEmpty(); rest = notYetStopped(stopped)) {
             signal("STOP", rest);
             rest.forEach(each -> await(each, () -> !isActive(each), PAUSE_TIMEOUT));
@@ -67,17 +67,17 @@ public record LocalProcess(long pid, String marker) {
         return isAlive() && state(pid).startsWith("T");
     }
 
-    /** Ends it and all it started, without a chance to say anything (SIGKILL); returns when they are gone. */
+    /** Sends SIGKILL to the process tree, and waits until the process has exited. */
     public void kill(Duration timeout) {
         pause();
         signal("KILL", processTree());
         if (!awaitExit(timeout)) {
             throw new PostgresException(
-                    "Process " + pid + " is still there " + timeout.toSeconds() + " s after SIGKILL.");
+                    "Process " + pid + " is still running " + timeout.toSeconds() + " s after SIGKILL.");
         }
     }
 
-    /** Asks it to end, and ends it if it has not by the limit; what is frozen goes on first, or it could not hear. */
+    /** Sends SIGTERM, and SIGKILL after the timeout. Resumes a paused process first, so that it can react. */
     public void stop(Duration timeout) {
         unpause();
         terminate();
@@ -86,23 +86,23 @@ public record LocalProcess(long pid, String marker) {
         }
     }
 
-    /** Asks it to end (SIGTERM). */
+    /** Sends SIGTERM without waiting. */
     public void terminate() {
         signal("TERM", isAlive() ? List.of(pid) : List.of());
     }
 
-    /** Whether it has ended when this returns, which is at its end or at the limit. */
+    /** Returns false if the process has not exited within the timeout. */
     public boolean awaitExit(Duration timeout) {
         return await(pid, () -> !isAlive() && !isExiting(), timeout);
     }
 
-    /** What it ran is gone, and its ports may not be free yet: the first of its threads may end before the others. */
+    /** The command line disappears with the main thread, but other threads may keep the ports open a little longer. */
     private boolean isExiting() {
         return handle().filter(handle -> handle.info().commandLine().isEmpty()).isPresent()
                 && (isActive(pid) || threadCount(pid) > 1);
     }
 
-    /** Nobody tells us about a process that is not our child, so we look again and again. */
+    /** Polls, because the system notifies only a process's parent of state changes. */
     private static boolean await(long pid, BooleanSupplier condition, Duration timeout) {
         long startNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
@@ -129,7 +129,7 @@ public record LocalProcess(long pid, String marker) {
         return ProcessHandle.of(pid);
     }
 
-    /** The process itself first. */
+    /** Returns the PID of the process, followed by those of its descendants. */
     public List<Long> processTree() {
         List<Long> pids = new ArrayList<>();
         if (isAlive()) {
@@ -144,7 +144,7 @@ public record LocalProcess(long pid, String marker) {
         return processTree().stream().filter(each -> !stopped.contains(each)).toList();
     }
 
-    /** By the shell, whose own kill is everywhere. One that has ended meanwhile is no failure. */
+    /** Uses the shell's built-in kill, which is always available. Ignores processes that have already exited. */
     private static void signal(String name, List<Long> pids) {
         if (pids.isEmpty()) {
             return;
@@ -152,10 +152,10 @@ public record LocalProcess(long pid, String marker) {
         List<String> words = new ArrayList<>(List.of("sh", "-c", "kill -s \"$@\" || :", "sh", name));
         pids.forEach(each -> words.add(Long.toString(each)));
         new SystemCommand(words, SystemCommand.DEFAULT_TIMEOUT)
-                .runIgnoringSignals("No signal can be sent to process " + pids.get(0));
+                .runIgnoringSignals("Cannot send a signal to process " + pids.get(0));
     }
 
-    /** Neither stopped, nor ended with nobody having asked for its exit code. */
+    /** Whether the process exists and is neither stopped nor a zombie. */
     private static boolean isActive(long pid) {
         String state = state(pid);
         return !state.isEmpty() && !state.startsWith("T") && !state.startsWith("Z");
@@ -166,7 +166,7 @@ public record LocalProcess(long pid, String marker) {
         return fields.length > THREAD_COUNT_FIELD ? Integer.parseInt(fields[THREAD_COUNT_FIELD]) : 0;
     }
 
-    /** And what the system says of it after that, where it says more. */
+    /** Returns the state letter, on Linux with the remaining stat fields, or an empty string if the process is gone. */
     private static String state(long pid) {
         Path stat = Path.of("/proc", Long.toString(pid), "stat");
         try {
@@ -175,7 +175,7 @@ public record LocalProcess(long pid, String marker) {
                 return line.substring(line.lastIndexOf(')') + 1).strip();
             }
             return SystemCommand.of("ps", "-o", "state=", "-p", Long.toString(pid))
-                    .runIgnoringSignals("ps does not know it")
+                    .runIgnoringSignals("Cannot read the process state")
                     .strip();
         } catch (IOException | PostgresException ended) {
             return "";

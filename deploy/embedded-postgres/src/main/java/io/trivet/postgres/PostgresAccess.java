@@ -1,6 +1,6 @@
 package io.trivet.postgres;
 
-/** All it takes to connect to a server. */
+/** The address and credentials of a PostgreSQL server. */
 public record PostgresAccess(String host, int port, String database, String user, String password) {
     static final String HOST = "127.0.0.1";
     static final String NAME = "trivet";
@@ -9,7 +9,7 @@ public record PostgresAccess(String host, int port, String database, String user
         return new PostgresAccess(HOST, port, NAME, NAME, password);
     }
 
-    /** As psql and drivers understand it; a password made by us needs no escaping. */
+    /** Returns a connection URL with the password. Generated passwords are hexadecimal and need no escaping. */
     public String url() {
         return "postgresql://" + user + ":" + password + "@" + host + ":" + port + "/" + database;
     }

@@ -1,17 +1,18 @@
 package io.trivet.postgres;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 
-/** Something about an embedded server went wrong. The message is a sentence for whoever has to mend it. */
+/** A failure of an embedded server or of a system command. The message is written for the user. */
 public final class PostgresException extends RuntimeException {
     private static final int MAX_OUTPUT_LINES = 10;
 
-    /** What the tools say, in the words of the C library, and what it means. */
+    /** Maps texts in a tool's output or an exception to an explanation. */
     private static final Map<String, String> KNOWN_ERRORS = Map.of(
             "No space left on device", "there is no space left on the device",
-            "Disk quota exceeded", "the disk quota of the user is used up",
+            "Disk quota exceeded", "the disk quota is exceeded",
             "Read-only file system", "the file system is read-only",
             "AccessDeniedException", "access is denied",
             "Address already in use", "its port is in use by another program");
@@ -24,15 +25,30 @@ public final class PostgresException extends RuntimeException {
         super(message, cause);
     }
 
-    /** A command's failure, with the meaning of what it said where that is known, and with its last words. */
+    /** Describes a failed command, with the last lines of its output. */
     static PostgresException of(String errorPrefix, String output) {
         List<String> lines = output.strip().lines().toList();
         String tail = String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_OUTPUT_LINES), lines.size()));
-        String details = tail.isEmpty() ? "It said nothing." : "It said:\n" + tail;
+        String details = tail.isEmpty() ? "There was no output." : "Output:\n" + tail;
         return new PostgresException(errorPrefix + explanation(output) + ". " + details);
     }
 
-    static PostgresException of(String errorPrefix, IOException cause) {
+    interface IoAction<T> {
+        T run() throws IOException;
+    }
+
+    /** Runs the action, and rethrows an I/O error as a {@code PostgresException}. */
+    static <T> T wrapIo(String errorPrefix, IoAction<T> action) {
+        try {
+            return action.run();
+        } catch (IOException e) {
+            throw of(errorPrefix, e);
+        } catch (UncheckedIOException e) {
+            throw of(errorPrefix, e.getCause());
+        }
+    }
+
+    private static PostgresException of(String errorPrefix, IOException cause) {
         return new PostgresException(errorPrefix + explanation(cause.toString()) + " (" + cause + ").", cause);
     }
 

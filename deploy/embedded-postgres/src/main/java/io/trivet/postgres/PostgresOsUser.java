@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who PostgreSQL runs as. It refuses to run as root, so root lends it an account that may do little.
+ * The operating-system user that runs PostgreSQL. PostgreSQL refuses to run as root, so root switches to an
+ * unprivileged user.
  *
- * @param name the name of that account; empty when we are an ordinary user, who runs it as himself
- * @param prefix the words in front of a command that is to run as this account
+ * @param name the user to switch to; empty if this JVM does not run as root
+ * @param prefix the command prefix that switches to that user
  */
 record PostgresOsUser(Optional<String> name, List<String> prefix) {
     private static final List<Path> SYSTEM_PATH =
@@ -24,8 +25,8 @@ record PostgresOsUser(Optional<String> name, List<String> prefix) {
         String user = Stream.of("postgres", "nobody")
                 .filter(PostgresOsUser::exists)
                 .findFirst()
-                .orElseThrow(() -> new PostgresException("PostgreSQL does not run as root, and there is no user"
-                        + " 'postgres' or 'nobody' for it here. Make one, or run this as an ordinary user."));
+                .orElseThrow(() -> new PostgresException("PostgreSQL cannot run as root, and the users 'postgres'"
+                        + " and 'nobody' do not exist. Create one of them, or run this as a regular user."));
         return new PostgresOsUser(Optional.of(user), prefix(user));
     }
 
@@ -39,8 +40,8 @@ record PostgresOsUser(Optional<String> name, List<String> prefix) {
         if (isInstalled("sudo")) {
             return List.of("sudo", "-n", "-u", user, "--");
         }
-        throw new PostgresException("PostgreSQL does not run as root, and none of setpriv, runuser and sudo is"
-                + " installed, so it cannot be run as '" + user + "'. Install one, or run this as an ordinary user.");
+        throw new PostgresException("PostgreSQL cannot run as root, and switching to '" + user
+                + "' needs setpriv, runuser or sudo. Install one of them, or run this as a regular user.");
     }
 
     SystemCommand command(String... words) {
@@ -54,16 +55,16 @@ record PostgresOsUser(Optional<String> name, List<String> prefix) {
         }
     }
 
-    /** Its own directory is of no use to an account that may not pass through one above it. */
+    /** Owning a directory is not enough: the user also needs access to all its parents. */
     void checkCanEnter(Path directory) {
         name.ifPresent(user -> {
             try {
-                command("sh", "-c", "cd -- \"$1\"", "sh", directory.toString()).run("no");
+                command("sh", "-c", "cd -- \"$1\"", "sh", directory.toString()).run("Cannot enter the directory");
             } catch (PostgresException e) {
                 throw new PostgresException(
-                        "PostgreSQL does not run as root but as '" + user + "', who may not enter " + directory
-                                + ": a directory above it is closed to others. Choose another place,"
-                                + " or run this as an ordinary user.",
+                        "PostgreSQL runs as '" + user + "' instead of root, and that user cannot enter " + directory
+                                + ". Choose a directory whose parents are accessible to all users,"
+                                + " or run this as a regular user.",
                         e);
             }
         });
@@ -81,7 +82,7 @@ record PostgresOsUser(Optional<String> name, List<String> prefix) {
     private static String id(String... arguments) {
         return SystemCommand.of("id")
                 .with(arguments)
-                .runIgnoringSignals("It cannot be seen who we are")
+                .runIgnoringSignals("Cannot look up the user")
                 .strip();
     }
 

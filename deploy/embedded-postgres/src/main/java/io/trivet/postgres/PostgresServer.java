@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The PostgreSQL server of a directory. All that is known of it stands in the directory, so any process can find, use
- * and stop the server that another has started, and it outlives them. Listens on 127.0.0.1 only.
+ * Starts, stops, pauses and copies the PostgreSQL server of one directory. The server listens only on 127.0.0.1. All
+ * state is in the directory, so the server can outlive this JVM, and another JVM can control it.
  *
- * <p>All methods wait for what they do. What fails, fails with a {@link PostgresException}.
+ * <p>All methods block until they are done, and fail with {@link PostgresException}. Stopping, killing or pausing a
+ * server that is not running has no effect.
  */
 public final class PostgresServer implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
-    /** After a crash it recovers first; if it is broken off it begins anew the next time. */
+    /** Crash recovery can take long, and starts from the beginning if it is interrupted. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
 
     private static final int MAX_PORT_ATTEMPTS = 5;
@@ -31,41 +32,41 @@ public final class PostgresServer implements AutoCloseable {
         this.temporary = temporary;
     }
 
-    /** That of this directory, whether it runs or not, and whether there is a database already or not. */
+    /** Returns the server of this directory without starting it. The database need not exist yet. */
     public static PostgresServer in(Path directory) {
         return in(directory, Map.of());
     }
 
-    /** The same with settings as in postgresql.conf, which hold from its next start on. */
+    /**
+     * @param settings entries for postgresql.conf, which apply from the next start
+     */
     public static PostgresServer in(Path directory, Map<String, String> settings) {
         return new PostgresServer(canonicalDirectory(directory), settings, false);
     }
 
-    /** One that is new and runs, and of which {@link #close} leaves nothing. */
+    /** Starts a new server in a temporary directory, which {@link #close} deletes. */
     public static PostgresServer temporary() {
         return temporary(Map.of());
     }
 
     public static PostgresServer temporary(Map<String, String> settings) {
-        Path home = Attempt.at("There is no place for a server", () -> Files.createTempDirectory("trivet-postgres"));
+        Path home = PostgresException.wrapIo(
+                "Cannot create a temporary directory", () -> Files.createTempDirectory("trivet-postgres"));
         PostgresServer server = new PostgresServer(canonicalDirectory(home), settings, true);
-        // For a process that ends before it has closed it.
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));
         server.start();
         return server;
     }
 
-    // ---------------------------------------------------------------- start and stop
-
-    /** Starts it on the port it had the last time; the first time on a free one. */
+    /** Starts the server on its previous port, or on a free port the first time. */
     public void start() {
         start(port().orElse(0));
     }
 
-    /** Makes the database if there is none, and returns when the server takes connections. Port 0: any free one. */
+    /** Creates the database if needed, and waits until the server accepts connections. Port 0 picks a free port. */
     public void start(int port) {
         process().ifPresent(running -> {
-            throw new PostgresException("A PostgreSQL runs in " + home() + " already (process " + running.pid() + ").");
+            throw new PostgresException("PostgreSQL is already running in " + home() + " (pid " + running.pid() + ").");
         });
         PostgresBinaries binaries = accessFiles(directory::binaries);
         accessFiles(() -> {
@@ -80,7 +81,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** A port that is free now may be somebody's a moment later. */
+    /** Retries, because another program may take the free port before PostgreSQL binds it. */
     private void startOnFreePort(PostgresBinaries binaries) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -96,27 +97,27 @@ public final class PostgresServer implements AutoCloseable {
 
     private void startOn(int port, PostgresBinaries binaries) {
         long logOffset = accessFiles(() -> {
-            directory.settings().write(settings, port, PostgresOsUser.current());
+            directory.writeSettings(settings, port, PostgresOsUser.current());
             return directory.logSize();
         });
         try {
             pgCtl(binaries, START_TIMEOUT, "start", "-l", directory.log().toString())
-                    .run("PostgreSQL in " + home() + " does not start");
+                    .run("Cannot start PostgreSQL in " + home());
         } catch (PostgresException e) {
-            // What pg_ctl says is that the log says why.
+            // pg_ctl only refers to the server log, so report the log instead.
             String log = accessFiles(() -> directory.readLogFrom(logOffset));
             throw log.isEmpty()
                     ? e
-                    : PostgresException.of("PostgreSQL does not start in " + home() + " on port " + port, log);
+                    : PostgresException.of("Cannot start PostgreSQL in " + home() + " on port " + port, log);
         }
     }
 
-    /** Stops it in an orderly way; connections are cut. Like all that follow, does nothing when it does not run. */
+    /** Closes all connections and shuts down cleanly. */
     public void stop() {
         stop("fast");
     }
 
-    /** Stops it as if it had crashed, but leaves no process behind: it has to recover at its next start. */
+    /** Stops the server without a checkpoint, so the next start runs crash recovery. */
     public void stopImmediately() {
         stop("immediate");
     }
@@ -125,7 +126,7 @@ public final class PostgresServer implements AutoCloseable {
         process().ifPresent(process -> {
             process.unpause();
             pgCtl(PostgresBinaries.current(), STOP_TIMEOUT, "stop", "-m", mode)
-                    .runIgnoringSignals("PostgreSQL in " + home() + " does not stop");
+                    .runIgnoringSignals("Cannot stop PostgreSQL in " + home());
         });
     }
 
@@ -134,12 +135,12 @@ public final class PostgresServer implements AutoCloseable {
         start();
     }
 
-    /** SIGKILL to all its processes, as when the machine loses its power. */
+    /** Sends SIGKILL to all processes of the server. */
     public void kill() {
         process().ifPresent(process -> process.kill(STOP_TIMEOUT));
     }
 
-    /** SIGSTOP to all its processes: it hangs, and so does whoever waits for it. */
+    /** Sends SIGSTOP to all processes of the server. Queries hang until {@link #unpause}. */
     public void pause() {
         process().ifPresent(LocalProcess::pause);
     }
@@ -148,7 +149,7 @@ public final class PostgresServer implements AutoCloseable {
         process().ifPresent(LocalProcess::unpause);
     }
 
-    /** Ends a temporary one and removes it. Any other is left as it is. */
+    /** Stops and deletes a temporary server. Has no effect on other servers. */
     @Override
     public void close() {
         if (temporary) {
@@ -157,7 +158,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** It waits for that long, and then says so itself. */
+    /** The command gets a longer timeout than pg_ctl, so that pg_ctl can report its own error. */
     private SystemCommand pgCtl(PostgresBinaries binaries, Duration timeout, String action, String... more) {
         return PostgresOsUser.current()
                 .command(binaries.tool("pg_ctl"), action, "-D", directory.data().toString())
@@ -166,13 +167,10 @@ public final class PostgresServer implements AutoCloseable {
                 .withTimeout(timeout.plus(STOP_TIMEOUT));
     }
 
-    // ---------------------------------------------------------------- facts
-
     public Path home() {
         return directory.home();
     }
 
-    /** What it has logged from its first start on. */
     public Path log() {
         return directory.log();
     }
@@ -185,26 +183,24 @@ public final class PostgresServer implements AutoCloseable {
         return process().filter(LocalProcess::isPaused).isPresent();
     }
 
-    /** The server's process, whose children serve the connections. */
+    /** Returns the postmaster process if the server is running. */
     public Optional<LocalProcess> process() {
         return accessFiles(directory::process);
     }
 
-    /** The port it listens on, or did when it last ran. */
+    /** Returns the port of the most recent start. */
     public Optional<Integer> port() {
-        return accessFiles(directory.settings()::port);
+        return accessFiles(directory::lastPort);
     }
 
-    /** How to connect. Only the port may change from one start to the next, when another is asked for. */
+    /** The credentials stay the same across restarts. */
     public PostgresAccess access() {
         int port =
-                port().orElseThrow(() -> new PostgresException("There has never been a PostgreSQL in " + home() + "."));
+                port().orElseThrow(() -> new PostgresException("PostgreSQL has never been started in " + home() + "."));
         return PostgresAccess.of(port, accessFiles(directory::password));
     }
 
-    // ---------------------------------------------------------------- copies
-
-    /** Copies all of it, as a backup. The place must be new or empty; {@link #in} makes a server of it. */
+    /** Copies a stopped server into a new or empty directory. Open the copy with {@link #in}. */
     public void copyTo(Path target) {
         checkStopped();
         accessFiles(() -> {
@@ -213,7 +209,7 @@ public final class PostgresServer implements AutoCloseable {
         });
     }
 
-    /** Removes all of it. */
+    /** Deletes all files of a stopped server. */
     public void delete() {
         checkStopped();
         accessFiles(() -> {
@@ -224,33 +220,31 @@ public final class PostgresServer implements AutoCloseable {
 
     private void checkStopped() {
         if (isRunning()) {
-            throw new PostgresException("The PostgreSQL in " + home() + " runs; this is done to a stopped one only.");
+            throw new PostgresException("PostgreSQL is still running in " + home() + ". Stop it first.");
         }
     }
 
-    // ---------------------------------------------------------------- small change
-
     private static int freePort() {
-        return Attempt.at("There is no free port", () -> {
+        return PostgresException.wrapIo("Cannot find a free port", () -> {
             try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(PostgresAccess.HOST))) {
                 return socket.getLocalPort();
             }
         });
     }
 
-    /** The one way to write a directory's name: processes are found again by it. */
+    /** Creates the directory and resolves symbolic links, because the server's process is recognized by this path. */
     private static Path canonicalDirectory(Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();
         if (absolute.toString().matches("(?s).*[\"'`$\\\\\n].*")) {
-            throw new PostgresException("PostgreSQL's tools cannot cope with the directory's name " + absolute
-                    + ": choose one without quotes, dollar signs and backslashes.");
+            throw new PostgresException("PostgreSQL's tools cannot handle the path " + absolute
+                    + ". Choose one without quotes, dollar signs or backslashes.");
         }
-        return Attempt.at(
-                absolute + " cannot be made a directory",
+        return PostgresException.wrapIo(
+                "Cannot create the directory " + absolute,
                 () -> Files.createDirectories(absolute).toRealPath());
     }
 
-    private <T> T accessFiles(Attempt<T> attempt) {
-        return Attempt.at("The files of the PostgreSQL in " + home() + " cannot be used", attempt);
+    private <T> T accessFiles(PostgresException.IoAction<T> action) {
+        return PostgresException.wrapIo("Cannot access the PostgreSQL files in " + home(), action);
     }
 }

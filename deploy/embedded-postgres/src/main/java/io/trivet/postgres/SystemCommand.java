@@ -13,12 +13,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A command of the operating system, run to its end. What it says is kept, for the sentence in case it fails. */
+/** Runs an external command to completion and captures its output. */
 record SystemCommand(List<String> words, Duration timeout) {
-    /** Nothing we run takes long but the first start on a slow disk; what does otherwise says so by {@link #withTimeout}. */
+    /** Long enough to create a database on a slow disk. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(3);
 
-    /** In front of what neither Ctrl-C nor the end of the terminal may end: both go to all that was started from it. */
+    /** Shields a command from Ctrl-C and hangup, which a terminal sends to its whole process group. */
     private static final SystemCommand IGNORE_SIGNALS = of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh");
 
     static SystemCommand of(String... words) {
@@ -35,19 +35,19 @@ record SystemCommand(List<String> words, Duration timeout) {
         return new SystemCommand(words, other);
     }
 
-    /** What it wrote; its failure begins with the words given here. */
+    /** Returns the output. On failure, throws a {@link PostgresException} whose message starts with the prefix. */
     String run(String errorPrefix) {
         return run(errorPrefix, InputStream.nullInputStream());
     }
 
-    /** The same for something short that has to be done also while Ctrl-C, or the end of the terminal, ends us. */
+    /** Runs a short, repeatable command that must also work during the cleanup after Ctrl-C. */
     String runIgnoringSignals(String errorPrefix) {
         SystemCommand shielded =
                 IGNORE_SIGNALS.with(words.toArray(String[]::new)).withTimeout(timeout);
         try {
             return shielded.run(errorPrefix);
         } catch (PostgresException e) {
-            // Either may come more than once, and hit it in the moment before it is deaf.
+            // A second signal may have hit the shell before it had set its trap.
             return shielded.run(errorPrefix);
         }
     }
@@ -64,7 +64,7 @@ record SystemCommand(List<String> words, Duration timeout) {
         return text;
     }
 
-    /** Not on the pool that all share: on two cores that is one thread, which may be waiting for this very command. */
+    /** Avoids the common pool. On two cores it has one thread, which may be waiting for this command. */
     private static void runOnNewThread(Runnable reading) {
         Thread reader = new Thread(reading, "command-output");
         reader.setDaemon(true);
@@ -78,8 +78,7 @@ record SystemCommand(List<String> words, Duration timeout) {
             return text;
         } catch (TimeoutException e) {
             process.destroyForcibly();
-            throw new PostgresException(
-                    errorPrefix + ": it did not end within " + timeout.toSeconds() + " s: " + words, e);
+            throw new PostgresException(errorPrefix + ": timed out after " + timeout.toSeconds() + " s: " + words, e);
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
@@ -91,7 +90,7 @@ record SystemCommand(List<String> words, Duration timeout) {
 
     private Process start(String errorPrefix) {
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
-        // Somebody's PGDATA or PGPORT is not about our servers, and messages are read as they are in English.
+        // Ignore the user's PGDATA, PGPORT and so on. Force English, because error messages are matched by text.
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
         builder.environment().put("LC_ALL", "C");
         try {
@@ -105,7 +104,7 @@ record SystemCommand(List<String> words, Duration timeout) {
         try (OutputStream stdin = process.getOutputStream()) {
             input.transferTo(stdin);
         } catch (IOException ended) {
-            // It did not read to the end: its exit code and its output say why.
+            // The process has stopped reading. Its exit code and output will explain why.
             process.onExit();
         }
     }

@@ -1,2 +1,5 @@
-/** PostgreSQL servers of one's own, out of a Maven artifact: each is a directory, and needs nothing installed. */
+/**
+ * Real PostgreSQL servers for tests and {@code deploy/local}, without an installation. Start with {@link
+ * io.trivet.postgres.PostgresServer}.
+ */
 package io.trivet.postgres;

@@ -52,17 +52,17 @@ class LocalProcessTest {
     }
 
     @Test
-    void isAskedToEndAndDoesSoWhenItCan() {
+    void terminatesOnceResumed() {
         process.pause();
         process.terminate();
-        assertFalse(process.awaitExit(Duration.ZERO), "a frozen one hears nothing");
+        assertFalse(process.awaitExit(Duration.ZERO), "a paused process does not handle SIGTERM");
         process.unpause();
         assertTrue(process.awaitExit(LIMIT));
     }
 
     @Test
-    void hasLeftItsPortWhenItHasEnded() throws IOException {
-        // To give back so much memory takes a moment, in which only one of its threads is left.
+    void releasesItsPortBeforeKillReturns() throws IOException {
+        // Freeing this much memory takes a moment, during which one thread is still alive.
         Process holder = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-Xms512m",
@@ -79,7 +79,7 @@ class LocalProcessTest {
     }
 
     @Test
-    void isNobodyWithoutItsMark() {
+    void ignoresAProcessWithAnotherMarker() {
         LocalProcess stranger = new LocalProcess(parent.pid(), "another mark");
         assertFalse(stranger.isAlive());
         assertFalse(stranger.isPaused());

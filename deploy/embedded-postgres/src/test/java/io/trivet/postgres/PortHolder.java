@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.CountDownLatch;
 
-/** A program with a port and busy threads, which do not all end in the same moment. */
+/** A program that holds a port and runs busy threads, which exit at different times when it is killed. */
 final class PortHolder {
     private static final int THREADS = 4;
 

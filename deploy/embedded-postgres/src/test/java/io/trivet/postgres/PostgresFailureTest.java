@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** What cannot be done is said in a sentence, and leaves nothing running. */
+/** Checks that failures have clear messages and leave nothing running. */
 class PostgresFailureTest {
     private PostgresServer server;
 
@@ -33,41 +33,41 @@ class PostgresFailureTest {
         server.delete();
     }
 
-    private static void assertSays(String words, Executable executable) {
+    private static void assertFailsWith(String words, Executable executable) {
         String message = assertThrows(PostgresException.class, executable).getMessage();
         assertTrue(message.contains(words), message);
     }
 
     @Test
-    void aPortInUse() throws IOException {
+    void reportsAPortInUse() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             int port = socket.getLocalPort();
-            assertSays("on port " + port + ": its port is in use", () -> server.start(port));
+            assertFailsWith("on port " + port + ": its port is in use", () -> server.start(port));
             assertFalse(server.isRunning());
         }
         server.start(0);
-        assertSays("runs in " + server.home() + " already", server::start);
-        assertSays("runs", server::delete);
-        assertSays("runs", () -> server.copyTo(Path.of("nowhere")));
+        assertFailsWith("already running in " + server.home(), server::start);
+        assertFailsWith("still running", server::delete);
+        assertFailsWith("still running", () -> server.copyTo(Path.of("nowhere")));
     }
 
     @Test
-    void aSettingThatIsNone() {
+    void reportsAnUnknownSetting() {
         PostgresServer wrong = PostgresServer.in(server.home(), Map.of("fsnyc", "on"));
-        assertSays("unrecognized configuration parameter \"fsnyc\"", wrong::start);
+        assertFailsWith("unrecognized configuration parameter \"fsnyc\"", wrong::start);
         assertFalse(wrong.isRunning());
     }
 
     @Test
-    void aDatabaseOfAnotherVersion() throws IOException {
+    void rejectsADatabaseOfAnotherVersion() throws IOException {
         server.start();
         server.stop();
         Files.writeString(server.home().resolve("data/PG_VERSION"), "13\n");
-        assertSays("was made by PostgreSQL 13", server::start);
+        assertFailsWith("was created by PostgreSQL 13", server::start);
     }
 
     @Test
-    void aDatabaseThatWasMadeByHalfIsMadeAnew() throws IOException {
+    void recreatesAHalfCreatedDatabase() throws IOException {
         Files.writeString(server.home().resolve("password"), "interrupted before anything else");
         Files.createDirectory(server.home().resolve("half"));
         Files.writeString(server.home().resolve("half/PG_VERSION"), "17\n");
@@ -76,54 +76,54 @@ class PostgresFailureTest {
     }
 
     @Test
-    void aDirectoryThatIsSomebodysElse() throws IOException {
+    void rejectsADirectoryWithOtherFiles() throws IOException {
         Files.writeString(server.home().resolve("thesis.txt"), "years of work");
-        assertSays("holds something", server::start);
+        assertFailsWith("is not empty", server::start);
     }
 
     @Test
-    void aServerThatHasNeverBeen() {
-        assertSays("never been", server::access);
+    void handlesAServerThatWasNeverStarted() {
+        assertFailsWith("never been", server::access);
         assertFalse(server.isRunning());
         server.stop();
         server.kill();
     }
 
     @Test
-    void aNameThatTheToolsCannotCopeWith() {
-        assertSays("without quotes", () -> PostgresServer.in(server.home().resolve("it's")));
+    void rejectsAPathWithQuotes() {
+        assertFailsWith("without quotes", () -> PostgresServer.in(server.home().resolve("it's")));
     }
 
     @Test
-    void aPlatformThatThereIsNothingFor() {
-        assertSays("Windows 11 on amd64", new PostgresBinaries.Platform("Windows 11", "amd64")::archiveName);
-        assertSays("Linux on s390x", new PostgresBinaries.Platform("Linux", "s390x")::archiveName);
+    void rejectsAnUnsupportedPlatform() {
+        assertFailsWith("Windows 11 on amd64", new PostgresBinaries.Platform("Windows 11", "amd64")::archiveName);
+        assertFailsWith("Linux on s390x", new PostgresBinaries.Platform("Linux", "s390x")::archiveName);
         assertEquals("postgres-darwin-arm_64.txz", new PostgresBinaries.Platform("Mac OS X", "aarch64").archiveName());
     }
 
     @Test
-    void anInstalledPostgresThatIsNone() {
-        assertSays(
-                "there is no " + server.home() + "/bin/initdb",
+    void rejectsAnInvalidPostgresHome() {
+        assertFailsWith(
+                server.home() + "/bin/initdb is missing",
                 () -> PostgresBinaries.installed(server.home().toString()));
-        assertSays("begins with '/'", () -> PostgresBinaries.installed("postgres"));
+        assertFailsWith("absolute path", () -> PostgresBinaries.installed("postgres"));
     }
 
     @Test
-    void aFullDiskInTheWordsOfEveryTool() {
+    void explainsAFullDisk() {
         SystemCommand full =
                 SystemCommand.of("sh", "-c", "echo 'tar: write error: No space left on device' >&2; exit 2");
-        assertSays("It fails: there is no space left on the device. It said:\ntar", () -> full.run("It fails"));
+        assertFailsWith("It fails: there is no space left on the device. Output:\ntar", () -> full.run("It fails"));
     }
 
     @Test
-    void aCommandThatDoesNotEnd() {
+    void reportsATimeout() {
         SystemCommand endless = new SystemCommand(List.of("sleep", "1000"), Duration.ofMillis(50));
-        assertSays("did not end within 0 s", () -> endless.run("It fails"));
+        assertFailsWith("timed out after 0 s", () -> endless.run("It fails"));
     }
 
     @Test
-    void aCommandThatIsNotThere() {
-        assertSays("It fails: ", () -> SystemCommand.of("no-such-command").run("It fails"));
+    void reportsAMissingCommand() {
+        assertFailsWith("It fails: ", () -> SystemCommand.of("no-such-command").run("It fails"));
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** With the PostgreSQL of the build; another one with {@code -Dpostgres=14}. */
+/** Tests the bundled PostgreSQL. Select another version with {@code -Dpostgres=14}. */
 class PostgresServerTest {
     private PostgresServer server;
 
@@ -32,7 +32,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void isOfAVersionThatIsSupportedAndKeepsWhatIsCommitted() {
+    void hasASupportedVersionAndDurableSettings() {
         int version = Integer.parseInt(PostgresTestClient.get(server, "show server_version_num")) / 10_000;
         assertTrue(version >= 14 && version <= 18, "version " + version);
         assertEquals(PostgresBinaries.current().version(), version);
@@ -43,7 +43,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void isTheSameAfterEveryEndAndStart() {
+    void keepsDataAndCredentialsAcrossRestarts() {
         PostgresAccess access = server.access();
         server.restart();
         assertEquals("plum", fruit());
@@ -93,9 +93,9 @@ class PostgresServerTest {
     }
 
     @Test
-    void startsThoughTheProcessNumberItHadIsAnothersNow() throws IOException {
+    void startsAfterItsPidWasReused() throws IOException {
         server.kill();
-        // Of the same user: that is what PostgreSQL would fall for.
+        // PostgreSQL mistakes a reused PID for a server only if the process belongs to the same user.
         long another = server.process()
                 .map(LocalProcess::pid)
                 .orElse(ProcessHandle.current().pid());
@@ -106,7 +106,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void usesSettingsOfOnesOwn() {
+    void appliesCustomSettings() {
         server.stop();
         PostgresServer changed = PostgresServer.in(server.home(), Map.of("log_line_prefix", "it's \\ me"));
         changed.start();
@@ -114,7 +114,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void aCopyIsWhatItWasWhenItWasCopied() throws IOException {
+    void aCopyIsIndependentOfTheOriginal() throws IOException {
         PostgresServer copy = PostgresServer.in(Files.createTempDirectory("trivet-copy"));
         try {
             server.stop();
@@ -131,7 +131,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void nothingIsLeftOfATemporaryOne() {
+    void closeDeletesATemporaryServer() {
         LocalProcess process = server.process().orElseThrow();
         server.close();
         assertFalse(process.isAlive());

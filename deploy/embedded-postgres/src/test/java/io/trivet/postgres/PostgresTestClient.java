@@ -6,7 +6,7 @@ import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
 import java.util.concurrent.TimeUnit;
 
-/** A connection of a test's. */
+/** A database connection for tests. */
 final class PostgresTestClient implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final PgConnection connection;
@@ -21,7 +21,7 @@ final class PostgresTestClient implements AutoCloseable {
         connection = result(PgConnection.connect(vertx, options));
     }
 
-    /** The first column of the first row. */
+    /** Returns the first column of the first row. */
     Future<String> query(String sql) {
         return connection
                 .query(sql)
@@ -40,7 +40,7 @@ final class PostgresTestClient implements AutoCloseable {
                 .join();
     }
 
-    /** One question over a connection of its own. */
+    /** Runs one query on a new connection. */
     static String get(PostgresServer server, String sql) {
         try (PostgresTestClient client = new PostgresTestClient(server.access())) {
             return client.get(sql);

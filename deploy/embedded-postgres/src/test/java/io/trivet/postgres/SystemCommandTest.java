@@ -14,30 +14,30 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SystemCommandTest {
     @Test
-    void whatItSaysIsKept() {
+    void returnsTheOutput() {
         assertEquals("plum\n", SystemCommand.of("echo", "plum").run("It failed"));
     }
 
     @Test
-    void aFailureSaysWhatItSaid() {
-        String said = assertThrows(
+    void includesTheOutputInAFailure() {
+        String output = assertThrows(
                         PostgresException.class,
                         () -> SystemCommand.of("sh", "-c", "echo overripe; exit 3")
                                 .run("It failed"))
                 .getMessage();
-        assertTrue(said.contains("It failed") && said.contains("overripe"), said);
+        assertTrue(output.contains("It failed") && output.contains("overripe"), output);
     }
 
     @Test
-    void oneThatDoesNotEndIsEnded() {
+    void killsACommandAfterItsTimeout() {
         SystemCommand endless = new SystemCommand(List.of("sleep", "600"), Duration.ofMillis(100));
-        String said = assertThrows(PostgresException.class, () -> endless.run("It failed"))
+        String output = assertThrows(PostgresException.class, () -> endless.run("It failed"))
                 .getMessage();
-        assertTrue(said.contains("did not end"), said);
+        assertTrue(output.contains("timed out"), output);
     }
 
     @Test
-    void oneThatIsDeafIsNotEndedByCtrlCNorByTheEndOfTheTerminal() {
+    void canIgnoreInterruptAndHangup() {
         assertEquals(
                 "plum\n",
                 SystemCommand.of("sh", "-c", "kill -s INT $$; kill -s HUP $$; echo plum")
@@ -45,15 +45,15 @@ class SystemCommandTest {
     }
 
     @Test
-    void oneThatWasHitBeforeItWasDeafIsRunAgain(@TempDir Path directory) {
+    void retriesIfASignalArrivesBeforeTheTrap(@TempDir Path directory) {
         SystemCommand hitAtFirst =
                 SystemCommand.of("sh", "-c", "mkdir \"$1\" && exit 130; echo plum", "sh", directory + "/hit");
         assertTrue(hitAtFirst.runIgnoringSignals("It failed").endsWith("plum\n"));
     }
 
-    /** As when commands are run side by side by tasks of that pool, on a machine with few cores. */
+    /** Parallel streams that run commands can occupy the whole pool on a machine with few cores. */
     @Test
-    void itNeedsNoThreadOfTheCommonPool() {
+    void doesNotUseTheCommonPool() {
         int threads = ForkJoinPool.commonPool().getParallelism();
         CountDownLatch over = new CountDownLatch(1);
         try {

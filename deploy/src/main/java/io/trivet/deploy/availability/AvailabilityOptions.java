@@ -17,29 +17,77 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What was typed.
+ * The parsed command line of {@code deploy/demos/strip}, and its help text.
  *
- * @param values options with a value
- * @param faults in their order
+ * @param values the options that take a value, except {@code --fault}
+ * @param faults the values of all {@code --fault} options, in order
  */
 record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> values, List<String> faults) {
+    private static final String HELP = """
+            Usage: %s [OPTIONS]
+
+            Injects a fault into a cluster under load and shows, second by second, whether
+            each client is served. Start a cluster with 'deploy/local -d' first.
+            Without options, the demo pauses w2 and resumes it.
+
+            Faults:
+              --fault "kill w1"   'pause' or 'kill', with names such as w1, c1 or pg1.
+                                  Repeat the option to run several rounds.
+              --faults N          Run N rounds. By default they cycle through faults
+                                  of workers, controllers and databases.
+              --break CMD         Inject the fault with a shell command instead,
+                                  such as "docker compose pause w2".
+              --repair CMD        The shell command that undoes --break.
+              --offline PORTS     The ports of the nodes that --break takes down.
+              --seconds B,D,A     Seconds before, during and after a fault (default: 10,8,8).
+
+            Cluster:
+              --ports PORTS       The HTTP ports of the nodes (default: 8000-8004).
+              --data DIR          The directory that you gave to deploy/local, if any.
+              --etcd              Start a three-node etcd cluster and measure it instead.
+                                  Pauses the leader and a follower; --faults 4 also kills them.
+
+            Load and output:
+              --clients N         Clients per node (default: 2).
+              --keys N            Keys per client, spread over all leaders (default: 8).
+              --pause MS          A client's wait between increments (default: 8).
+              --timeout MS        The timeout of each request (default: 1000).
+              --json FILE         Also write the result as JSON.
+
+            Each client talks to one node only. It reads a counter, checks the value and
+            increments it with a conditional write. Every completed read or write is a success.
+            The clients of a paused or killed node do not count until it has been ready for 1 s.
+            A round is void, and is repeated, if this program stalls for 100 ms or the disk
+            for 300 ms.
+
+            Exit codes:
+              0  Every client had a success in every second, and no data was stale or lost.
+              1  A client had a second without a success, or saw wrong data.
+              2  Invalid usage, or no cluster found.
+              3  Inconclusive, because every round was void.
+            """;
+
     private static final Set<String> WITH_VALUE = Set.of(
             "--ports",
             "--data",
             "--clients",
             "--keys",
             "--pause",
-            "--patience",
+            "--timeout",
             "--seconds",
             "--faults",
             "--break",
-            "--mend",
-            "--away",
+            "--repair",
+            "--offline",
             "--json");
     private static final int MAX_PORTS = 100;
 
-    /** How long each part of a round takes; the last one begins when all is mended. */
+    /** The duration of each phase of a round. The last phase starts when the repair has finished. */
     record Phases(Duration before, Duration during, Duration after) {}
+
+    static String helpText(String program) {
+        return HELP.formatted(program);
+    }
 
     static AvailabilityOptions parse(List<String> arguments) {
         Deque<String> remaining = new ArrayDeque<>(arguments);
@@ -56,7 +104,7 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
             } else if (Set.of("--etcd", "--help", "-h").contains(next)) {
                 flags.add(next);
             } else {
-                throw UserError.usage("There is no option " + next + ".");
+                throw UserError.usage("Unknown option " + next + ".");
             }
         }
         boolean help = flags.contains("--help") || flags.contains("-h");
@@ -67,22 +115,25 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
     }
 
     private void validate() {
-        if (values.containsKey("--break") != values.containsKey("--mend")) {
-            throw UserError.usage("--break and --mend go together.");
+        if (values.containsKey("--break") != values.containsKey("--repair")) {
+            throw UserError.usage("--break and --repair must be used together.");
         }
         if (etcd && Stream.of("--ports", "--data", "--break").anyMatch(values::containsKey)) {
-            throw UserError.usage(
-                    "--etcd starts an etcd of its own; --ports, --data, --break and --mend are for Trivet.");
+            throw UserError.usage("--etcd starts its own cluster. Remove --ports, --data, --break and --repair.");
         }
         if (values.containsKey("--break") && !faults.isEmpty()) {
-            throw UserError.usage("--fault is by deploy/local, and --break by a command: give one of them.");
+            throw UserError.usage("Use either --fault or --break, not both.");
         }
-        Stream.<Runnable>of(this::ports, this::offlinePorts, this::clients, this::keys, this::pause)
-                .forEach(Runnable::run);
-        Stream.<Runnable>of(this::timeout, this::phases, this::faultCount).forEach(Runnable::run);
+        // Reject malformed values before anything starts.
+        ports();
+        offlinePorts();
+        clients();
+        keys();
+        pause();
+        timeout();
+        phases();
+        faultCount();
     }
-
-    // ---------------------------------------------------------------- values
 
     private Optional<String> text(String name) {
         return Optional.ofNullable(values.get(name));
@@ -108,9 +159,10 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
         return ports;
     }
 
-    /** Ports that whatever --break does takes away. */
+    /** Returns the ports of the nodes that the {@code --break} command takes offline. */
     Set<Integer> offlinePorts() {
-        return Set.copyOf(text("--away").map(text -> ports("--away", text)).orElse(List.of()));
+        return Set.copyOf(
+                text("--offline").map(text -> ports("--offline", text)).orElse(List.of()));
     }
 
     private static List<Integer> ports(String name, String text) {
@@ -134,8 +186,12 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
         return text("--json").map(Path::of);
     }
 
-    Optional<ShellFault> shell() {
-        return text("--break").map(breaking -> new ShellFault(breaking, values.get("--mend")));
+    Optional<String> breakCommand() {
+        return text("--break");
+    }
+
+    String repairCommand() {
+        return text("--repair").orElseThrow();
     }
 
     int clients() {
@@ -151,7 +207,7 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
     }
 
     Duration timeout() {
-        return Duration.ofMillis(number("--patience", 1_000, 100, 30_000));
+        return Duration.ofMillis(number("--timeout", 1_000, 100, 30_000));
     }
 
     Phases phases() {
@@ -160,13 +216,12 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
                 .map(part -> Duration.ofSeconds(number("--seconds", part.strip(), 1, 3_600)))
                 .toList();
         if (parts.size() != 3) {
-            throw UserError.usage("--seconds needs three numbers: before the fault, with it, and after it is mended,"
+            throw UserError.usage("--seconds needs three numbers, for before, during and after the fault,"
                     + " such as 10,8,8, not '" + text + "'.");
         }
         return new Phases(parts.get(0), parts.get(1), parts.get(2));
     }
 
-    /** How many faults in all, if that is said. */
     Optional<Integer> faultCount() {
         return text("--faults").map(text -> number("--faults", text, 1, 10_000));
     }

@@ -1,5 +1,7 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.ClientTimeline.Stats;
+import io.trivet.deploy.availability.CounterChecker.Violation;
 import io.trivet.deploy.availability.FaultRound.Window;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,15 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of it.
+ * The rounds, operation counts and verdict of a whole run.
  *
- * @param keys that were counted up
- * @param unreadableKeys those of them that could not be read at the end
- * @param unknownWrites writes of which the client was not told what became of them
+ * @param unreadableKeys the number of keys that the final check could not read
+ * @param unknownWrites the number of writes with an unknown outcome
  */
 record AvailabilityResult(
         List<FaultRound> rounds,
-        List<CounterChecker.Violation> violations,
+        List<Violation> violations,
         int keys,
         int unreadableKeys,
         int reads,
@@ -40,12 +41,12 @@ record AvailabilityResult(
         return isMeasured() && hasNoFailures();
     }
 
-    /** Nothing is shown to be well, nor to be wrong. */
+    /** Whether the run found no failure, but stalls of the machine made every round void. */
     boolean isInconclusive() {
         return !isMeasured() && hasNoFailures();
     }
 
-    /** A stall may hide successes, but makes none up: a void window does count where nobody went without. */
+    /** A stall can hide successes but cannot create them, so a void window without failed seconds still counts. */
     private boolean isMeasured() {
         return rounds.stream()
                 .map(FaultRound::faultWindow)
@@ -58,33 +59,27 @@ record AvailabilityResult(
                 && summaries().stream().allMatch(summary -> summary.failedSeconds() == 0);
     }
 
-    long count(CounterChecker.Violation.Kind kind) {
+    long count(Violation.Kind kind) {
         return violations.stream().filter(each -> each.kind() == kind).count();
     }
 
     String describeOperations() {
-        return ("%,d reads and %,d acknowledged writes of %d keys, %d more writes of unknown outcome:"
-                                + " %d stale, %d lost, %d wrong")
+        return ("%,d reads and %,d acknowledged writes on %d keys, plus %d writes with an unknown outcome."
+                                + " Violations: %d stale, %d lost, %d wrong")
                         .formatted(
                                 reads,
                                 acknowledgedWrites,
                                 keys,
                                 unknownWrites,
-                                count(CounterChecker.Violation.Kind.STALE),
-                                count(CounterChecker.Violation.Kind.LOST),
-                                count(CounterChecker.Violation.Kind.WRONG))
+                                count(Violation.Kind.STALE),
+                                count(Violation.Kind.LOST),
+                                count(Violation.Kind.WRONG))
                 + (unreadableKeys == 0 ? "." : "; " + unreadableKeys + " keys could not be read at the end.");
     }
 
     /**
-     * Windows of one kind summed up, but for void ones.
-     *
-     * @param windows that count
-     * @param voidWindows that do not
-     * @param seconds client-seconds
-     * @param failedSeconds those of them without a success
-     * @param medianGapNanos of the longest gaps of the windows, in nanoseconds
-     * @param worstGapNanos of them
+     * Totals for one kind of window, leaving out void windows. The median and the worst gap refer to each window's
+     * longest gap.
      */
     record Summary(
             String kind,
@@ -98,15 +93,13 @@ record AvailabilityResult(
         static final String ALL_FAULTS = "all faults";
 
         static Summary of(String kind, List<Window> all) {
-            List<ClientTimeline.Stats> counted = all.stream()
+            List<Stats> counted = all.stream()
                     .filter(window -> !window.isVoid())
                     .map(Window::stats)
                     .toList();
-            long[] gaps = counted.stream()
-                    .mapToLong(ClientTimeline.Stats::longestGapNanos)
-                    .sorted()
-                    .toArray();
-            ClientTimeline.Stats total = ClientTimeline.Stats.of(counted);
+            long[] gaps =
+                    counted.stream().mapToLong(Stats::longestGapNanos).sorted().toArray();
+            Stats total = Stats.of(counted);
             return new Summary(
                     kind,
                     counted.size(),
@@ -125,16 +118,17 @@ record AvailabilityResult(
             return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
         }
 
-        /** Each kind of fault, then all of them, and what there was without any. */
+        /** Returns a summary for each kind of fault, one for all faults and one for the baseline. */
         static List<Summary> of(List<FaultRound> rounds) {
             Map<String, List<Window>> byKind = new LinkedHashMap<>();
             rounds.forEach(round -> byKind.computeIfAbsent(round.kind(), created -> new ArrayList<>())
                     .add(round.faultWindow()));
-            List<Summary> sums = new ArrayList<>();
-            byKind.forEach((kind, windows) -> sums.add(of(kind, windows)));
-            sums.add(of(ALL_FAULTS, rounds.stream().map(FaultRound::faultWindow).toList()));
-            sums.add(of(BASELINE, rounds.stream().map(FaultRound::baseline).toList()));
-            return sums;
+            List<Summary> summaries = new ArrayList<>();
+            byKind.forEach((kind, windows) -> summaries.add(of(kind, windows)));
+            summaries.add(
+                    of(ALL_FAULTS, rounds.stream().map(FaultRound::faultWindow).toList()));
+            summaries.add(of(BASELINE, rounds.stream().map(FaultRound::baseline).toList()));
+            return summaries;
         }
     }
 }

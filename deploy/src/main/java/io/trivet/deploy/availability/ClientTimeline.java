@@ -1,5 +1,6 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,16 +11,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What one client got in the course of a round.
+ * The events of one client during a round. Times are in nanoseconds, and all lists are in chronological order.
  *
- * @param origin when its first second began; times are in nanoseconds
- * @param successes in their order
- * @param violations when it saw something that must not be
- * @param offline when its entry point was not to be expected to serve, in their order
+ * @param origin the start of the round's first second
+ * @param offline the periods in which the client's own node was down, so that no success was expected
  */
 record ClientTimeline(
         String client,
-        FaultTarget.EntryPoint entryPoint,
+        EntryPoint entryPoint,
         long origin,
         List<Long> successes,
         List<Long> violations,
@@ -30,7 +29,7 @@ record ClientTimeline(
         return new TimeSpan(origin + number * NANOS_PER_SECOND, origin + (number + 1) * NANOS_PER_SECOND);
     }
 
-    /** Whole seconds; one in which a window begins belongs to that window. */
+    /** Returns the window's seconds, including the one in which it starts and excluding the one in which it ends. */
     IntStream seconds(TimeSpan window) {
         long first = Math.floorDiv(window.from() - origin, NANOS_PER_SECOND);
         long last = Math.floorDiv(window.until() - origin, NANOS_PER_SECOND);
@@ -52,9 +51,7 @@ record ClientTimeline(
         return offline.stream().anyMatch(span::overlaps);
     }
 
-    // ---------------------------------------------------------------- figures
-
-    /** But for the time when its entry point was away. */
+    /** Ignores the time in which the client's node was offline. */
     Stats stats(TimeSpan window) {
         int[] counted =
                 seconds(window).filter(second -> !isOffline(second(second))).toArray();
@@ -67,7 +64,6 @@ record ClientTimeline(
         return onlineSpans(window).stream().flatMap(this::gapsIn).max(Comparator.comparingLong(TimeSpan::length));
     }
 
-    /** The window without the times away. */
     private List<TimeSpan> onlineSpans(TimeSpan window) {
         List<TimeSpan> pieces = new ArrayList<>();
         long from = window.from();
@@ -81,7 +77,7 @@ record ClientTimeline(
         return pieces.stream().filter(piece -> piece.length() > 0).toList();
     }
 
-    /** From the last success before it, and to its end: what goes on then is at least that long. */
+    /** The first gap may start before the span. The last gap is cut off at the span's end. */
     private Stream<TimeSpan> gapsIn(TimeSpan piece) {
         long before = gapStart(piece.from());
         List<TimeSpan> gaps = new ArrayList<>();
@@ -95,7 +91,7 @@ record ClientTimeline(
         return gaps.stream();
     }
 
-    /** The last thing that it had, or the moment from which on it could have something. */
+    /** Returns the last success up to this time, or the moment when the node came online if that is later. */
     private long gapStart(long time) {
         return LongStream.concat(
                         LongStream.of(origin),
@@ -107,9 +103,7 @@ record ClientTimeline(
                 .orElse(time);
     }
 
-    // ---------------------------------------------------------------- picture
-
-    /** A character for each second. */
+    /** Draws one character per second. {@link TextReport} prints the legend. */
     String strip(int seconds, double normalRate) {
         StringBuilder text = new StringBuilder();
         IntStream.range(0, seconds).forEach(second -> text.append(character(second, normalRate)));
@@ -127,20 +121,19 @@ record ClientTimeline(
         return count >= normalRate / 2 ? '#' : '+';
     }
 
-    /** How many successes it has in a second of a window. */
+    /** Returns the average number of successes per second. */
     double successRate(TimeSpan window) {
         return seconds(window).map(this::successesIn).average().orElse(0);
     }
 
     /**
-     * What clients got in a window of time.
+     * The availability that one or more clients saw in a window.
      *
-     * @param seconds client-seconds that count
-     * @param failedSeconds those of them that had no success
-     * @param gap the longest time of any of these clients between two of its successes; none when nothing counts
+     * @param seconds the counted seconds, summed over all clients
+     * @param failedSeconds the counted seconds without a success
+     * @param gap the longest time between two successes of one client; empty if all nodes were offline throughout
      */
     record Stats(int seconds, int failedSeconds, Optional<TimeSpan> gap) {
-        /** Of several clients. */
         static Stats of(List<Stats> all) {
             return new Stats(
                     all.stream().mapToInt(Stats::seconds).sum(),
@@ -148,7 +141,6 @@ record ClientTimeline(
                     all.stream().flatMap(each -> each.gap().stream()).max(Comparator.comparingLong(TimeSpan::length)));
         }
 
-        /** In nanoseconds. */
         long longestGapNanos() {
             return gap.map(TimeSpan::length).orElse(0L);
         }

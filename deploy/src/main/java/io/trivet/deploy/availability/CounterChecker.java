@@ -1,12 +1,16 @@
 package io.trivet.deploy.availability;
 
 import io.trivet.deploy.availability.CounterChecker.Violation.Kind;
+import io.trivet.deploy.availability.CounterStore.Counter;
+import io.trivet.deploy.availability.CounterStore.WriteOutcome;
 import java.util.Optional;
 
 /**
- * What the one client that writes a key knows of it. It counts the key up from nothing, each time on the condition that
- * it is what was read, one operation after the other. So whatever is read lies between two numbers: the newest that was
- * acknowledged or read before, and the newest that may have been written.
+ * Checks the reads and writes of one counter for consistency. A single client increments the counter, one conditional
+ * write at a time.
+ *
+ * <p>Every read must therefore lie between two bounds. The lower bound is the highest value that was acknowledged or
+ * read. The upper bound is the highest value that may have been written.
  */
 final class CounterChecker {
     private final String key;
@@ -32,39 +36,38 @@ final class CounterChecker {
         return acknowledged;
     }
 
-    /** Writes of which the client was not told what became of them. */
     int unknownWrites() {
         return unknownWrites;
     }
 
-    Optional<Violation> checkRead(CounterStore.Counter counter) {
+    Optional<Violation> checkRead(Counter counter) {
         reads++;
         Optional<Violation> violation = check(counter, Kind.STALE);
         raiseBounds(counter.value());
         return violation;
     }
 
-    /** The last look: what is missing now will not come again. */
-    Optional<Violation> checkFinalRead(CounterStore.Counter counter) {
+    /** After the load has stopped, a missing write counts as lost instead of stale. */
+    Optional<Violation> checkFinalRead(Counter counter) {
         return check(counter, Kind.LOST);
     }
 
-    private Optional<Violation> check(CounterStore.Counter counter, Kind whenOlder) {
+    private Optional<Violation> check(Counter counter, Kind whenOlder) {
         if (counter.value() < lowerBound) {
-            return violation(whenOlder, "%d was known, and %d was read", lowerBound, counter.value());
+            return violation(whenOlder, "expected at least %d, but read %d", lowerBound, counter.value());
         }
         if (counter.value() > upperBound) {
-            return violation(Kind.WRONG, "%d was read, and nothing beyond %d was written", counter.value(), upperBound);
+            return violation(Kind.WRONG, "read %d, but the highest value written is %d", counter.value(), upperBound);
         }
         if (counter.value() != counter.version()) {
-            return violation(Kind.WRONG, "%d is version %d: not written once each", counter.value(), counter.version());
+            return violation(Kind.WRONG, "value %d does not match version %d", counter.value(), counter.version());
         }
         return Optional.empty();
     }
 
-    Optional<Violation> checkWrite(long value, CounterStore.WriteOutcome outcome) {
+    Optional<Violation> checkWrite(long value, WriteOutcome outcome) {
         return switch (outcome) {
-            case DONE -> acknowledged(value);
+            case DONE -> checkAcknowledged(value);
             case REJECTED -> checkRejected(value);
             case UNKNOWN -> {
                 unknownWrites++;
@@ -75,21 +78,21 @@ final class CounterChecker {
         };
     }
 
-    private Optional<Violation> acknowledged(long value) {
+    private Optional<Violation> checkAcknowledged(long value) {
         acknowledged++;
-        // Its condition was that the number before it is there, so the one known by now was not.
+        // The write's condition matched value - 1. If a higher value was already known, the store has lost it.
         Optional<Violation> violation = value <= lowerBound
-                ? violation(Kind.LOST, "%d was known, and %d was acknowledged all the same", lowerBound, value)
+                ? violation(Kind.LOST, "the value was %d, but an increment to %d succeeded", lowerBound, value)
                 : Optional.empty();
         raiseBounds(value);
         return violation;
     }
 
-    /** Only an own write of unknown outcome can have come between. */
+    /** Only this client's own earlier write with an unknown outcome can make the condition fail. */
     private Optional<Violation> checkRejected(long value) {
         return upperBound >= value
                 ? Optional.empty()
-                : violation(Kind.WRONG, "%d was declined, and nobody else writes", value, lowerBound);
+                : violation(Kind.WRONG, "the increment to %d was rejected, but the value is %d", value, lowerBound);
     }
 
     private void raiseBounds(long value) {
@@ -101,14 +104,14 @@ final class CounterChecker {
         return Optional.of(new Violation(kind, "key " + key + ": " + format.formatted(one, other) + "."));
     }
 
-    /** Something that must never be. */
+    /** A response that a consistent store must never give. */
     record Violation(Kind kind, String message) {
         enum Kind {
-            /** A read was older than what its client knew. */
+            /** A read returned an older value than the client already knew. */
             STALE,
-            /** What was acknowledged is gone. */
+            /** An acknowledged write has disappeared. */
             LOST,
-            /** Something else that was never written, or denied without a reason. */
+            /** A read returned a value or version that was never written, or a valid write was rejected. */
             WRONG
         }
 

@@ -1,31 +1,30 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.CounterChecker.Violation;
+import io.trivet.deploy.availability.CounterStore.Counter;
+import io.trivet.deploy.availability.CounterStore.WriteOutcome;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** Goes round its own keys: reads one, and counts it up. It stays at a key until that is done. */
+/** A client that reads and increments its own counters in turn. It retries a counter until the increment succeeds. */
 final class CounterClient {
     private final String name;
-    private final FaultTarget.EntryPoint entryPoint;
+    private final EntryPoint entryPoint;
     private final List<CounterChecker> keys;
     private final CounterStore store;
     private final Listener listener;
     private int increments;
 
-    /** Who is told what it gets. */
     interface Listener {
         void succeeded(String client);
 
-        void violated(String client, CounterChecker.Violation violation);
+        void violated(String client, Violation violation);
     }
 
     CounterClient(
-            String name,
-            FaultTarget.EntryPoint entryPoint,
-            List<CounterChecker> keys,
-            CounterStore store,
-            Listener listener) {
+            String name, EntryPoint entryPoint, List<CounterChecker> keys, CounterStore store, Listener listener) {
         this.name = name;
         this.entryPoint = entryPoint;
         this.keys = List.copyOf(keys);
@@ -37,7 +36,7 @@ final class CounterClient {
         return keys;
     }
 
-    /** Whether the number was counted up, and acknowledged. */
+    /** Completes with true if the store acknowledged the increment. */
     Future<Boolean> readAndIncrement() {
         CounterChecker key = keys.get(increments % keys.size());
         return store.read(entryPoint, key.key())
@@ -49,10 +48,10 @@ final class CounterClient {
                 .recover(CounterClient::ignoreNoAnswer);
     }
 
-    private Future<Boolean> write(CounterChecker key, CounterStore.Counter current) {
+    private Future<Boolean> write(CounterChecker key, Counter current) {
         return store.write(entryPoint, key.key(), current).map(outcome -> {
             report(key.checkWrite(current.value() + 1, outcome));
-            boolean done = outcome == CounterStore.WriteOutcome.DONE;
+            boolean done = outcome == WriteOutcome.DONE;
             if (done) {
                 increments++;
                 listener.succeeded(name);
@@ -67,7 +66,7 @@ final class CounterClient {
                 : Future.failedFuture(failure);
     }
 
-    /** The last look at a key, when nothing is written any more. */
+    /** Call this only after the load has stopped. */
     Future<Void> checkFinalValue(CounterChecker key) {
         return store.read(entryPoint, key.key()).map(current -> {
             report(key.checkFinalRead(current));
@@ -75,7 +74,7 @@ final class CounterClient {
         });
     }
 
-    private void report(Optional<CounterChecker.Violation> violation) {
+    private void report(Optional<Violation> violation) {
         violation.ifPresent(each -> listener.violated(name, each));
     }
 }

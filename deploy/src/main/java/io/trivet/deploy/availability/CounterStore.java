@@ -1,44 +1,43 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
 import io.vertx.core.Future;
 
-/** The two operations that clients of the strip use. Each ends within a limit. */
+/** The two operations that the demo's clients need from a store. Both complete within a timeout. */
 interface CounterStore {
-    /** Fails with {@link NoAnswerException} when it is not served. */
-    Future<Counter> read(FaultTarget.EntryPoint entryPoint, String key);
+    /** Fails with {@link NoAnswerException} if the store is unavailable. */
+    Future<Counter> read(EntryPoint entryPoint, String key);
 
-    /** The next number, if the key still is what was seen. Does not fail. */
-    Future<WriteOutcome> write(FaultTarget.EntryPoint entryPoint, String key, Counter current);
+    /** Writes the next value if the counter still equals {@code current}. The future never fails. */
+    Future<WriteOutcome> write(EntryPoint entryPoint, String key, Counter current);
 
-    /** A read that is not served. Nothing is wrong with that, but that it is no success. */
+    /** The store did not serve a read. This lowers its availability, but is not a consistency violation. */
     final class NoAnswerException extends Exception {
         private static final long serialVersionUID = 1;
 
-        NoAnswerException(String why) {
-            super(why);
+        NoAnswerException(String reason) {
+            super(reason);
         }
     }
 
-    /** What became of a conditional write, as far as its client was told. */
+    /** The outcome of a conditional write, as far as the client knows. */
     enum WriteOutcome {
-        /** Acknowledged. */
         DONE,
         /** The condition did not hold. */
         REJECTED,
-        /** It did not happen, and never will. */
+        /** The write was not applied and never will be. */
         NOT_DONE,
-        /** Nobody knows; it may yet happen. */
+        /** The write may have been applied, or may still be applied later. */
         UNKNOWN
     }
 
     /**
-     * What a read found.
+     * The result of a read.
      *
-     * @param version how often the key has been written; the value is the same number, if all is well
-     * @param token what a conditional write has to name
+     * @param version the number of writes to the key, which must equal the value
+     * @param token the ETag or revision for the next conditional write
      */
     record Counter(long value, long version, String token) {
-        /** No such key. */
         static final Counter ABSENT = new Counter(0, 0, "");
 
         boolean exists() {

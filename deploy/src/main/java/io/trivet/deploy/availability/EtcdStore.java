@@ -1,8 +1,10 @@
 package io.trivet.deploy.availability;
 
-import io.trivet.deploy.availability.Connections.NotSent;
-import io.trivet.deploy.availability.LocalHttpClient.Request;
-import io.trivet.deploy.availability.LocalHttpClient.Response;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
+import io.trivet.deploy.tools.LocalHttpClient;
+import io.trivet.deploy.tools.LocalHttpClient.NotSentException;
+import io.trivet.deploy.tools.LocalHttpClient.Request;
+import io.trivet.deploy.tools.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -11,15 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 
-/** etcd, by the JSON that it takes in place of gRPC. Reads are linearizable, as they are unless asked otherwise. */
+/** Accesses counters through etcd's JSON gateway. Reads are linearizable, which is etcd's default. */
 record EtcdStore(LocalHttpClient http) implements CounterStore {
-    /** That of a key that is not there. */
+    /** The revision of a key that does not exist. */
     private static final String NO_REVISION = "0";
 
-    private Future<Response> call(FaultTarget.EntryPoint entryPoint, String path, JsonObject body) {
+    private Future<Response> call(EntryPoint entryPoint, String path, JsonObject body) {
         Map<String, String> headers =
                 Map.of("Grpc-Timeout", http.timeout().toMillis() + "m", "Content-Type", "application/json");
-        return http.send(entryPoint, new Request(HttpMethod.POST, path, headers, body.toBuffer()));
+        return http.send(entryPoint.port(), new Request(HttpMethod.POST, path, headers, body.toBuffer()));
     }
 
     private static String encoded(String text) {
@@ -31,7 +33,7 @@ record EtcdStore(LocalHttpClient http) implements CounterStore {
     }
 
     @Override
-    public Future<CounterStore.Counter> read(FaultTarget.EntryPoint entryPoint, String key) {
+    public Future<Counter> read(EntryPoint entryPoint, String key) {
         return call(entryPoint, "/v3/kv/range", new JsonObject().put("key", encoded(key)))
                 .recover(failure -> Future.failedFuture(new NoAnswerException(failure.toString())))
                 .compose(response -> response.isOk()
@@ -39,29 +41,27 @@ record EtcdStore(LocalHttpClient http) implements CounterStore {
                         : Future.failedFuture(new NoAnswerException("status " + response.status())));
     }
 
-    static CounterStore.Counter parseCounter(JsonObject json) {
+    static Counter parseCounter(JsonObject json) {
         JsonArray found = json.getJsonArray("kvs", new JsonArray());
         if (found.isEmpty()) {
-            return CounterStore.Counter.ABSENT;
+            return Counter.ABSENT;
         }
         JsonObject entry = found.getJsonObject(0);
-        return new CounterStore.Counter(
+        return new Counter(
                 Long.parseLong(decoded(entry.getString("value"))),
                 Long.parseLong(entry.getString("version")),
                 entry.getString("mod_revision"));
     }
 
     @Override
-    public Future<CounterStore.WriteOutcome> write(
-            FaultTarget.EntryPoint entryPoint, String key, CounterStore.Counter current) {
+    public Future<WriteOutcome> write(EntryPoint entryPoint, String key, Counter current) {
         return call(entryPoint, "/v3/kv/txn", transaction(key, current))
                 .map(EtcdStore::outcome)
-                .otherwise(failure -> failure instanceof NotSent
-                        ? CounterStore.WriteOutcome.NOT_DONE
-                        : CounterStore.WriteOutcome.UNKNOWN);
+                .otherwise(
+                        failure -> failure instanceof NotSentException ? WriteOutcome.NOT_DONE : WriteOutcome.UNKNOWN);
     }
 
-    static JsonObject transaction(String key, CounterStore.Counter current) {
+    static JsonObject transaction(String key, Counter current) {
         JsonObject condition = new JsonObject()
                 .put("key", encoded(key))
                 .put("target", "MOD")
@@ -73,13 +73,11 @@ record EtcdStore(LocalHttpClient http) implements CounterStore {
                 .put("success", new JsonArray().add(new JsonObject().put("request_put", put)));
     }
 
-    /** Its errors do not say whether anything was done. */
-    static CounterStore.WriteOutcome outcome(Response response) {
+    /** An error from etcd does not tell whether the write was applied. */
+    static WriteOutcome outcome(Response response) {
         if (!response.isOk()) {
-            return CounterStore.WriteOutcome.UNKNOWN;
+            return WriteOutcome.UNKNOWN;
         }
-        return response.json().getBoolean("succeeded", false)
-                ? CounterStore.WriteOutcome.DONE
-                : CounterStore.WriteOutcome.REJECTED;
+        return response.json().getBoolean("succeeded", false) ? WriteOutcome.DONE : WriteOutcome.REJECTED;
     }
 }

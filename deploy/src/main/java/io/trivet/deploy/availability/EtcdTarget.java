@@ -1,29 +1,27 @@
 package io.trivet.deploy.availability;
 
-import io.trivet.deploy.availability.LocalHttpClient.Request;
+import io.trivet.deploy.tools.EtcdProcess;
+import io.trivet.deploy.tools.LocalHttpClient;
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.FileTrees;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three processes of etcd, in a temporary directory and on free ports; they end with this. */
+/** A temporary three-node etcd cluster, for comparison with Trivet. */
 final class EtcdTarget implements FaultTarget {
     private static final int NODES = 3;
-    /** Below those that the system hands out by itself: a node that is started again would find its port taken. */
+    /** Below the ephemeral port range. Otherwise a restarted node could find its port taken. */
     private static final int LOWEST_PORT = 13_000;
 
     private static final int HIGHEST_PORT = 18_000;
@@ -47,16 +45,12 @@ final class EtcdTarget implements FaultTarget {
         String version = EtcdProcess.version();
         List<Integer> ports = freePorts();
         String cluster = IntStream.range(0, NODES)
-                .mapToObj(i -> EtcdProcess.peer(name(i), ports.get(NODES + i)))
+                .mapToObj(i -> EtcdProcess.clusterEntry(name(i), ports.get(NODES + i)))
                 .collect(Collectors.joining(","));
         try {
             Path directory = Files.createTempDirectory("strip-etcd").toRealPath();
             List<EtcdProcess> nodes = IntStream.range(0, NODES)
-                    .mapToObj(i -> new EtcdProcess(
-                            new FaultTarget.EntryPoint(name(i), ports.get(i)),
-                            ports.get(NODES + i),
-                            directory,
-                            cluster))
+                    .mapToObj(i -> EtcdProcess.start(directory, name(i), ports.get(i), ports.get(NODES + i), cluster))
                     .toList();
             return new EtcdTarget(store, http, version, directory, nodes);
         } catch (IOException e) {
@@ -80,12 +74,16 @@ final class EtcdTarget implements FaultTarget {
 
     @Override
     public String title() {
-        return version + ", three nodes with the times that it has by default";
+        return version + ", three nodes with default timeouts";
     }
 
     @Override
-    public List<FaultTarget.EntryPoint> entryPoints() {
-        return nodes.stream().map(EtcdProcess::at).toList();
+    public List<EntryPoint> entryPoints() {
+        return nodes.stream().map(EtcdTarget::entryPoint).toList();
+    }
+
+    private static EntryPoint entryPoint(EtcdProcess node) {
+        return new EntryPoint(node.name(), node.port());
     }
 
     @Override
@@ -93,7 +91,7 @@ final class EtcdTarget implements FaultTarget {
         return store;
     }
 
-    /** One leads all of them. */
+    /** Any keys will do, because etcd has a single leader. */
     @Override
     public Future<List<String>> keys(String client, int count) {
         return Future.succeededFuture(IntStream.range(0, count)
@@ -101,48 +99,44 @@ final class EtcdTarget implements FaultTarget {
                 .toList());
     }
 
-    // ---------------------------------------------------------------- faults
-
     @Override
     public List<String> faultRotation() {
         return List.of("pause leader", "pause follower", "kill leader", "kill follower");
     }
 
     @Override
-    public Future<FaultTarget.Fault> fault(String text) {
+    public Future<Fault> fault(String text) {
         String[] words = text.strip().split("\\s+");
         if (words.length != 2 || !Set.of("pause", "kill").contains(words[0])) {
             throw unknownFault(text);
         }
         return leader().map(leader -> {
-            EtcdProcess node = first(which(words[1], leader), text);
-            String full = text + " (" + node.at().name() + ")";
-            Set<FaultTarget.EntryPoint> away = Set.of(node.at());
+            EtcdProcess node = nodes.stream()
+                    .filter(candidate -> matches(words[1], entryPoint(candidate), leader))
+                    .findFirst()
+                    .orElseThrow(() -> unknownFault(text));
+            String description = text + " (" + node.name() + ")";
+            Set<EntryPoint> offline = Set.of(entryPoint(node));
             return words[0].equals("pause")
-                    ? new FaultTarget.Fault(full, text, away, node::pause, node::unpause)
-                    : new FaultTarget.Fault(full, text, away, node::kill, node::start);
+                    ? new Fault(description, text, offline, node.process()::pause, node.process()::unpause)
+                    : new Fault(description, text, offline, node::kill, node::restart);
         });
     }
 
-    private static Predicate<FaultTarget.EntryPoint> which(String name, FaultTarget.EntryPoint leader) {
+    private static boolean matches(String name, EntryPoint node, EntryPoint leader) {
         return switch (name) {
-            case "leader" -> leader::equals;
-            case "follower" -> Predicate.not(leader::equals);
-            default -> entryPoint -> entryPoint.name().equals(name);
+            case "leader" -> node.equals(leader);
+            case "follower" -> !node.equals(leader);
+            default -> node.name().equals(name);
         };
-    }
-
-    private EtcdProcess first(Predicate<FaultTarget.EntryPoint> which, String text) {
-        return nodes.stream().filter(node -> which.test(node.at())).findFirst().orElseThrow(() -> unknownFault(text));
     }
 
     private static UserError unknownFault(String text) {
         return UserError.usage(
-                "A fault of etcd is 'pause' or 'kill' and 'leader', 'follower', 'e1', 'e2' or 'e3', not '" + text
-                        + "'.");
+                "Invalid etcd fault '" + text + "'. Use 'pause' or 'kill' with leader, follower, e1, e2 or e3.");
     }
 
-    private Future<FaultTarget.EntryPoint> leader() {
+    private Future<EntryPoint> leader() {
         List<Future<Boolean>> answers =
                 entryPoints().stream().map(this::isLeader).toList();
         return Future.join(answers)
@@ -152,23 +146,21 @@ final class EtcdTarget implements FaultTarget {
                         .mapToObj(entryPoints()::get)
                         .findFirst()
                         .map(Future::succeededFuture)
-                        .orElseGet(() -> Future.failedFuture("no node of etcd says that it leads")));
+                        .orElseGet(() -> Future.failedFuture("etcd has no leader")));
     }
 
-    private Future<Boolean> isLeader(FaultTarget.EntryPoint entryPoint) {
-        Request request = new Request(HttpMethod.POST, "/v3/maintenance/status", Map.of(), Buffer.buffer("{}"));
-        return http.send(entryPoint, request).map(response -> {
-            JsonObject json = response.json();
-            return json.getString("leader", "")
-                    .equals(json.getJsonObject("header").getString("member_id"));
-        });
+    private Future<Boolean> isLeader(EntryPoint entryPoint) {
+        return http.post(entryPoint.port(), "/v3/maintenance/status", Buffer.buffer("{}"))
+                .map(response -> {
+                    JsonObject json = response.json();
+                    return json.getString("leader", "")
+                            .equals(json.getJsonObject("header").getString("member_id"));
+                });
     }
-
-    // ---------------------------------------------------------------- health and end
 
     @Override
-    public Future<Boolean> isReady(FaultTarget.EntryPoint entryPoint) {
-        return http.isOk(entryPoint, "/health");
+    public Future<Boolean> isReady(EntryPoint entryPoint) {
+        return http.isOk(entryPoint.port(), "/health");
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.ClientTimeline.Stats;
+import io.trivet.deploy.tools.StallMonitor;
 import java.util.List;
 
 /**
- * A fault and what clients got before and after it.
+ * One fault, and the clients' timelines before, during and after it.
  *
- * @param stalls when this program itself did not get to run
- * @param slowDisk when it took long to write a byte down
+ * @param stalls the periods in which this JVM got no CPU time
+ * @param slowDisk the disk syncs that were slow
  */
 record FaultRound(
         String fault,
@@ -15,8 +17,8 @@ record FaultRound(
         List<ClientTimeline> timelines,
         List<TimeSpan> stalls,
         List<TimeSpan> slowDisk) {
-    /** Part of a round. One in which this program stalled, or the disk stood still, says nothing about the store. */
-    record Window(boolean isVoid, ClientTimeline.Stats stats) {}
+    /** A part of a round. It is void, and left out of the totals, if this JVM or the disk stalled during it. */
+    record Window(boolean isVoid, Stats stats) {}
 
     Window baseline() {
         return window(times.baseline());
@@ -27,29 +29,29 @@ record FaultRound(
     }
 
     private boolean diskStalled(TimeSpan span) {
-        return slowDisk.stream().anyMatch(slow -> slow.length() >= DiskWatcher.STANDS_STILL && slow.overlaps(span));
+        return slowDisk.stream()
+                .anyMatch(slow -> slow.length() >= StallMonitor.DISK_STALL_NANOS && slow.overlaps(span));
     }
 
     private Window window(TimeSpan span) {
         return new Window(
                 stalls.stream().anyMatch(span::overlaps) || diskStalled(span),
-                ClientTimeline.Stats.of(
+                Stats.of(
                         timelines.stream().map(timeline -> timeline.stats(span)).toList()));
     }
 
     /**
-     * When what happened in a round, in nanoseconds; what has not happened yet is as late as its end.
+     * The milestones of a round, in nanoseconds. A milestone that has not been reached equals {@code end}.
      *
-     * @param injected when breaking began
-     * @param repaired when mending began
+     * @param injected when the injection of the fault started
+     * @param repaired when the repair started
      */
     record Times(long origin, long injected, long repaired, long end) {
-        /** Before anything is broken. */
         TimeSpan baseline() {
             return new TimeSpan(origin, injected);
         }
 
-        /** All that comes after it: broken, being mended, and after that. */
+        /** Includes the repair and the time after it. */
         TimeSpan fault() {
             return new TimeSpan(injected, end);
         }

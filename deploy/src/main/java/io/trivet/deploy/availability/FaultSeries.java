@@ -1,5 +1,9 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.AvailabilityResult.Summary;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
+import io.trivet.deploy.availability.FaultTarget.Fault;
+import io.trivet.deploy.tools.BlockingWait;
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.UserError;
 import io.vertx.core.Future;
@@ -10,155 +14,154 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BooleanSupplier;
 
-/** One fault after the other, under load. Works on the thread of the command, which may wait. */
+/** Injects and repairs one fault after another while the load runs. Blocks the calling thread. */
 final class FaultSeries {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
-    /** A fault, also one that ends with the start of a killed node on a busy machine. */
-    private static final Duration ACTION_LIMIT = Duration.ofMinutes(3);
-    /** Copies that were made elsewhere meanwhile go home again. */
-    private static final Duration WHOLE_LIMIT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /** Long enough to restart a killed node on a busy machine. */
+    private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(3);
+    /** Long enough to move replicas back to a restarted worker. */
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
     private final Vertx vertx;
     private final FaultTarget target;
     private final LoadGenerator load;
     private final AvailabilityOptions.Phases phases;
-    private final Screen screen;
-    private final Cancellation interruption;
-    private final List<FaultRound> rounds = new ArrayList<>();
-    private long drawn;
+    private final TextReport report;
+    private final Cancellation cancellation;
+    private long drawnNanos;
 
     FaultSeries(
             Vertx vertx,
             FaultTarget target,
             LoadGenerator load,
             AvailabilityOptions.Phases phases,
-            Screen screen,
-            Cancellation interruption) {
+            TextReport report,
+            Cancellation cancellation) {
         this.vertx = vertx;
         this.target = target;
         this.load = load;
         this.phases = phases;
-        this.screen = screen;
-        this.interruption = interruption;
+        this.report = report;
+        this.cancellation = cancellation;
     }
 
-    /** Until each of them was measured; void ones once more, but never more than twice as many in all. */
+    /** Runs one round per fault. Repeats void rounds, up to twice the planned number of rounds in total. */
     List<FaultRound> run(List<String> faults) {
-        Deque<String> left = new ArrayDeque<>(faults);
-        while (!left.isEmpty()) {
-            String fault = left.removeFirst();
-            FaultRound round = run(fault, "%d of %d: ".formatted(rounds.size() + 1, rounds.size() + 1 + left.size()));
-            rounds.add(round);
-            if (round.faultWindow().isVoid() && rounds.size() + left.size() < 2 * faults.size()) {
-                screen.say("  This program itself did not get to run; so it is void, and will be done once more.");
-                left.addLast(fault);
-            }
-        }
-        return rounds();
-    }
-
-    List<FaultRound> rounds() {
-        return List.copyOf(rounds);
-    }
-
-    private FaultRound run(String text, String number) {
-        awaitWhole();
-        FaultTarget.Fault fault = done("what is to be broken", target.fault(text));
-        screen.say(System.lineSeparator() + number + fault.description());
-        Course course = new Course(fault, load.startRecording());
+        List<FaultRound> rounds = new ArrayList<>();
+        Deque<String> remaining = new ArrayDeque<>(faults);
         try {
-            wait(course, course.origin() + phases.before().toNanos() + someOfASecond());
-            course.breaks(System.nanoTime());
-            carryOut(course, fault.inject());
-            wait(course, System.nanoTime() + phases.during().toNanos());
-        } finally {
-            if (course.isBroken()) {
-                course.mends(System.nanoTime());
-                mend(course);
+            while (!remaining.isEmpty()) {
+                String heading = "Round %d of %d: ".formatted(rounds.size() + 1, rounds.size() + remaining.size());
+                String fault = remaining.removeFirst();
+                FaultRound round = runRound(fault, heading);
+                rounds.add(round);
+                if (round.faultWindow().isVoid() && rounds.size() + remaining.size() < 2 * faults.size()) {
+                    report.println("  This machine stalled, so the round is void and will be repeated.");
+                    remaining.addLast(fault);
+                }
             }
+            return rounds;
+        } catch (UserError e) {
+            // After Ctrl-C, the user still wants the results so far.
+            if (!rounds.isEmpty()) {
+                report.printSummaries(Summary.of(rounds));
+            }
+            throw e;
         }
-        wait(course, System.nanoTime() + phases.after().toNanos());
-        FaultRound round = course.at(System.nanoTime());
-        screen.draw(TextReport.of(round));
+    }
+
+    private FaultRound runRound(String text, String heading) {
+        awaitFullRecovery();
+        Fault fault = await("Preparing the fault", target.fault(text));
+        report.println("\n" + heading + fault.description());
+        RoundRecorder recorder = load.startRecording();
+        Runnable refresh = () -> refresh(fault, recorder);
+        // Vary the fault's position within its second, so that the per-second counts are not biased.
+        long jitter = ThreadLocalRandom.current().nextLong(ClientTimeline.NANOS_PER_SECOND);
+        waitUntil(recorder.origin() + phases.before().toNanos() + jitter, refresh);
+        try {
+            recorder.faultInjected(fault, System.nanoTime());
+            inject(fault, refresh);
+            waitUntil(System.nanoTime() + phases.during().toNanos(), refresh);
+        } finally {
+            recorder.repairStarted(System.nanoTime());
+            repair(fault, refresh);
+        }
+        waitUntil(System.nanoTime() + phases.after().toNanos(), refresh);
+        FaultRound round = recorder.snapshot(fault, System.nanoTime());
+        report.draw(round);
         return round;
     }
 
-    /** Not always at the beginning of a second, which would then nearly always have had a success before. */
-    private static long someOfASecond() {
-        return ThreadLocalRandom.current().nextLong(ClientTimeline.NANOS_PER_SECOND);
+    private void inject(Fault fault, Runnable refresh) {
+        Future<?> done = runInBackground(fault.inject());
+        long startNanos = System.nanoTime();
+        while (!done.isComplete()) {
+            if (System.nanoTime() - startNanos > ACTION_TIMEOUT.toNanos()) {
+                throw new UserError(
+                        "'" + fault.description() + "' did not finish within " + ACTION_TIMEOUT.toSeconds() + " s.");
+            }
+            tick(refresh);
+        }
+        await("Injecting the fault", done);
     }
 
-    // ---------------------------------------------------------------- parts of a round
-
-    private void carryOut(Course course, Runnable action) {
-        Future<?> done = begin(action);
-        until(course, done::isComplete, ACTION_LIMIT);
-        done(course.fault().description(), done);
+    /** Completes even after Ctrl-C. Otherwise the cluster would stay broken. */
+    private void repair(Fault fault, Runnable refresh) {
+        Future<?> done = runInBackground(fault.repair());
+        while (!done.isComplete() && !cancellation.await(POLL_INTERVAL)) {
+            refresh.run();
+        }
+        await("Repairing the fault", done);
     }
 
-    private Future<?> begin(Runnable action) {
+    private Future<?> runInBackground(Runnable action) {
         return vertx.executeBlocking(() -> {
             action.run();
             return true;
         });
     }
 
-    /** Whatever happens: nobody else knows what is broken. */
-    private void mend(Course course) {
-        Future<?> done = begin(course.fault().repair());
-        while (!done.isComplete() && !interruption.await(BETWEEN_LOOKS)) {
-            look(course);
+    private void waitUntil(long deadlineNanos, Runnable refresh) {
+        while (System.nanoTime() - deadlineNanos < 0) {
+            tick(refresh);
         }
-        done("mending", done);
     }
 
-    private void wait(Course course, long time) {
-        until(course, () -> System.nanoTime() - time >= 0, Duration.ofNanos(Long.MAX_VALUE));
+    private void tick(Runnable refresh) {
+        if (load.hasFailed()) {
+            await("Running the clients", load.stop());
+        }
+        refresh.run();
+        cancellation.sleep(POLL_INTERVAL);
     }
 
-    private void until(Course course, BooleanSupplier end, Duration limit) {
-        long begun = System.nanoTime();
-        while (!end.getAsBoolean()) {
-            if (System.nanoTime() - begun > limit.toNanos()) {
-                throw new UserError(
-                        "'" + course.fault().description() + "' is not done after " + limit.toSeconds() + " s.");
+    /** Checks whether the repaired nodes are ready, and redraws the round once a second. */
+    private void refresh(Fault fault, RoundRecorder recorder) {
+        if (recorder.hasRepairStarted()) {
+            for (EntryPoint node : fault.offline()) {
+                target.isReady(node).onSuccess(ready -> recorder.readinessChecked(node, ready, System.nanoTime()));
             }
-            if (load.hasFailed()) {
-                done("the load", load.stop());
+        }
+        if (report.canRedraw() && System.nanoTime() - drawnNanos > ClientTimeline.NANOS_PER_SECOND) {
+            drawnNanos = System.nanoTime();
+            report.draw(recorder.snapshot(fault, drawnNanos));
+        }
+    }
+
+    void awaitFullRecovery() {
+        long startNanos = System.nanoTime();
+        while (!await("Checking the cluster", target.isFullyRecovered())) {
+            if (System.nanoTime() - startNanos > RECOVERY_TIMEOUT.toNanos()) {
+                throw new UserError("The cluster is not fully healthy after " + RECOVERY_TIMEOUT.toSeconds()
+                        + " s, so no more faults are injected. Check its status and logs.");
             }
-            look(course);
-            interruption.await(BETWEEN_LOOKS);
-            interruption.throwIfCancelled();
+            cancellation.sleep(POLL_INTERVAL);
         }
     }
 
-    private void look(Course course) {
-        if (course.isMended()) {
-            course.fault()
-                    .offline()
-                    .forEach(at -> target.isReady(at).onSuccess(ready -> course.heard(at, ready, System.nanoTime())));
-        }
-        if (screen.isLive() && System.nanoTime() - drawn > ClientTimeline.NANOS_PER_SECOND) {
-            drawn = System.nanoTime();
-            screen.draw(TextReport.of(course.at(drawn)));
-        }
-    }
-
-    void awaitWhole() {
-        long begun = System.nanoTime();
-        while (!done("a look at the store", target.isFullyRecovered())) {
-            if (System.nanoTime() - begun > WHOLE_LIMIT.toNanos()) {
-                throw new UserError("Not everything is in its place after " + WHOLE_LIMIT.toSeconds()
-                        + " s, so nothing more is broken. See what the store says of itself.");
-            }
-            interruption.await(BETWEEN_LOOKS);
-            interruption.throwIfCancelled();
-        }
-    }
-
-    private static <T> T done(String what, Future<T> future) {
-        return BlockingWait.result(what, ACTION_LIMIT, future);
+    private static <T> T await(String activity, Future<T> future) {
+        return BlockingWait.result(activity, ACTION_TIMEOUT, future);
     }
 }

@@ -4,37 +4,33 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 
-/** A store that is there to be measured, and how it is broken. */
+/** A running cluster that the demo measures and injects faults into. */
 interface FaultTarget extends AutoCloseable {
-    /** What it is, in a few words. */
     String title();
 
     List<EntryPoint> entryPoints();
 
     CounterStore store();
 
-    /** So many keys for one client, spread over whoever leads them. */
+    /** Chooses keys for one client, spread evenly over the leaders. */
     Future<List<String>> keys(String client, int count);
 
-    /** What is broken when nothing else is asked for: one after the other, and from the beginning again. */
+    /** Returns the faults that {@code --faults} cycles through. */
     List<String> faultRotation();
 
-    /** What is typed, such as {@code pause w2}; who that is may depend on the moment. */
+    /** Resolves a text such as {@code pause w2} or {@code kill leader} against the cluster's current state. */
     Future<Fault> fault(String text);
 
-    /** Whether this entry point is to be expected to serve. */
     Future<Boolean> isReady(EntryPoint entryPoint);
 
-    /** Whether nothing is left to be done after a fault, so that the next one meets all of it. */
+    /** Whether the cluster is healthy and balanced, so that the next round starts from the same state. */
     Future<Boolean> isFullyRecovered();
 
     @Override
     void close();
 
-    /** Where a client asks: one port, and no other in its stead. */
+    /** The node that a client sends all its requests to. Clients never switch to another node. */
     record EntryPoint(String name, int port) {
-        static final String HOST = "127.0.0.1";
-
         @Override
         public String toString() {
             return name + " (port " + port + ")";
@@ -42,12 +38,10 @@ interface FaultTarget extends AutoCloseable {
     }
 
     /**
-     * Something that is broken and mended again.
+     * A fault and its repair. Both actions block until they are done.
      *
-     * @param description what is done, and to what
-     * @param kind what it is summed up under
-     * @param offline entry points that are broken themselves
-     * @param inject does it; both return when it is done, and throw a Refusal if it cannot be
+     * @param kind groups similar faults in the summary
+     * @param offline the entry points that the fault takes down
      */
     record Fault(String description, String kind, Set<EntryPoint> offline, Runnable inject, Runnable repair) {}
 }

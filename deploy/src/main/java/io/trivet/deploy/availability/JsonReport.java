@@ -1,5 +1,9 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.AvailabilityResult.Summary;
+import io.trivet.deploy.availability.ClientTimeline.Stats;
+import io.trivet.deploy.availability.CounterChecker.Violation;
+import io.trivet.deploy.availability.FaultRound.Times;
 import io.trivet.deploy.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -9,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** All of it for programs. Times are in milliseconds, but where the name says otherwise. */
+/** Writes the result as JSON. Times are in milliseconds unless the field name says otherwise. */
 final class JsonReport {
     private JsonReport() {}
 
@@ -17,7 +21,7 @@ final class JsonReport {
         try {
             Files.writeString(file, of(target, options, result).encodePrettily() + "\n");
         } catch (IOException e) {
-            throw new UserError(file + " cannot be written (" + e + ").");
+            throw new UserError("Cannot write " + file + " (" + e + ").");
         }
     }
 
@@ -46,7 +50,7 @@ final class JsonReport {
                 .put("writes_unknown", result.unknownWrites())
                 .put("keys", result.keys())
                 .put("keys_not_read_at_the_end", result.unreadableKeys())
-                .put("violations", array(result.violations(), CounterChecker.Violation::toString))
+                .put("violations", array(result.violations(), Violation::toString))
                 .put("well", result.passed());
     }
 
@@ -57,7 +61,7 @@ final class JsonReport {
     }
 
     private static JsonObject round(FaultRound round) {
-        FaultRound.Times times = round.times();
+        Times times = round.times();
         return new JsonObject()
                 .put("fault", round.fault())
                 .put("kind", round.kind())
@@ -72,13 +76,13 @@ final class JsonReport {
                 .put("clients", array(round.timelines(), timeline -> timeline(timeline, times)));
     }
 
-    private static JsonObject slow(TimeSpan span, FaultRound.Times times) {
+    private static JsonObject slow(TimeSpan span, Times times) {
         return new JsonObject()
                 .put("since", TextReport.millis(span.from() - times.origin()))
                 .put("millis", TextReport.millis(span.length()));
     }
 
-    private static JsonObject timeline(ClientTimeline timeline, FaultRound.Times times) {
+    private static JsonObject timeline(ClientTimeline timeline, Times times) {
         return new JsonObject()
                 .put("client", timeline.client())
                 .put("entry_point", timeline.entryPoint().name())
@@ -88,7 +92,7 @@ final class JsonReport {
                 .put("control", stats(timeline.stats(times.baseline()), times));
     }
 
-    private static JsonObject stats(ClientTimeline.Stats stats, FaultRound.Times times) {
+    private static JsonObject stats(Stats stats, Times times) {
         JsonObject json = new JsonObject()
                 .put("client_seconds", stats.seconds())
                 .put("without", stats.failedSeconds())
@@ -97,7 +101,7 @@ final class JsonReport {
         return json;
     }
 
-    private static JsonObject summary(AvailabilityResult.Summary summary) {
+    private static JsonObject summary(Summary summary) {
         return new JsonObject()
                 .put("kind", summary.kind())
                 .put("windows", summary.windows())

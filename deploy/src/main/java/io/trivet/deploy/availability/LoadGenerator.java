@@ -1,5 +1,7 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.CounterChecker.Violation;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,38 +16,39 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** All clients, each going round until it is told to stop. They live on one event loop. */
+/** Runs all clients on one event loop, and passes their events to the current round's recorder. */
 final class LoadGenerator implements CounterClient.Listener {
     private static final long RETRY_MILLIS = 100;
-    /** For all keys of a client: where its port stays away, none of them can be read. */
+    /** One deadline for all keys, because a node that stays down makes all keys of its clients unreadable. */
     private static final long FINAL_CHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Vertx vertx;
     private final Context context;
     private final long pauseMillis;
-    private final Map<String, FaultTarget.EntryPoint> entryPoints = new LinkedHashMap<>();
+    private final Map<String, EntryPoint> entryPoints = new LinkedHashMap<>();
     private final List<CounterClient> clients = new ArrayList<>();
-    private final List<CounterChecker.Violation> violations = new CopyOnWriteArrayList<>();
+    private final List<Violation> violations = new CopyOnWriteArrayList<>();
     private final List<Future<Void>> clientLoops = new ArrayList<>();
     private volatile RoundRecorder recorder = new RoundRecorder(System.nanoTime(), Map.of());
     private volatile boolean running = true;
 
-    /** @param pause of a client between two turns, so that the machine has something left for the store */
+    /**
+     * @param pause the wait between a client's increments, which leaves CPU time for the store
+     */
     LoadGenerator(Vertx vertx, Duration pause) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.pauseMillis = pause.toMillis();
     }
 
-    /** Before the start. */
-    void addClient(String name, FaultTarget.EntryPoint entryPoint, List<String> keys, CounterStore store) {
+    /** Call this only before {@link #start}. */
+    void addClient(String name, EntryPoint entryPoint, List<String> keys, CounterStore store) {
         entryPoints.put(name, entryPoint);
         clients.add(new CounterClient(
                 name, entryPoint, keys.stream().map(CounterChecker::new).toList(), store, this));
         startRecording();
     }
 
-    /** Begins to note anew. */
     RoundRecorder startRecording() {
         recorder = new RoundRecorder(System.nanoTime(), entryPoints);
         return recorder;
@@ -69,20 +72,18 @@ final class LoadGenerator implements CounterClient.Listener {
                 .onFailure(end::tryFail);
     }
 
-    /** When nothing is under way any more; fails with what went wrong in this very program. */
+    /** Completes when no request is pending. Fails if a client has crashed. */
     Future<?> stop() {
         running = false;
         return Future.join(clientLoops);
     }
 
-    /** Something that went wrong in this program, so far. */
+    /** Whether a client has crashed. An unavailable store does not cause that. */
     boolean hasFailed() {
         return clientLoops.stream().anyMatch(Future::failed);
     }
 
-    // ---------------------------------------------------------------- the last look
-
-    /** Reads each key once more; how many could not be read. The load has stopped. */
+    /** Reads every key after the load has stopped. Completes with the number of unreadable keys. */
     Future<Integer> checkFinalValues() {
         long until = System.nanoTime() + FINAL_CHECK_NANOS;
         List<Future<Integer>> each =
@@ -91,7 +92,6 @@ final class LoadGenerator implements CounterClient.Listener {
                 .map(all -> each.stream().mapToInt(Future::result).sum());
     }
 
-    /** Its keys one after the other, whatever becomes of others' at ports that stay away. */
     private Future<Integer> checkFinalValues(CounterClient client, long until) {
         Future<Integer> all = Future.succeededFuture(0);
         for (CounterChecker key : client.keys()) {
@@ -109,7 +109,7 @@ final class LoadGenerator implements CounterClient.Listener {
                                 vertx.timer(RETRY_MILLIS).compose(later -> checkFinalValues(client, key, until)));
     }
 
-    List<CounterChecker.Violation> violations() {
+    List<Violation> violations() {
         return List.copyOf(violations);
     }
 
@@ -125,8 +125,6 @@ final class LoadGenerator implements CounterClient.Listener {
         return clients.stream().flatMap(client -> client.keys().stream());
     }
 
-    // ---------------------------------------------------------------- notes
-
     void slowDisk(long from, long until) {
         recorder.slowDisk(from, until);
     }
@@ -141,7 +139,7 @@ final class LoadGenerator implements CounterClient.Listener {
     }
 
     @Override
-    public void violated(String client, CounterChecker.Violation violation) {
+    public void violated(String client, Violation violation) {
         violations.add(violation);
         recorder.violated(client, System.nanoTime());
     }

@@ -1,48 +1,35 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.FaultRound.Times;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
+import io.trivet.deploy.availability.FaultTarget.Fault;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Notes what clients get, and when; safe for many threads. Times are in nanoseconds. */
+/** Records the events of one round while it runs. All times come from {@link System#nanoTime}. Thread-safe. */
 final class RoundRecorder {
+    /** A node that was just resumed may report that it is ready before it has noticed its pause. */
+    private static final long STABLE_READY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long NOT_YET = Long.MAX_VALUE;
+
     private final long origin;
-    private final Map<String, Notes> clients = new LinkedHashMap<>();
+    private final Map<String, ClientEvents> clients = new LinkedHashMap<>();
+    private final Map<EntryPoint, Long> readySince = new HashMap<>();
     private final List<TimeSpan> stalls = new ArrayList<>();
     private final List<TimeSpan> slowDisk = new ArrayList<>();
+    private long injected = NOT_YET;
+    private long repaired = NOT_YET;
 
-    /** @param clients by their names, in the order in which they are shown */
-    RoundRecorder(long origin, Map<String, FaultTarget.EntryPoint> clients) {
+    /** @param entryPoints the entry point of each client, in display order */
+    RoundRecorder(long origin, Map<String, EntryPoint> entryPoints) {
         this.origin = origin;
-        clients.forEach((name, at) -> this.clients.put(name, new Notes(at)));
-    }
-
-    private static final class Notes {
-        private final FaultTarget.EntryPoint at;
-        private final List<Long> successes = new ArrayList<>();
-        private final List<Long> violations = new ArrayList<>();
-        private final List<TimeSpan> away = new ArrayList<>();
-        private long gone = Long.MAX_VALUE;
-
-        Notes(FaultTarget.EntryPoint at) {
-            this.at = at;
-        }
-
-        void markOnline(long now) {
-            if (gone < now) {
-                away.add(new TimeSpan(gone, now));
-            }
-            gone = Long.MAX_VALUE;
-        }
-
-        /** One that is away stays so. */
-        List<TimeSpan> awayUntilNow() {
-            Stream<TimeSpan> open =
-                    gone == Long.MAX_VALUE ? Stream.empty() : Stream.of(new TimeSpan(gone, Long.MAX_VALUE));
-            return Stream.concat(away.stream(), open).toList();
-        }
+        entryPoints.forEach((client, entryPoint) -> clients.put(client, new ClientEvents(entryPoint)));
     }
 
     long origin() {
@@ -65,40 +52,76 @@ final class RoundRecorder {
         slowDisk.add(new TimeSpan(from, until));
     }
 
-    /** Whoever asks there is not to expect anything from now on. */
-    synchronized void markOffline(FaultTarget.EntryPoint at, long now) {
-        of(at).forEach(notes -> notes.gone = Math.min(notes.gone, now));
+    synchronized void faultInjected(Fault fault, long now) {
+        injected = now;
+        fault.offline().forEach(entryPoint -> markOffline(entryPoint, now));
     }
 
-    synchronized void markOnline(FaultTarget.EntryPoint at, long now) {
-        of(at).forEach(notes -> notes.markOnline(now));
+    synchronized void repairStarted(long now) {
+        repaired = now;
     }
 
-    private Stream<Notes> of(FaultTarget.EntryPoint at) {
-        return clients.values().stream().filter(notes -> notes.at.equals(at));
+    synchronized boolean hasRepairStarted() {
+        return repaired != NOT_YET;
+    }
+
+    synchronized void readinessChecked(EntryPoint entryPoint, boolean ready, long now) {
+        if (!ready) {
+            readySince.remove(entryPoint);
+        } else if (now - readySince.computeIfAbsent(entryPoint, first -> now) >= STABLE_READY_NANOS) {
+            markOnline(entryPoint, now);
+        }
+    }
+
+    synchronized void markOffline(EntryPoint entryPoint, long now) {
+        clientsOf(entryPoint).forEach(events -> events.offlineSince = Math.min(events.offlineSince, now));
+    }
+
+    synchronized void markOnline(EntryPoint entryPoint, long now) {
+        clientsOf(entryPoint).forEach(events -> events.markOnline(now));
+    }
+
+    private Stream<ClientEvents> clientsOf(EntryPoint entryPoint) {
+        return clients.values().stream().filter(events -> events.entryPoint.equals(entryPoint));
     }
 
     synchronized List<ClientTimeline> timelines() {
         return clients.entrySet().stream()
-                .map(entry -> track(entry.getKey(), entry.getValue()))
+                .map(entry -> entry.getValue().toTimeline(entry.getKey(), origin))
                 .toList();
     }
 
-    private ClientTimeline track(String client, Notes notes) {
-        return new ClientTimeline(
-                client,
-                notes.at,
-                origin,
-                List.copyOf(notes.successes),
-                List.copyOf(notes.violations),
-                notes.awayUntilNow());
+    synchronized FaultRound snapshot(Fault fault, long now) {
+        Times times = new Times(origin, Math.min(injected, now), Math.min(repaired, now), now);
+        return new FaultRound(
+                fault.description(), fault.kind(), times, timelines(), List.copyOf(stalls), List.copyOf(slowDisk));
     }
 
-    synchronized List<TimeSpan> stalls() {
-        return List.copyOf(stalls);
-    }
+    private static final class ClientEvents {
+        private final EntryPoint entryPoint;
+        private final List<Long> successes = new ArrayList<>();
+        private final List<Long> violations = new ArrayList<>();
+        private final List<TimeSpan> offline = new ArrayList<>();
+        private long offlineSince = NOT_YET;
 
-    synchronized List<TimeSpan> slowDisk() {
-        return List.copyOf(slowDisk);
+        ClientEvents(EntryPoint entryPoint) {
+            this.entryPoint = entryPoint;
+        }
+
+        void markOnline(long now) {
+            if (offlineSince < now) {
+                offline.add(new TimeSpan(offlineSince, now));
+            }
+            offlineSince = NOT_YET;
+        }
+
+        ClientTimeline toTimeline(String client, long origin) {
+            List<TimeSpan> spans = new ArrayList<>(offline);
+            if (offlineSince != NOT_YET) {
+                spans.add(new TimeSpan(offlineSince, NOT_YET));
+            }
+            return new ClientTimeline(
+                    client, entryPoint, origin, List.copyOf(successes), List.copyOf(violations), spans);
+        }
     }
 }

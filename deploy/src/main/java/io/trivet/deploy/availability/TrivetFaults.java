@@ -1,68 +1,90 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
+import io.trivet.deploy.availability.FaultTarget.Fault;
 import io.trivet.deploy.local.LocalCli;
-import io.trivet.deploy.tools.Cancellation;
-import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Faults by the commands of deploy/local, carried out in this process: another one would take half a second of the
- * machine when it starts, just then.
- *
- * @param data the directory of the cluster, if it is not the usual one
- */
-record TrivetFaults(Optional<String> data, List<FaultTarget.EntryPoint> entryPoints) {
-    private static final Map<String, String> MENDED_BY = Map.of("pause", "unpause", "kill", "start");
-    private static final Map<String, String> KINDS = Map.of("w", "worker", "c", "controller", "pg", "PostgreSQL");
+/** Creates faults for a Trivet cluster, from {@code deploy/local} commands or from the user's shell commands. */
+record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
+    private static final Map<String, String> REPAIR_COMMANDS = Map.of("pause", "unpause", "kill", "start");
+    private static final Map<String, String> ROLES = Map.of("w", "worker", "c", "controller", "pg", "PostgreSQL");
+    private static final Duration SHELL_TIMEOUT = Duration.ofMinutes(2);
 
-    FaultTarget.Fault fault(String text) {
+    Fault fault(String text) {
+        return options.breakCommand().map(this::shellFault).orElseGet(() -> localFault(text));
+    }
+
+    private Fault shellFault(String command) {
+        Set<EntryPoint> offline = select(entryPoint -> options.offlinePorts().contains(entryPoint.port()));
+        return new Fault(command, command, offline, () -> runShell(command), () -> runShell(options.repairCommand()));
+    }
+
+    private Fault localFault(String text) {
         List<String> words = List.of(text.strip().split("\\s+"));
         List<String> names = words.subList(1, words.size());
-        String mending = Optional.ofNullable(MENDED_BY.get(words.get(0)))
-                .filter(known -> !names.isEmpty())
-                .orElseThrow(() -> UserError.usage("A fault is 'pause' or 'kill' and one or more names, such as"
-                        + " 'pause w2' or 'kill w2 pg2', not '" + text + "'."));
-        List<String> mend = new ArrayList<>(List.of(mending));
-        mend.addAll(names);
-        return new FaultTarget.Fault(text, kind(words), away(names), () -> run(words), () -> run(mend));
+        if (!REPAIR_COMMANDS.containsKey(words.get(0)) || names.isEmpty()) {
+            throw UserError.usage("Invalid fault '" + text
+                    + "'. Use 'pause' or 'kill' with one or more names, such as 'pause w2' or 'kill w2 pg2'.");
+        }
+        List<String> repair = new ArrayList<>(List.of(REPAIR_COMMANDS.get(words.get(0))));
+        repair.addAll(names);
+        Set<EntryPoint> offline = select(entryPoint -> names.contains(entryPoint.name()));
+        return new Fault(text, kind(words), offline, () -> runLocal(words), () -> runLocal(repair));
     }
 
-    private Set<FaultTarget.EntryPoint> away(List<String> names) {
-        return entryPoints.stream().filter(at -> names.contains(at.name())).collect(Collectors.toUnmodifiableSet());
+    private Set<EntryPoint> select(Predicate<EntryPoint> filter) {
+        return entryPoints.stream().filter(filter).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Turns {@code kill w2 pg2} into {@code kill worker and PostgreSQL}. */
     static String kind(List<String> words) {
-        List<String> kinds = words.stream()
+        List<String> roles = words.stream()
                 .skip(1)
                 .map(name -> name.replaceFirst("\\d+$", ""))
-                .map(letters -> KINDS.getOrDefault(letters, letters))
+                .map(prefix -> ROLES.getOrDefault(prefix, prefix))
                 .toList();
-        return words.get(0) + " " + String.join(" and ", kinds);
+        return words.get(0) + " " + String.join(" and ", roles);
     }
 
-    private void run(List<String> words) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
-        List<String> all = new ArrayList<>();
-        data.ifPresent(directory -> all.addAll(List.of("--data", directory)));
-        all.addAll(words);
-        // What is broken is to be mended also by a program that is asked to end; so it has an interruption of its own.
-        int code = LocalCli.of("deploy/local", new Terminal(stream, stream, false), new Cancellation())
-                .run(all);
-        if (code != 0) {
-            String[] lines = said.toString(StandardCharsets.UTF_8).split("\\R");
-            throw UserError.usage("deploy/local " + String.join(" ", words) + " said: "
-                    + Arrays.stream(lines).map(String::strip).collect(Collectors.joining(" ")));
+    /** Runs in this JVM. Starting another JVM would take CPU time from the cluster just when it handles the fault. */
+    private void runLocal(List<String> words) {
+        List<String> arguments = new ArrayList<>();
+        options.data().ifPresent(directory -> arguments.addAll(List.of("--data", directory)));
+        arguments.addAll(words);
+        LocalCli.Result result = LocalCli.runCaptured("deploy/local", arguments);
+        if (!result.succeeded()) {
+            throw UserError.usage("'deploy/local " + String.join(" ", words) + "' failed: " + result.output());
+        }
+    }
+
+    private static void runShell(String command) {
+        try {
+            Process process = new ProcessBuilder("sh", "-c", command)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (!process.waitFor(SHELL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                process.destroy();
+                throw UserError.usage("'" + command + "' did not finish within " + SHELL_TIMEOUT.toSeconds() + " s.");
+            }
+            if (process.exitValue() != 0) {
+                throw UserError.usage("'" + command + "' failed with exit code " + process.exitValue() + ".");
+            }
+        } catch (IOException e) {
+            throw UserError.usage("Cannot run '" + command + "' (" + e.getMessage() + ").");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw UserError.usage("Interrupted while running '" + command + "'.");
         }
     }
 }

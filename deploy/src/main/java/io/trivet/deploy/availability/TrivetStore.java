@@ -1,16 +1,18 @@
 package io.trivet.deploy.availability;
 
-import io.trivet.deploy.availability.Connections.NotSent;
-import io.trivet.deploy.availability.LocalHttpClient.Request;
-import io.trivet.deploy.availability.LocalHttpClient.Response;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
+import io.trivet.deploy.tools.LocalHttpClient;
+import io.trivet.deploy.tools.LocalHttpClient.NotSentException;
+import io.trivet.deploy.tools.LocalHttpClient.Request;
+import io.trivet.deploy.tools.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.util.Map;
 
-/** Trivet, by {@code /v1/kv}. */
+/** Accesses counters through Trivet's {@code /v1/kv} API. */
 record TrivetStore(LocalHttpClient http) implements CounterStore {
-    /** What the strip leaves behind goes by itself. */
+    /** Lets the demo's keys expire, so that they do not stay in the user's cluster. */
     private static final String TTL = "ttl=1h";
 
     private String path(String key) {
@@ -18,43 +20,41 @@ record TrivetStore(LocalHttpClient http) implements CounterStore {
     }
 
     @Override
-    public Future<CounterStore.Counter> read(FaultTarget.EntryPoint entryPoint, String key) {
-        return http.send(entryPoint, Request.get(path(key)))
+    public Future<Counter> read(EntryPoint entryPoint, String key) {
+        return http.get(entryPoint.port(), path(key))
                 .recover(failure -> Future.failedFuture(new NoAnswerException(failure.toString())))
                 .compose(TrivetStore::parseCounter);
     }
 
-    static Future<CounterStore.Counter> parseCounter(Response response) {
+    static Future<Counter> parseCounter(Response response) {
         return switch (response.status()) {
             case 200 ->
-                Future.succeededFuture(new CounterStore.Counter(
-                        Long.parseLong(response.body().toString()),
+                Future.succeededFuture(new Counter(
+                        Long.parseLong(response.text()),
                         Long.parseLong(response.version().orElse("0")),
                         response.etag().orElse("")));
-            case 404 -> Future.succeededFuture(CounterStore.Counter.ABSENT);
+            case 404 -> Future.succeededFuture(Counter.ABSENT);
             default -> Future.failedFuture(new NoAnswerException("status " + response.status()));
         };
     }
 
     @Override
-    public Future<CounterStore.WriteOutcome> write(
-            FaultTarget.EntryPoint entryPoint, String key, CounterStore.Counter current) {
+    public Future<WriteOutcome> write(EntryPoint entryPoint, String key, Counter current) {
         Map<String, String> condition =
                 current.exists() ? Map.of("If-Match", current.token()) : Map.of("If-None-Match", "*");
         Buffer body = Buffer.buffer(Long.toString(current.value() + 1));
-        return http.send(entryPoint, new Request(HttpMethod.PUT, path(key) + "&" + TTL, condition, body))
+        return http.send(entryPoint.port(), new Request(HttpMethod.PUT, path(key) + "&" + TTL, condition, body))
                 .map(TrivetStore::outcome)
-                .otherwise(failure -> failure instanceof NotSent
-                        ? CounterStore.WriteOutcome.NOT_DONE
-                        : CounterStore.WriteOutcome.UNKNOWN);
+                .otherwise(
+                        failure -> failure instanceof NotSentException ? WriteOutcome.NOT_DONE : WriteOutcome.UNKNOWN);
     }
 
-    static CounterStore.WriteOutcome outcome(Response response) {
+    static WriteOutcome outcome(Response response) {
         return switch (response.status()) {
-            case 200, 201 -> CounterStore.WriteOutcome.DONE;
-            case 412 -> CounterStore.WriteOutcome.REJECTED;
-            case 503 -> CounterStore.WriteOutcome.NOT_DONE;
-            default -> CounterStore.WriteOutcome.UNKNOWN;
+            case 200, 201 -> WriteOutcome.DONE;
+            case 412 -> WriteOutcome.REJECTED;
+            case 503 -> WriteOutcome.NOT_DONE;
+            default -> WriteOutcome.UNKNOWN;
         };
     }
 }

@@ -1,21 +1,23 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.tools.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A cluster of Trivet that runs already. */
+/** A Trivet cluster that the user has already started. */
 final class TrivetTarget implements FaultTarget {
-    /** Among so many keys each worker leads some, as good as always. */
+    /** With this many candidates, every worker almost certainly leads some of them. */
     private static final int CANDIDATES_PER_KEY = 4;
 
     private static final List<String> PENDING_WORK_FIELDS =
@@ -24,50 +26,37 @@ final class TrivetTarget implements FaultTarget {
 
     private final CounterStore store;
     private final LocalHttpClient http;
-    private final List<FaultTarget.EntryPoint> entryPoints;
-    private final Optional<ShellFault> shell;
-    private final Set<FaultTarget.EntryPoint> shellAway;
-    private final TrivetFaults local;
+    private final List<EntryPoint> entryPoints;
+    private final TrivetFaults faultFactory;
     private final String runId = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
 
     private TrivetTarget(
-            CounterStore store,
-            LocalHttpClient http,
-            AvailabilityOptions options,
-            List<FaultTarget.EntryPoint> entryPoints) {
+            CounterStore store, LocalHttpClient http, AvailabilityOptions options, List<EntryPoint> entryPoints) {
         this.store = store;
         this.http = http;
         this.entryPoints = entryPoints;
-        this.shell = options.shell();
-        this.shellAway = entryPoints.stream()
-                .filter(entryPoint -> options.offlinePorts().contains(entryPoint.port()))
-                .collect(Collectors.toUnmodifiableSet());
-        this.local = new TrivetFaults(options.data(), entryPoints);
+        this.faultFactory = new TrivetFaults(options, entryPoints);
     }
 
-    /** Asks at each port who is there. */
     static Future<FaultTarget> connect(CounterStore store, LocalHttpClient http, AvailabilityOptions options) {
-        List<Future<FaultTarget.EntryPoint>> found =
-                options.ports().stream().map(port -> named(http, port)).toList();
+        List<Future<EntryPoint>> found =
+                options.ports().stream().map(port -> identify(http, port)).toList();
         return Future.all(found)
                 .map(all -> new TrivetTarget(
                         store, http, options, found.stream().map(Future::result).toList()));
     }
 
-    private static Future<FaultTarget.EntryPoint> named(LocalHttpClient http, int port) {
-        FaultTarget.EntryPoint unnamed = new FaultTarget.EntryPoint("port", port);
-        return http.getJson(unnamed, "/v1/cluster")
-                .map(json -> new FaultTarget.EntryPoint(json.getString("answered_by"), port));
+    private static Future<EntryPoint> identify(LocalHttpClient http, int port) {
+        return http.getJson(port, "/v1/cluster").map(json -> new EntryPoint(json.getString("answered_by"), port));
     }
 
     @Override
     public String title() {
-        return "Trivet at "
-                + entryPoints.stream().map(FaultTarget.EntryPoint::toString).collect(Collectors.joining(", "));
+        return "Trivet at " + entryPoints.stream().map(EntryPoint::toString).collect(Collectors.joining(", "));
     }
 
     @Override
-    public List<FaultTarget.EntryPoint> entryPoints() {
+    public List<EntryPoint> entryPoints() {
         return entryPoints;
     }
 
@@ -82,24 +71,38 @@ final class TrivetTarget implements FaultTarget {
                 .mapToObj(number -> "strip/" + runId + "/" + client + "/" + number)
                 .toList();
         List<Future<JsonObject>> answers = candidates.stream()
-                .map(key -> http.getJson(entryPoints.get(0), "/v1/mapping?key=" + key))
+                .map(key -> http.getJson(entryPoints.get(0).port(), "/v1/mapping?key=" + key))
                 .toList();
         return Future.all(answers).map(all -> {
             Map<String, String> leaders = new TreeMap<>();
             IntStream.range(0, candidates.size())
                     .forEach(i -> leaders.put(
                             candidates.get(i), answers.get(i).result().getString("preferred_leader")));
-            return Keys.spread(leaders, count);
+            return spreadKeys(leaders, count);
         });
     }
 
-    // ---------------------------------------------------------------- faults
+    /** Takes keys from each leader in turn, so that a client depends on all leaders equally. */
+    static List<String> spreadKeys(Map<String, String> leaderByKey, int count) {
+        Map<String, Deque<String>> keysByLeader = new TreeMap<>();
+        new TreeMap<>(leaderByKey)
+                .forEach((key, leader) -> keysByLeader
+                        .computeIfAbsent(leader, created -> new ArrayDeque<>())
+                        .add(key));
+        Collection<Deque<String>> remaining = keysByLeader.values();
+        List<String> chosen = new ArrayList<>();
+        while (chosen.size() < Math.min(count, leaderByKey.size())) {
+            remaining.removeIf(Deque::isEmpty);
+            remaining.stream().limit(count - chosen.size()).map(Deque::remove).forEach(chosen::add);
+        }
+        return chosen;
+    }
 
-    /** One kind after the other, and each time another worker. */
+    /** Cycles through the kinds of fault, and picks a different node each time. */
     @Override
     public List<String> faultRotation() {
-        int workers = (int) named("w").count();
-        int controllers = (int) named("c").count();
+        int workers = countNodes("w");
+        int controllers = countNodes("c");
         List<String> faults = new ArrayList<>();
         for (int round = 0; round < workers; round++) {
             for (int kind = 0; kind < FAULT_KINDS.size(); kind++) {
@@ -113,30 +116,29 @@ final class TrivetTarget implements FaultTarget {
         return faults;
     }
 
-    private Stream<FaultTarget.EntryPoint> named(String letter) {
-        return entryPoints.stream().filter(entryPoint -> entryPoint.name().matches(letter + "\\d+"));
+    private int countNodes(String prefix) {
+        return (int) entryPoints.stream()
+                .filter(entryPoint -> entryPoint.name().matches(prefix + "\\d+"))
+                .count();
     }
 
     @Override
-    public Future<FaultTarget.Fault> fault(String text) {
-        return Future.succeededFuture(
-                shell.map(commands -> commands.fault(shellAway)).orElseGet(() -> local.fault(text)));
+    public Future<Fault> fault(String text) {
+        return Future.succeededFuture(faultFactory.fault(text));
     }
 
-    // ---------------------------------------------------------------- health
-
     @Override
-    public Future<Boolean> isReady(FaultTarget.EntryPoint entryPoint) {
-        return http.isOk(entryPoint, "/health/ready");
+    public Future<Boolean> isReady(EntryPoint entryPoint) {
+        return http.isOk(entryPoint.port(), "/health/ready");
     }
 
     @Override
     public Future<Boolean> isFullyRecovered() {
         List<Future<Boolean>> all =
                 new ArrayList<>(entryPoints.stream().map(this::isReady).toList());
-        FaultTarget.EntryPoint first = entryPoints.get(0);
-        all.add(http.getJson(first, "/v1/cluster").map(TrivetTarget::isSettled));
-        all.add(http.getJson(first, "/v1/partitions").map(TrivetTarget::hasOnlyPreferredLeaders));
+        EntryPoint first = entryPoints.get(0);
+        all.add(http.getJson(first.port(), "/v1/cluster").map(TrivetTarget::isSettled));
+        all.add(http.getJson(first.port(), "/v1/partitions").map(TrivetTarget::hasOnlyPreferredLeaders));
         return Future.all(all)
                 .map(answered -> all.stream().allMatch(Future::result))
                 .otherwise(false);
@@ -158,7 +160,7 @@ final class TrivetTarget implements FaultTarget {
         return IntStream.range(0, array.size()).mapToObj(array::getJsonObject);
     }
 
-    /** It was there before, and stays. */
+    /** Leaves the user's cluster running. */
     @Override
     public void close() {}
 }

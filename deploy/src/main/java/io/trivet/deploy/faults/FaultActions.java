@@ -1,85 +1,86 @@
 package io.trivet.deploy.faults;
 
 import io.trivet.deploy.local.LocalCli;
-import io.trivet.deploy.local.PartState;
+import io.trivet.deploy.local.LocalCluster;
 import io.trivet.deploy.tools.Cancellation;
-import io.trivet.deploy.tools.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Carries out what is asked for, by the commands of deploy/local. Any thread may ask. */
+/** Runs the {@code deploy/local} commands that the console may request, and keeps a short history. Thread-safe. */
 final class FaultActions {
-    private static final int REMEMBERED = 50;
-    /** While a worker is being added, which takes a while, other buttons wait for that. */
-    private static final String BUSY = "Another command is at work";
+    private static final int HISTORY_SIZE = 50;
+    private static final int MAX_ATTEMPTS = 120;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
-    private static final int MOST_TRIES = 120;
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
+    private final Path dataDirectory;
+    private final Deque<JsonObject> history = new ArrayDeque<>();
 
-    private final String program;
-    private final Path data;
-    private final Deque<JsonObject> done = new ArrayDeque<>();
+    /** An allowed command with the name of its process. No allowed command deletes data. */
+    record Action(String command, Optional<String> name) {
+        private static final Set<String> PROCESS_COMMANDS = Set.of("pause", "unpause", "kill", "start");
+        /** Keeps a caller from passing an option as a name. */
+        private static final Pattern NAME = Pattern.compile("(?:c|w|pg)[1-9][0-9]?");
 
-    FaultActions(String program, Path data) {
-        this.program = program;
-        this.data = data;
-    }
-
-    /** @param said what the command said, in its own words */
-    record Outcome(boolean done, String said) {}
-
-    Outcome carryOut(Action action) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        List<String> words = new ArrayList<>(action.words());
-        words.addAll(List.of("--data", data.toString()));
-        remember(action, "begun");
-        int code = run(words, out);
-        for (int i = 1; i < MOST_TRIES && said.toString(StandardCharsets.UTF_8).startsWith(BUSY); i++) {
-            said.reset();
-            new Cancellation().await(BETWEEN_TRIES);
-            code = run(words, out);
+        static Optional<Action> parse(JsonObject json) {
+            String command = String.valueOf(json.getValue("action"));
+            Optional<String> name = Optional.ofNullable(json.getValue("name")).map(Object::toString);
+            boolean allowed = name.isEmpty()
+                    ? command.equals("add")
+                    : PROCESS_COMMANDS.contains(command)
+                            && NAME.matcher(name.get()).matches();
+            return allowed ? Optional.of(new Action(command, name)) : Optional.empty();
         }
-        remember(action, code == 0 ? "done" : "refused");
-        return new Outcome(code == 0, said.toString(StandardCharsets.UTF_8).strip());
     }
 
-    private int run(List<String> words, PrintStream out) {
-        return LocalCli.of(program, new Terminal(out, out, false), new Cancellation())
-                .run(words);
+    FaultActions(Path dataDirectory) {
+        this.dataDirectory = dataDirectory;
     }
 
-    private synchronized void remember(Action action, String what) {
-        done.addLast(new JsonObject()
+    LocalCli.Result run(Action action) {
+        List<String> arguments = new ArrayList<>(List.of("--data", dataDirectory.toString(), action.command()));
+        action.name().ifPresent(arguments::add);
+        record(action, "begun");
+        LocalCli.Result result = LocalCli.runCaptured(LocalCli.programName(), arguments);
+        // Adding a worker holds the cluster's lock for a while. Other buttons wait instead of failing.
+        for (int attempt = 1; attempt < MAX_ATTEMPTS && result.isBusy(); attempt++) {
+            Cancellation.sleepUncancellably(RETRY_INTERVAL);
+            result = LocalCli.runCaptured(LocalCli.programName(), arguments);
+        }
+        record(action, result.succeeded() ? "done" : "refused");
+        return result;
+    }
+
+    private synchronized void record(Action action, String event) {
+        history.addLast(new JsonObject()
                 .put("at", System.currentTimeMillis())
-                .put("action", action.verb().word())
+                .put("action", action.command())
                 .put("name", action.name().orElse(""))
-                .put("what", what));
-        if (done.size() > REMEMBERED) {
-            done.removeFirst();
+                .put("what", event));
+        if (history.size() > HISTORY_SIZE) {
+            history.removeFirst();
         }
     }
 
-    /** How the parts are, and what was asked for lately. */
+    /** Returns the state of every process and the recent actions, in the format that the console reads. */
     JsonObject state() {
-        JsonArray parts = new JsonArray();
-        PartState.all(data)
-                .forEach(part -> parts.add(new JsonObject()
-                        .put("name", part.name())
-                        .put("state", part.paused() ? "paused" : part.runs() ? "running" : "ended")));
-        return new JsonObject().put("parts", parts).put("history", history());
+        JsonArray processes = new JsonArray();
+        for (LocalCluster.ProcessState process : LocalCluster.processStates(dataDirectory)) {
+            String state = process.paused() ? "paused" : process.running() ? "running" : "ended";
+            processes.add(new JsonObject().put("name", process.name()).put("state", state));
+        }
+        return new JsonObject().put("parts", processes).put("history", copyHistory());
     }
 
-    private synchronized JsonArray history() {
-        return new JsonArray(new ArrayList<>(done));
+    private synchronized JsonArray copyHistory() {
+        return new JsonArray(new ArrayList<>(history));
     }
 }

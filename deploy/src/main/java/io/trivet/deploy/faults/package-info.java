@@ -1,2 +1,5 @@
-/** What does the bidding of the console's buttons: a small server for this machine alone, in front of deploy/local. */
+/**
+ * A small local HTTP server that runs {@code deploy/local} commands for the console's fault buttons. Start with {@link
+ * io.trivet.deploy.faults.FaultServer}.
+ */
 package io.trivet.deploy.faults;

@@ -1,170 +1,155 @@
 package io.trivet.deploy.local;
 
-import io.trivet.deploy.tools.LocalPorts;
+import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
 import java.util.List;
-import java.util.Optional;
 
-/** Workers that come, and those that begin anew. */
+/** The commands {@code add} and {@code replace}, which both start workers with an empty database. */
 final class AddWorkerCommands {
-    private static final int MOST = 9;
-    /** A worker's ports follow from its number, and all of them from one. */
-    private static final String OTHER_PORTS =
-            "End that program, or end the cluster and start it on other ports: 'up --port N'.";
+    private static final int MAX_ADDED_AT_ONCE = 9;
+    private static final String PORT_ADVICE =
+            "Stop that program, or move the cluster to other ports with 'down' and then 'up --port N'.";
 
-    private final CommandContext work;
+    private final CommandContext context;
+    private final ClusterDirectory directory;
+    private final Terminal terminal;
 
-    AddWorkerCommands(CommandContext work) {
-        this.work = work;
+    AddWorkerCommands(CommandContext context) {
+        this.context = context;
+        this.directory = context.directory();
+        this.terminal = context.terminal();
     }
 
-    // ---------------------------------------------------------------- add
-
     void add() {
-        if (!work.options().operands().isEmpty()) {
-            throw UserError.usage("'add' takes no names: it counts on. For several say -n 2.");
+        if (!context.options().operands().isEmpty()) {
+            throw UserError.usage("'add' takes no names: workers are numbered automatically. Use -n to add several.");
         }
-        int count = work.options().count();
-        if (count < 1 || count > MOST) {
-            throw UserError.usage("1 to " + MOST + " workers can be added at a time, not " + count + ".");
+        int count = context.options().count();
+        if (count < 1 || count > MAX_ADDED_AT_ONCE) {
+            throw UserError.usage("You can add 1 to " + MAX_ADDED_AT_ONCE + " workers at a time, not " + count + ".");
         }
-        work.home().withLock(() -> add(count));
+        directory.withLock(() -> add(count));
     }
 
     private void add(int count) {
-        ClusterSpec before = work.home().readSpec();
-        if (!work.cluster(before).isAnyRunning()) {
-            throw new UserError("The cluster in " + work.home().path() + " does not run: nobody could take in another"
-                    + " worker. Start it first: " + work.again() + " up -d");
+        ClusterSpec before = directory.readSpec();
+        if (!context.cluster(before).isAnyRunning()) {
+            throw new UserError("Cannot add a worker: the cluster in " + directory.path()
+                    + " is not running. Start it with " + context.hint("up -d") + ".");
         }
-        ClusterSpec plan = before.with(before.workers().plus(count));
-        List<NodeSpec> added = plan.nodes().stream()
-                .filter(member -> !before.nodes().contains(member))
+        ClusterSpec spec = before.with(before.workers().plus(count));
+        List<NodeSpec> added = spec.nodes().stream()
+                .filter(node -> !before.nodes().contains(node))
                 .toList();
-        work.home().checkFreeSpace(count * ClusterDirectory.MEGABYTES_AT_FIRST);
-        LocalPorts.mustBeFree(added, OTHER_PORTS, work.interruption());
-        work.home().keep(plan);
-        LocalCluster cluster = work.cluster(plan);
-        start(cluster, added);
-        work.terminal()
-                .say(
-                        "%s a share of the partitions: '%s status' shows how far it is.",
-                        added.size() == 1
-                                ? added.get(0).name() + " serves now, and gets"
-                                : "They serve now, and each gets",
-                        work.again());
-        if (plan.withRaisedReplicas().replicas() > plan.replicas()) {
-            tellOfReplicas(plan.withRaisedReplicas());
+        directory.checkFreeSpace(count * ClusterDirectory.NEW_WORKER_MEGABYTES);
+        context.checkPortsFree(added, PORT_ADVICE);
+        directory.writeSpec(spec);
+        start(context.cluster(spec), added);
+        terminal.println("Added " + NodeSpec.joinNames(added, ", ")
+                + ". The cluster is rebalancing its data; check the progress with " + context.hint("status") + ".");
+        if (spec.withRaisedReplicas().replicas() > spec.replicas()) {
+            suggestControllerRestart(spec.withRaisedReplicas());
         }
     }
 
-    /** Not done by itself: clients of a controller's port would notice. */
-    private void tellOfReplicas(ClusterSpec plan) {
-        String controllers = CommandContext.names(
-                plan.nodes().stream().filter(member -> !member.isWorker()).toList(), " ");
-        work.terminal()
-                .say(
-                        "Each key has been on one worker, and can be on %d now. Controllers learn that when they are"
-                                + " started again:%n  %s kill %s && %s start %s",
-                        plan.replicas(), work.again(), controllers, work.again(), controllers);
+    /** The restart is left to the user, because it interrupts the controllers' clients. */
+    private void suggestControllerRestart(ClusterSpec spec) {
+        String controllers = NodeSpec.joinNames(spec.controllerNodes(), " ");
+        terminal.println("Each key has only one replica, but there are now enough workers for " + spec.replicas()
+                + ". To create the other replicas, restart the controllers:");
+        terminal.println("  " + context.commandLine("kill " + controllers) + " && "
+                + context.commandLine("start " + controllers));
     }
 
-    private void start(LocalCluster cluster, List<NodeSpec> members) {
-        work.terminal().add("Starting:");
+    private void start(LocalCluster cluster, List<NodeSpec> workers) {
+        terminal.print("Starting:");
+        List<ManagedProcess> processes =
+                workers.stream().map(NodeSpec::name).map(cluster::process).toList();
         try {
-            work.launch(cluster)
-                    .some(members.stream()
-                            .map(member -> cluster.process(member.name()))
-                            .toList());
+            context.starter(cluster).startAndAwaitReady(processes);
         } catch (RuntimeException e) {
-            work.terminal().say("");
-            work.terminal().refuse(unfinished(cluster, members));
+            terminal.printError(describeUnfinishedStart(cluster, workers));
             throw e;
         }
-        work.terminal().say("");
     }
 
-    /** One that runs may only take longer than anybody waited. */
-    private String unfinished(LocalCluster cluster, List<NodeSpec> members) {
-        List<NodeSpec> ended = members.stream()
-                .filter(member -> !cluster.process(member.name()).isRunning())
+    private String describeUnfinishedStart(LocalCluster cluster, List<NodeSpec> workers) {
+        List<NodeSpec> exited = workers.stream()
+                .filter(worker -> !cluster.process(worker.name()).isRunning())
                 .toList();
-        if (ended.isEmpty()) {
-            return CommandContext.names(members, " ") + " is not ready yet, and goes on starting: '" + work.again()
-                    + " status' shows it.";
+        if (exited.isEmpty()) {
+            return "Still starting in the background: " + NodeSpec.joinNames(workers, ", ")
+                    + ". Check the progress with " + context.hint("status") + ".";
         }
-        String names = CommandContext.names(ended, " ");
-        return names + " did not start. '" + work.again() + " start " + names + "' tries again, 'remove " + names
-                + "' gives it up.";
+        String names = NodeSpec.joinNames(exited, " ");
+        return names + " did not start. Retry with " + context.hint("start " + names) + ", or give up with "
+                + context.hint("remove " + names) + ".";
     }
 
-    // ---------------------------------------------------------------- replace
-
-    /** An empty disk instead of the one there is. */
     void replace() {
-        List<NodeSpec> workers = work.workers();
+        List<NodeSpec> workers = context.namedWorkers();
         if (workers.size() != 1) {
-            throw UserError.usage("Replace one at a time: two could be the last that have a key.");
+            throw UserError.usage("Replace workers one at a time. Two workers may hold the only replicas of a key.");
         }
         NodeSpec worker = workers.get(0);
-        ClusterApiClient calls = work.calls();
-        int before = othersMustSuffice(worker, calls);
-        work.home().withLock(() -> renew(worker));
-        if (!work.options().background()) {
-            awaitShare(worker, before, calls);
+        ClusterApiClient api = context.apiClient();
+        ClusterOverview overview = api.fetchOverview();
+        awaitSafeToDelete(worker.name(), overview, api);
+        directory.withLock(() -> restartEmpty(worker));
+        if (!context.options().background()) {
+            int oldNumber = overview.worker(worker.name())
+                    .map(ClusterOverview.Worker::number)
+                    .orElse(-1);
+            awaitRefill(worker.name(), oldNumber, api);
         }
     }
 
-    /** The number that it has before. */
-    private int othersMustSuffice(NodeSpec worker, ClusterApiClient calls) {
-        ClusterOverview overview = calls.mustLook();
-        String name = worker.name();
+    /** Returns once the other workers hold all data, and fails if they cannot. */
+    private void awaitSafeToDelete(String name, ClusterOverview overview, ClusterApiClient api) {
         if (overview.replicas() < 2) {
-            throw new UserError("Each key of this cluster is on one worker only: with the data of " + name
-                    + " its keys would be gone. 'add' another and 'remove " + name + "' instead.");
+            throw new UserError("Cannot replace " + name + ": it holds the only replica of its keys."
+                    + " Nothing was changed. Use 'add' and then 'remove " + name + "' instead.");
         }
-        overview.workers().stream()
-                .filter(other -> !other.name().equals(name) && !other.isRemoved() && !other.isUp())
-                .findFirst()
-                .ifPresent(other -> {
-                    throw new UserError(other.name() + " is not well (" + other.status() + "): it and " + name
-                            + " could be the last that have a key. Start it, or 'remove " + other.name()
-                            + "', and try again.");
-                });
+        for (ClusterOverview.Worker other : overview.workers()) {
+            if (!other.name().equals(name) && !other.isRemoved() && !other.isUp()) {
+                throw new UserError("Cannot replace " + name + " while " + other.name() + " is not healthy ("
+                        + other.status() + "): the two may hold the only replicas of a key."
+                        + " Nothing was changed. Start or remove " + other.name() + ", then try again.");
+            }
+        }
         boolean isUp =
                 overview.worker(name).filter(ClusterOverview.Worker::isUp).isPresent();
-        new ProgressDisplay(work, calls)
-                .until(
-                        "First the others:",
+        new ProgressDisplay(context, api)
+                .await(
+                        "Waiting for replication:",
                         now -> now.moving() + now.unavailable() + (isUp ? now.underReplicated() : 0),
-                        "Not all partitions have their copies yet, so " + name + " was left as it is.");
-        return overview.worker(name).map(ClusterOverview.Worker::number).orElse(-1);
+                        name + " was not replaced, because some partitions still lack replicas. Try again later.");
     }
 
-    private void renew(NodeSpec worker) {
-        LocalCluster cluster = work.cluster();
-        cluster.end(worker.name());
-        work.home().delete(worker.name());
-        work.home().delete(worker.postgresName());
-        ClusterSpec plan = work.home().readSpec();
-        work.home().keep(plan.with(plan.workers().markReplaced(worker.number())));
-        work.terminal().say("The data of %s is deleted.", worker.name());
+    private void restartEmpty(NodeSpec worker) {
+        LocalCluster cluster = context.cluster();
+        cluster.stopWorker(worker.name());
+        directory.deleteWorker(worker);
+        ClusterSpec spec = directory.readSpec();
+        directory.writeSpec(spec.with(spec.workers().markReplaced(worker.number())));
+        terminal.println("Deleted the database of " + worker.name() + ".");
         start(cluster, List.of(worker));
     }
 
-    private void awaitShare(NodeSpec worker, int before, ClusterApiClient calls) {
-        String name = worker.name();
-        new ProgressDisplay(work, calls)
-                .until(
-                        "Copied:",
-                        now -> now.underReplicated() + now.remaining() + (hasShare(now.worker(name), before) ? 0 : 1),
-                        name + " is there, but not all partitions have their copies yet; '" + work.again()
-                                + " status' shows how far it is.");
-        work.terminal().say("%s is another worker of that name now, and has its share.", name);
+    private void awaitRefill(String name, int oldNumber, ClusterApiClient api) {
+        new ProgressDisplay(context, api)
+                .await(
+                        "Copying:",
+                        now -> now.underReplicated() + now.remaining() + (hasRejoined(now, name, oldNumber) ? 0 : 1),
+                        "Copying data to " + name + " continues in the background. Check the progress with "
+                                + context.hint("status") + ".");
+        terminal.println("Replaced " + name + ". All partitions are fully replicated again.");
     }
 
-    private static boolean hasShare(Optional<ClusterOverview.Worker> worker, int before) {
-        return worker.filter(now -> now.number() > before && now.replicaCount() > 0)
+    /** The replacement keeps the worker's name, but gets a higher number in the cluster map. */
+    private static boolean hasRejoined(ClusterOverview overview, String name, int oldNumber) {
+        return overview.worker(name)
+                .filter(worker -> worker.number() > oldNumber && worker.replicaCount() > 0)
                 .isPresent();
     }
 }

@@ -15,91 +15,119 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the cluster is asked, and ordered, by HTTP. Any node will do: when one does not answer, the next is asked. */
+/** Calls the cluster's HTTP API. If a node does not respond, the client tries the next node. */
 final class ClusterApiClient {
-    private static final int CONNECT_MILLIS = 1_000;
-    private static final int LOOK_MILLIS = 3_000;
-    private static final int ORDER_MILLIS = 8_000;
-    private static final String ORDER_TIMEOUT = "?timeout=5s";
-    /** A cluster that is in trouble is so wherever one asks. */
-    private static final int MOST_ANSWERS = 3;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+    private static final int OVERVIEW_TIMEOUT_MILLIS = 3_000;
+    private static final int COMMAND_TIMEOUT_MILLIS = 8_000;
+    private static final String SERVER_TIMEOUT_QUERY = "?timeout=5s";
+    /** If this many nodes cannot carry out a command, the other nodes will fail too. */
+    private static final int MAX_RETRYABLE_RESPONSES = 3;
 
     private final LocalCluster cluster;
+
+    record Response(int status, JsonObject json) {
+        boolean isProblem(String type) {
+            return json.getString("type", "").equals("urn:trivet:problem:" + type);
+        }
+
+        /** Admin commands are idempotent, so a retry is safe even if the outcome is unknown. */
+        boolean isRetryable() {
+            return status == HttpURLConnection.HTTP_UNAVAILABLE || status == HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
+        }
+
+        long mapVersion() {
+            return json.getLong("map_version", 0L);
+        }
+
+        String detail() {
+            return json.getString("detail", "A node responded with the unexpected HTTP status " + status + ".");
+        }
+
+        Response requireAccepted() {
+            if (status != HttpURLConnection.HTTP_ACCEPTED) {
+                throw new UserError(detail());
+            }
+            return this;
+        }
+    }
 
     ClusterApiClient(LocalCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** The cluster as one of its nodes sees it; empty when none answers. */
-    Optional<ClusterOverview> look() {
-        return places().flatMap(place -> call("GET", place + "/v1/cluster", LOOK_MILLIS, Optional.empty()).stream())
-                .filter(answer -> answer.code() == HttpURLConnection.HTTP_OK)
-                .map(answer -> new ClusterOverview(answer.json()))
+    /** Returns empty if no node responds. */
+    Optional<ClusterOverview> tryFetchOverview() {
+        return nodeUrls()
+                .flatMap(url -> call("GET", url + "/v1/cluster", OVERVIEW_TIMEOUT_MILLIS, Optional.empty()).stream())
+                .filter(response -> response.status() == HttpURLConnection.HTTP_OK)
+                .map(response -> new ClusterOverview(response.json()))
                 .findFirst();
     }
 
-    ClusterOverview mustLook() {
-        return look().orElseThrow(ClusterApiClient::nobody);
+    ClusterOverview fetchOverview() {
+        return tryFetchOverview().orElseThrow(ClusterApiClient::unreachable);
     }
 
-    Answer order(String method, String path) {
-        return order(method, path, Optional.empty());
+    Response sendCommand(String method, String path) {
+        return sendCommand(method, path, Optional.empty());
     }
 
-    /** What the first node says that says more than that it cannot be done now. */
-    Answer order(String method, String path, Optional<JsonObject> content) {
-        List<Answer> answers = new ArrayList<>();
-        for (Iterator<String> places = places().iterator(); places.hasNext() && !areEnough(answers); ) {
-            call(method, places.next() + path + ORDER_TIMEOUT, ORDER_MILLIS, content)
-                    .ifPresent(answers::add);
+    /** Sends an admin command to one node after another. Returns the first definite response, or else the last one. */
+    Response sendCommand(String method, String path, Optional<JsonObject> body) {
+        List<Response> responses = new ArrayList<>();
+        Iterator<String> urls = nodeUrls().iterator();
+        while (urls.hasNext() && shouldTryAnotherNode(responses)) {
+            call(method, urls.next() + path + SERVER_TIMEOUT_QUERY, COMMAND_TIMEOUT_MILLIS, body)
+                    .ifPresent(responses::add);
         }
-        if (answers.isEmpty()) {
-            throw nobody();
+        if (responses.isEmpty()) {
+            throw unreachable();
         }
-        return answers.get(answers.size() - 1);
+        return responses.get(responses.size() - 1);
     }
 
-    private static boolean areEnough(List<Answer> answers) {
-        return answers.size() == MOST_ANSWERS || answers.stream().anyMatch(answer -> !answer.isWorthAnotherTry());
+    private static boolean shouldTryAnotherNode(List<Response> responses) {
+        return responses.size() < MAX_RETRYABLE_RESPONSES && responses.stream().allMatch(Response::isRetryable);
     }
 
-    private static UserError nobody() {
-        return new UserError("No node of the cluster answers. See 'status', and start it if it does not run.");
+    private static UserError unreachable() {
+        return new UserError("No node is responding. Check the cluster with 'status', or start it with 'up'.");
     }
 
-    /** Those that are frozen would only take time. */
-    private Stream<String> places() {
+    /** Skips paused nodes, because requests to them would only time out. */
+    private Stream<String> nodeUrls() {
         return cluster.nodes().stream()
                 .filter(node ->
                         node.osProcess().filter(process -> !process.isPaused()).isPresent())
                 .map(ManagedProcess::address);
     }
 
-    private static Optional<Answer> call(String method, String url, int limitMillis, Optional<JsonObject> content) {
+    private static Optional<Response> call(String method, String url, int timeoutMillis, Optional<JsonObject> body) {
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(url).toURL().openConnection();
-            connection.setConnectTimeout(CONNECT_MILLIS);
-            connection.setReadTimeout(limitMillis);
+            connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+            connection.setReadTimeout(timeoutMillis);
             connection.setRequestMethod(method);
-            if (content.isPresent()) {
-                send(connection, content.get());
+            if (body.isPresent()) {
+                writeBody(connection, body.get());
             }
-            return Optional.of(new Answer(connection.getResponseCode(), read(connection)));
-        } catch (IOException | DecodeException noAnswer) {
+            return Optional.of(new Response(connection.getResponseCode(), readBody(connection)));
+        } catch (IOException | DecodeException noResponse) {
             return Optional.empty();
         }
     }
 
-    private static void send(HttpURLConnection connection, JsonObject content) throws IOException {
+    private static void writeBody(HttpURLConnection connection, JsonObject body) throws IOException {
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/json");
         try (OutputStream out = connection.getOutputStream()) {
-            out.write(content.toBuffer().getBytes());
+            out.write(body.toBuffer().getBytes());
         }
     }
 
-    private static JsonObject read(HttpURLConnection connection) throws IOException {
+    private static JsonObject readBody(HttpURLConnection connection) throws IOException {
         InputStream stream = connection.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()
                 : connection.getErrorStream();

@@ -13,173 +13,172 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The directory of a cluster: all that is to be found again lies in it. */
-record ClusterDirectory(Path path) {
-    static final long MEGABYTES_AT_FIRST = 100;
+/** The directory of a local cluster. It holds the spec, a lock file and one subdirectory for each process. */
+public record ClusterDirectory(Path path) {
+    /** The disk space for an empty database, its write-ahead log and the log files. */
+    static final long NEW_WORKER_MEGABYTES = 100;
 
-    private static final String PLAN = "cluster.json";
-    private static final String LOCK = "lock";
-    private static final Pattern PLAIN = Pattern.compile("[\\w/.,:=@%+-]+");
+    static final long RESTART_MEGABYTES = 20;
+    static final String BUSY_MESSAGE = "Another command is running";
 
-    /** Root's own home is closed to the account that PostgreSQL runs as. */
-    static Path usual() {
+    private static final String SPEC_FILE = "cluster.json";
+    private static final String LOCK_FILE = "lock";
+    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w/.,:=@%+-]+");
+
+    public static Path defaultPath() {
         if (System.getProperty("user.name").equals("root")) {
+            // PostgreSQL runs as another user, who cannot enter root's home directory.
             return Path.of("/var/lib/trivet");
         }
         return Optional.ofNullable(System.getenv("XDG_DATA_HOME"))
-                .filter(set -> !set.isBlank())
+                .filter(value -> !value.isBlank())
                 .map(Path::of)
                 .orElse(Path.of(System.getProperty("user.home"), ".local", "share"))
                 .resolve("trivet");
     }
 
-    /** The same by whatever name, and before it is made: processes are found again by the name of their directory. */
+    /** Resolves symbolic links, even before the directory exists, because processes are recognized by this path. */
     static ClusterDirectory at(Path path) {
-        return new ClusterDirectory(real(path.toAbsolutePath().normalize()));
+        return new ClusterDirectory(canonical(path.toAbsolutePath().normalize()));
     }
 
-    private static Path real(Path path) {
+    private static Path canonical(Path path) {
         try {
             return path.toRealPath();
-        } catch (IOException notThere) {
-            return real(path.getParent()).resolve(path.getFileName());
+        } catch (IOException missing) {
+            return canonical(path.getParent()).resolve(path.getFileName());
         }
     }
 
-    /** What is typed to mean this one: nothing where it is the usual one. */
-    String option() {
-        return equals(at(usual())) ? "" : option(path);
+    /** Returns the {@code --data} option that selects this directory, or an empty string for the default directory. */
+    String dataOption() {
+        return equals(at(defaultPath())) ? "" : dataOption(path);
     }
 
-    /** In quotes where a shell would take it apart. */
-    static String option(Path path) {
+    static String dataOption(Path path) {
         String text = path.toString();
-        return " --data " + (PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'");
+        return " --data " + (SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'");
     }
 
-    /** That of a member, or of its PostgreSQL. */
-    Path of(String name) {
-        return path.resolve(name);
+    Path resolve(String processName) {
+        return path.resolve(processName);
     }
-
-    // ---------------------------------------------------------------- plan
 
     Optional<ClusterSpec> findSpec() {
+        Path file = path.resolve(SPEC_FILE);
         try {
-            return Files.exists(path.resolve(PLAN))
-                    ? Optional.of(ClusterSpec.fromJson(new JsonObject(Files.readString(path.resolve(PLAN)))))
+            return Files.exists(file)
+                    ? Optional.of(ClusterSpec.fromJson(new JsonObject(Files.readString(file))))
                     : Optional.empty();
         } catch (IOException | DecodeException | NullPointerException | ClassCastException e) {
-            throw new UserError(path.resolve(PLAN) + " cannot be read (" + e + ").");
+            throw new UserError("Cannot read " + file + " (" + e + ").");
         }
     }
 
     ClusterSpec readSpec() {
         return findSpec()
-                .orElseThrow(() ->
-                        new UserError("There is no cluster in " + path + ". Start one, or say by --data where it is."));
+                .orElseThrow(() -> new UserError("There is no cluster in " + path
+                        + ". Start one with 'up', or select another directory with --data."));
     }
 
-    void keep(ClusterSpec plan) {
-        write(path.resolve(PLAN), plan.toJson());
+    void writeSpec(ClusterSpec spec) {
+        writeAtomically(path.resolve(SPEC_FILE), spec.toJson());
     }
 
-    /** For nobody else's eyes, and whole or not at all. After a power cut, too: it is on the disk before it counts. */
-    static void write(Path file, JsonObject json) {
+    /** Writes a file that only its owner can read. Even a power failure cannot leave it half written. */
+    static void writeAtomically(Path file, JsonObject json) {
         try {
-            Path half = file.resolveSibling(file.getFileName() + ".half");
+            Path staging = file.resolveSibling(file.getFileName() + ".half");
             Files.writeString(
-                    half,
+                    staging,
                     json.encodePrettily() + "\n",
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.SYNC);
-            Files.setPosixFilePermissions(half, PosixFilePermissions.fromString("rw-------"));
-            Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.setPosixFilePermissions(staging, PosixFilePermissions.fromString("rw-------"));
+            Files.move(staging, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UserError(file + " cannot be written (" + e + ").");
+            throw new UserError("Cannot write " + file + " (" + e + ").");
         }
     }
 
-    /** All that is of a member, or of its PostgreSQL; it must not run. */
-    void delete(String name) {
-        try {
-            FileTrees.delete(of(name));
-        } catch (IOException e) {
-            throw new UserError("Not all of " + of(name) + " can be deleted (" + e + ").");
+    /** Deletes all files of a worker and of its PostgreSQL server. Both must be stopped. */
+    void deleteWorker(NodeSpec worker) {
+        for (Path directory : List.of(resolve(worker.name()), resolve(worker.postgresName()))) {
+            try {
+                FileTrees.delete(directory);
+            } catch (IOException e) {
+                throw new UserError("Cannot delete all files in " + directory + " (" + e + ").");
+            }
         }
     }
 
-    // ---------------------------------------------------------------- use
-
-    /** Makes the directory, or sees that it is one of ours. */
-    void open() {
+    /** Creates the directory, or verifies that it is empty or holds a cluster. */
+    void createOrVerify() {
         try {
             boolean isNew = !Files.exists(path);
             Files.createDirectories(path);
             if (isNew) {
-                // PostgreSQL, which does not run as root, has to pass through.
+                // PostgreSQL may run as another user and must reach its subdirectory.
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
-            try (Stream<Path> content = Files.list(path)) {
-                if (findSpec().isEmpty() && content.anyMatch(each -> !each.endsWith(LOCK))) {
-                    throw new UserError(path + " holds something, but no cluster. Choose another directory.");
+            try (Stream<Path> files = Files.list(path)) {
+                if (findSpec().isEmpty() && files.anyMatch(file -> !file.endsWith(LOCK_FILE))) {
+                    throw new UserError(path
+                            + " is not empty and does not contain a cluster. Choose another directory with --data.");
                 }
             }
         } catch (FileAlreadyExistsException e) {
-            throw new UserError(e.getFile() + " is not a directory.");
+            throw new UserError(e.getFile() + " is not a directory. Choose another path with --data.");
         } catch (IOException e) {
-            throw new UserError(path + " cannot be used as a directory for data (" + e + ").");
+            throw new UserError("Cannot use " + path + " (" + e + "). Choose another directory with --data.");
         }
     }
 
-    /** Nobody else changes anything meanwhile. */
+    /** Runs the action while no other command can change the cluster. Fails if the lock is taken. */
     void withLock(Runnable action) {
         if (!tryWithLock(action)) {
-            throw new UserError("Another command is at work on the cluster in " + path + ". Wait for its end.");
+            throw new UserError(BUSY_MESSAGE + " on the cluster in " + path + ". Try again when it has finished.");
         }
     }
 
-    /**
-     * Whether it was done: not while another command is at work. The file stays: what counts is the lock on it, which
-     * ends with us.
-     */
+    /** Returns false without running the action if the lock is taken. A command that crashes releases the lock. */
     boolean tryWithLock(Runnable action) {
         try (FileChannel file =
-                FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            boolean alone = isLocked(file);
-            if (alone) {
+                FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            boolean acquired = tryLock(file);
+            if (acquired) {
                 action.run();
             }
-            return alone;
+            return acquired;
         } catch (IOException e) {
-            throw new UserError("Nothing can be written in " + path + " (" + e + ").");
+            throw new UserError("Cannot write to " + path + " (" + e + ").");
         }
     }
 
-    private static boolean isLocked(FileChannel file) throws IOException {
+    private static boolean tryLock(FileChannel file) throws IOException {
         try {
-            return Optional.ofNullable(file.tryLock()).isPresent();
+            return file.tryLock() != null;
         } catch (OverlappingFileLockException e) {
             return false;
         }
     }
 
-    /** A database, its log of changes and our own logs take that much before anything is stored. */
     void checkFreeSpace(long megabytes) {
         try {
             long free = Files.getFileStore(path).getUsableSpace() >> 20;
             if (free < megabytes) {
-                throw new UserError("The disk of " + path + " has " + free + " MB left, and " + megabytes
-                        + " MB are needed. Make room, or choose another place with --data.");
+                throw new UserError("Not enough disk space in " + path + ": " + free + " MB free, " + megabytes
+                        + " MB needed. Free some space, or choose another directory with --data.");
             }
         } catch (IOException e) {
-            throw new UserError(path + " cannot be used (" + e + ").");
+            throw new UserError("Cannot check the disk space in " + path + " (" + e + ").");
         }
     }
 }

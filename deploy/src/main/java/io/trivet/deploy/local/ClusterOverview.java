@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The cluster at a glance, as {@code GET /v1/cluster} has it. */
+/** The response of {@code GET /v1/cluster}. */
 record ClusterOverview(JsonObject json) {
     String clusterId() {
         return json.getString("cluster_id", "");
@@ -29,12 +29,10 @@ record ClusterOverview(JsonObject json) {
         return Optional.ofNullable(json.getString("unavailable_because"));
     }
 
-    /** How much is left; a node that has not seen the order's map does not know yet, and there may be something. */
+    /** Returns at least 1 if this overview predates the map version, because it cannot show that version's work yet. */
     int remainingAsOf(long version, int remaining) {
         return mapVersion() < version ? Math.max(1, remaining) : remaining;
     }
-
-    // ---------------------------------------------------------------- progress
 
     private JsonObject progress() {
         return json.getJsonObject("progress", new JsonObject());
@@ -56,7 +54,7 @@ record ClusterOverview(JsonObject json) {
         return progress().getInteger("unavailable", 0);
     }
 
-    /** How fast it goes, and for how long still; nothing while nothing moves. */
+    /** Returns a suffix such as ", 2.5 per second, about 3 s left", or an empty string if nothing is moving. */
     String describeRate() {
         double rate = progress().getDouble("done_per_second", 0.0);
         String text = rate > 0 ? ", %.1f per second".formatted(rate) : "";
@@ -70,9 +68,6 @@ record ClusterOverview(JsonObject json) {
         return seconds < 100 ? seconds + " s" : (seconds + 30) / 60 + " min";
     }
 
-    // ---------------------------------------------------------------- workers
-
-    /** A worker as the cluster has it. */
     record Worker(JsonObject json) {
         String name() {
             return json.getString("name", "");
@@ -98,7 +93,7 @@ record ClusterOverview(JsonObject json) {
             return json.getString("membership", "").equals("removed");
         }
 
-        /** How many partitions it has, that of the map among them. */
+        /** Counts a replica of the cluster map too. */
         int replicaCount() {
             return json.getInteger("replicas", 0) + (json.getBoolean("map_voter", false) ? 1 : 0);
         }
@@ -113,7 +108,7 @@ record ClusterOverview(JsonObject json) {
                 .toList();
     }
 
-    /** Of several that had this name, the last. */
+    /** Returns the newest worker with this name, because a replacement reuses the name. */
     Optional<Worker> worker(String name) {
         return workers().stream()
                 .filter(worker -> worker.name().equals(name))

@@ -1,252 +1,238 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a cluster consists of.
+ * The nodes and ports of a local cluster, as saved in {@code cluster.json}.
  *
- * @param replicas on how many workers each key is, as controllers were told when they were last started
- * @param port of the first controller; the workers' follow
+ * @param replicas the replica count that the controllers were last started with
+ * @param port the HTTP port of the first controller, from which all other ports are derived
  */
 record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
     static final ClusterSpec DEFAULT = new ClusterSpec(4, 1, 8000);
 
-    private static final int REPLICAS = 3;
-    /** Where a controller would have its PostgreSQL, if it had one. */
-    private static final int SWITCHBOARD = 20_000;
+    private static final int FULL_REPLICAS = 3;
+    /** The ports of all workers lie between those of the first two controllers. */
+    private static final int CONTROLLER_PORT_STEP = 100;
 
-    private static final int BETWEEN_CONTROLLERS = 100;
-    private static final int MOST_CONTROLLERS = 9;
-    private static final int LOWEST_PORT = 1_024;
-    private static final int HIGHEST_PORT = 44_000;
+    private static final int MAX_CONTROLLERS = 9;
+    private static final int MIN_PORT = 1_024;
+    private static final int MAX_PORT = 44_000;
 
     ClusterSpec(int workers, int controllers, int port) {
-        this(Workers.ofFirst(workers), controllers, port);
+        this(Workers.first(workers), controllers, port);
     }
 
-    /** A new one. */
     private ClusterSpec(Workers workers, int controllers, int port) {
-        this(workers, copies(workers), controllers, port);
+        this(workers, replicasFor(workers), controllers, port);
     }
 
     ClusterSpec {
         require(
-                workers.size() >= 1 && workers.size() < BETWEEN_CONTROLLERS,
-                "There can be 1 to 99 workers, not " + workers.size() + ".");
+                workers.size() >= 1 && workers.size() < CONTROLLER_PORT_STEP,
+                "A local cluster must have 1 to 99 workers, not " + workers.size() + ".");
         require(
-                workers.next() <= BETWEEN_CONTROLLERS,
-                "w1 to w99 are all the workers that a cluster here can ever have: no number is used twice, since the"
-                        + " ports follow from it.");
+                workers.next() <= CONTROLLER_PORT_STEP,
+                "Cannot add workers beyond w99, and worker numbers are never reused. Start a new cluster with --data.");
         require(
-                controllers >= 1 && controllers <= MOST_CONTROLLERS,
-                "There can be 1 to " + MOST_CONTROLLERS + " controllers, not " + controllers + ".");
+                controllers >= 1 && controllers <= MAX_CONTROLLERS,
+                "A local cluster must have 1 to " + MAX_CONTROLLERS + " controllers, not " + controllers + ".");
         require(
-                port >= LOWEST_PORT && port <= HIGHEST_PORT,
-                "The port is from " + LOWEST_PORT + " to " + HIGHEST_PORT + ", not " + port
-                        + ": others are derived from it.");
+                port >= MIN_PORT && port <= MAX_PORT,
+                "--port must be from " + MIN_PORT + " to " + MAX_PORT + ", not " + port
+                        + ". The cluster derives its other, higher ports from it.");
     }
 
-    private static void require(boolean condition, String sentence) {
+    private static void require(boolean condition, String message) {
         if (!condition) {
-            throw UserError.usage(sentence);
+            throw UserError.usage(message);
         }
     }
 
-    /** What so many workers are good for: two copies would survive no more than one does. */
-    private static int copies(Workers workers) {
-        return workers.present().size() < REPLICAS ? 1 : REPLICAS;
+    /** Never returns two: a majority of two replicas tolerates no more failures than a single replica. */
+    private static int replicasFor(Workers workers) {
+        return workers.withoutRemoved().size() < FULL_REPLICAS ? 1 : FULL_REPLICAS;
     }
 
-    /** The workers come right after the first controller, and other controllers well after any number of workers. */
     List<NodeSpec> nodes() {
-        List<NodeSpec> members = new ArrayList<>();
-        IntStream.rangeClosed(1, controllers)
-                .mapToObj(i -> new NodeSpec(NodeSpec.Role.CONTROLLER, i, port + (i - 1) * BETWEEN_CONTROLLERS))
-                .forEach(members::add);
-        workers.numbers().stream()
+        return Stream.concat(controllerNodes().stream(), workerNodes().stream()).toList();
+    }
+
+    List<NodeSpec> controllerNodes() {
+        return IntStream.rangeClosed(1, controllers)
+                .mapToObj(i -> new NodeSpec(NodeSpec.Role.CONTROLLER, i, port + (i - 1) * CONTROLLER_PORT_STEP))
+                .toList();
+    }
+
+    List<NodeSpec> workerNodes() {
+        return workers.numbers().stream()
                 .map(number -> new NodeSpec(NodeSpec.Role.WORKER, number, port + number))
-                .forEach(members::add);
-        return members;
+                .toList();
     }
 
-    int switchboardPort() {
-        return port + SWITCHBOARD;
+    List<NodeSpec> removedWorkers() {
+        return workerNodes().stream()
+                .filter(worker -> workers.removed().contains(worker.number()))
+                .toList();
     }
 
-    /** The settings of a member's verticle, but for its PostgreSQL. */
-    JsonObject settings(NodeSpec member) {
-        JsonArray endpoints = new JsonArray();
-        nodes().forEach(each -> endpoints.add(NodeSpec.HOST + ":" + each.clusterPort()));
-        // Whoever kills a worker here wants to see what becomes of it, and not to wait whether it comes back.
-        JsonObject settings = member.settings().put("SEED_NODES", endpoints).put("REPLACE_AFTER", "0s");
-        if (!member.isWorker()) {
-            JsonArray electors = new JsonArray();
-            nodes().stream()
-                    .filter(NodeSpec::isWorker)
-                    .limit(copies(workers))
+    /** This port is unused otherwise, because the first controller has no PostgreSQL server. */
+    int faultServerPort() {
+        return port + NodeSpec.POSTGRES_PORT_OFFSET;
+    }
+
+    /** Returns a node's settings, except those for PostgreSQL and the console. */
+    JsonObject settings(NodeSpec node) {
+        JsonArray seedNodes = new JsonArray();
+        nodes().forEach(seed -> seedNodes.add(LocalPorts.HOST + ":" + seed.clusterPort()));
+        JsonObject settings = new JsonObject()
+                .put("NAME", node.name())
+                .put("HTTP_PORT", node.httpPort())
+                .put("CLUSTER_PORT", node.clusterPort())
+                .put("SEED_NODES", seedNodes)
+                // A user who kills a local worker wants to see the cluster react immediately.
+                .put("REPLACE_AFTER", "0s");
+        if (!node.isWorker()) {
+            JsonArray mapVoters = new JsonArray();
+            workerNodes().stream()
+                    .limit(replicasFor(workers))
                     .map(NodeSpec::name)
-                    .forEach(electors::add);
-            settings.put("MAP_VOTERS", electors).put("REPLICAS", replicas).put("BOOTSTRAP_WORKERS", workers.size());
+                    .forEach(mapVoters::add);
+            settings.put("MAP_VOTERS", mapVoters).put("REPLICAS", replicas).put("BOOTSTRAP_WORKERS", workers.size());
         }
         return settings;
     }
 
-    /** Without workers that must not be started any more. */
-    ClusterSpec withoutRemoved() {
-        return with(workers.present());
-    }
-
-    /** Workers that must not be started any more. */
-    List<NodeSpec> removedWorkers() {
-        List<NodeSpec> present = withoutRemoved().nodes();
-        return nodes().stream().filter(member -> !present.contains(member)).toList();
-    }
-
-    // ---------------------------------------------------------------- changed and kept
-
-    /** Workers hold data, so their number is not simply another one the next time; nothing hangs on the rest. */
-    ClusterSpec with(Overrides wishes) {
-        int wished = wishes.workers().orElse(workers.size());
-        if (wished != workers.size()) {
-            throw new UserError("The cluster there has " + workers.size() + " workers, not " + wished
-                    + ". Leave --workers out: 'add' and 'remove' change their number. Or start another one with --data"
-                    + " and --port.");
+    /** Applies the options of a restart. They cannot change the number of workers, because workers hold data. */
+    ClusterSpec with(Overrides overrides) {
+        int requested = overrides.workers().orElse(workers.size());
+        if (requested != workers.size()) {
+            throw new UserError("The existing cluster has " + workers.size() + " workers, not " + requested
+                    + ". Start it without --workers, then use 'add' or 'remove'."
+                    + " To start a second cluster, use --data and --port.");
         }
         return new ClusterSpec(
                 workers,
                 replicas,
-                wishes.controllers().orElse(controllers),
-                wishes.port().orElse(port));
+                overrides.controllers().orElse(controllers),
+                overrides.port().orElse(port));
     }
 
-    /** What was asked for of a new cluster; the rest is as usual. */
-    record Overrides(Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port) {
-        ClusterSpec applyTo(ClusterSpec usual) {
-            Workers crew = workers.map(Workers::ofFirst).orElse(usual.workers);
-            return new ClusterSpec(crew, controllers.orElse(usual.controllers), port.orElse(usual.port));
-        }
+    ClusterSpec with(Workers newWorkers) {
+        return new ClusterSpec(newWorkers, replicas, controllers, port);
     }
 
-    ClusterSpec with(Workers crew) {
-        return new ClusterSpec(crew, replicas, controllers, port);
+    ClusterSpec withoutRemoved() {
+        return with(workers.withoutRemoved());
     }
 
     /**
-     * What controllers are to be started with: as many replicas as there are workers for, but never fewer than before,
-     * since copies would be deleted. Those that run have not heard of it, so it must not be kept before.
+     * Raises the replica count if there are enough workers. Never lowers it, because that would delete replicas. Save
+     * the result only when you start the controllers with it.
      */
     ClusterSpec withRaisedReplicas() {
-        return new ClusterSpec(workers, Math.max(replicas, copies(workers)), controllers, port);
+        return new ClusterSpec(workers, Math.max(replicas, replicasFor(workers)), controllers, port);
     }
 
-    /** The cluster has removed the workers of these names for good. */
     ClusterSpec markRemoved(List<String> names) {
-        List<Integer> numbers = nodes().stream()
-                .filter(member -> names.contains(member.name()))
+        return with(workers.markRemoved(nodes().stream()
+                .filter(node -> names.contains(node.name()))
                 .map(NodeSpec::number)
-                .toList();
-        return with(workers.removing(numbers));
+                .toList()));
     }
 
     JsonObject toJson() {
-        return workers.toJson()
+        return new JsonObject()
+                .put("workers", new JsonArray(workers.numbers()))
+                .put("next_worker", workers.next())
+                .put("removed_workers", new JsonArray(workers.removed()))
                 .put("replicas", replicas)
                 .put("controllers", controllers)
                 .put("port", port);
     }
 
-    /** Before replicas were kept, controllers were told at each start as many as there were workers for. */
+    /** Also reads older files, where {@code workers} is a count and {@code replicas} is missing. */
     static ClusterSpec fromJson(JsonObject json) {
-        Workers crew = Workers.of(json);
-        int replicas = json.getInteger("replicas", copies(crew));
-        return new ClusterSpec(crew, replicas, json.getInteger("controllers"), json.getInteger("port"));
+        Workers workers = json.getValue("workers") instanceof Integer count
+                ? Workers.first(count)
+                : new Workers(
+                        integers(json.getJsonArray("workers")),
+                        json.getInteger("next_worker"),
+                        integers(json.getJsonArray("removed_workers", new JsonArray())));
+        int replicas = json.getInteger("replicas", replicasFor(workers));
+        return new ClusterSpec(workers, replicas, json.getInteger("controllers"), json.getInteger("port"));
+    }
+
+    private static List<Integer> integers(JsonArray json) {
+        return json.stream().map(Integer.class::cast).toList();
+    }
+
+    /** The values of {@code --workers}, {@code --controllers} and {@code --port}. */
+    record Overrides(Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port) {
+        /** Returns the spec of a new cluster. */
+        ClusterSpec applyTo(ClusterSpec defaults) {
+            return new ClusterSpec(
+                    workers.map(Workers::first).orElse(defaults.workers),
+                    controllers.orElse(defaults.controllers),
+                    port.orElse(defaults.port));
+        }
     }
 
     /**
-     * The workers of a plan. A number is never used again: another worker by the name of one that was removed would be
-     * taken for it in logs, in the cluster's map and by whoever remembers it.
+     * The worker numbers. A number is never reused, so logs and the cluster map cannot confuse two workers.
      *
-     * @param numbers in ascending order
-     * @param next the number of the next one
-     * @param removed those of them that the cluster has removed for good, but whose data is still here: they must not be
-     *     started with it
+     * @param numbers all workers that have data on this machine, in ascending order
+     * @param next the number for the next new worker
+     * @param removed the workers that the cluster has removed; they must not be started with their old data
      */
     record Workers(List<Integer> numbers, int next, List<Integer> removed) {
-        private static final String NUMBERS = "workers";
-        private static final String NEXT = "next_worker";
-        private static final String REMOVED = "removed_workers";
-
         Workers {
             numbers = List.copyOf(numbers);
             removed = List.copyOf(removed);
         }
 
-        static Workers ofFirst(int count) {
+        static Workers first(int count) {
             return new Workers(List.of(), 1, List.of()).plus(count);
-        }
-
-        Workers plus(int count) {
-            Stream<Integer> more = IntStream.range(next, next + count).boxed();
-            return new Workers(Stream.concat(numbers.stream(), more).toList(), next + Math.max(0, count), removed);
-        }
-
-        /** Nothing of it is left here. */
-        Workers without(int number) {
-            return new Workers(others(numbers, number), next, others(removed, number));
-        }
-
-        /** It has an empty disk, and may be started as a new one. */
-        Workers markReplaced(int number) {
-            return new Workers(numbers, next, others(removed, number));
-        }
-
-        private static List<Integer> others(List<Integer> all, int number) {
-            return all.stream().filter(each -> each != number).toList();
-        }
-
-        /** The cluster has removed these, and their data is still here. */
-        Workers removing(List<Integer> more) {
-            List<Integer> all =
-                    Stream.concat(removed.stream(), more.stream()).distinct().toList();
-            return new Workers(numbers, next, all);
-        }
-
-        /** Those that may be started. */
-        Workers present() {
-            List<Integer> present =
-                    numbers.stream().filter(each -> !removed.contains(each)).toList();
-            return new Workers(present, next, List.of());
         }
 
         int size() {
             return numbers.size();
         }
 
-        JsonObject toJson() {
-            return new JsonObject()
-                    .put(NUMBERS, new JsonArray(numbers))
-                    .put(NEXT, next)
-                    .put(REMOVED, new JsonArray(removed));
+        Workers plus(int count) {
+            Stream<Integer> added = IntStream.range(next, next + count).boxed();
+            return new Workers(Stream.concat(numbers.stream(), added).toList(), next + Math.max(0, count), removed);
         }
 
-        /** A plan from before workers came and went has their number only. */
-        static Workers of(JsonObject json) {
-            if (json.getValue(NUMBERS) instanceof Integer count) {
-                return ofFirst(count);
-            }
-            List<Integer> removed = integers(json.getJsonArray(REMOVED, new JsonArray()));
-            return new Workers(integers(json.getJsonArray(NUMBERS)), json.getInteger(NEXT), removed);
+        Workers without(int number) {
+            return new Workers(except(numbers, List.of(number)), next, except(removed, List.of(number)));
         }
 
-        private static List<Integer> integers(JsonArray json) {
-            return json.stream().map(Integer.class::cast).toList();
+        Workers withoutRemoved() {
+            return new Workers(except(numbers, removed), next, List.of());
+        }
+
+        Workers markRemoved(List<Integer> more) {
+            return new Workers(
+                    numbers,
+                    next,
+                    Stream.concat(removed.stream(), more.stream()).distinct().toList());
+        }
+
+        /** Allows a removed worker to start again, now that its old data is deleted. */
+        Workers markReplaced(int number) {
+            return new Workers(numbers, next, except(removed, List.of(number)));
+        }
+
+        private static List<Integer> except(List<Integer> all, List<Integer> excluded) {
+            return all.stream().filter(number -> !excluded.contains(number)).toList();
         }
     }
 }

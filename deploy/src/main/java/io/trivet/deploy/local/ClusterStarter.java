@@ -1,5 +1,6 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.local.ManagedProcess.Status;
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,153 +17,158 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The start of a cluster or of a part of it, up to the moment when it is ready. */
-final class ClusterStarter implements LocalCluster.Progress {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
-    /** Only a database that has much to recover takes longer. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
-    private static final int LAST_LINES = 15;
-    /** How a worker ends that the cluster has removed, and would end each time. */
+/** Starts processes of a local cluster, and prints the name of each when it becomes ready. */
+final class ClusterStarter {
+    /** A worker logs this text and exits if the cluster has removed it. */
     static final String REMOVED_MESSAGE = "this worker was removed from the cluster";
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration SLOW_START_NOTICE = Duration.ofSeconds(20);
+    private static final int LOG_TAIL_LINES = 15;
 
     private final LocalCluster cluster;
     private final Terminal terminal;
-    private final Cancellation interruption;
-    private final Duration limit;
-    private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private final Cancellation cancellation;
+    private final Set<String> announced = ConcurrentHashMap.newKeySet();
 
-    ClusterStarter(LocalCluster cluster, Terminal terminal, Cancellation interruption, Duration limit) {
+    ClusterStarter(LocalCluster cluster, Terminal terminal, Cancellation cancellation) {
         this.cluster = cluster;
         this.terminal = terminal;
-        this.interruption = interruption;
-        this.limit = limit;
+        this.cancellation = cancellation;
     }
 
     /**
-     * All of it, or nothing: after a failure nothing is left running. Returns the names of workers that the cluster had
-     * removed, and that have ended for that reason: the others do without.
+     * Starts the whole cluster and waits until it is ready. After a failure, nothing is left running.
+     *
+     * @return the workers that exited because the cluster has removed them, which is not a failure
      */
-    List<String> all() {
+    List<String> startAll() {
         try {
-            cluster.startAll(this);
-            awaitReady(cluster.nodes(), ClusterStarter::wasRemoved);
+            // This comes first because the controllers receive the fault server's key in their settings.
+            cluster.faultServer().writeSettings();
+            LocalCluster.runInParallel(
+                    Stream.concat(Stream.of(cluster.faultServer()::start), startTasks(cluster.nodes())));
+            pollUntilReady(cluster.nodes(), ClusterStarter::wasRemoved);
             List<String> removed = cluster.nodes().stream()
-                    .filter(part -> !part.isRunning() && wasRemoved(part))
+                    .filter(node -> !node.isRunning() && wasRemoved(node))
                     .map(ManagedProcess::name)
                     .toList();
-            removed.forEach(cluster::end);
+            removed.forEach(cluster::stopWorker);
             return removed;
         } catch (RuntimeException e) {
-            terminal.add(System.lineSeparator());
+            terminal.println("");
             cluster.stopAll();
-            // Ctrl-C goes to the tools that we run too, and what they then say is beside the point.
-            interruption.throwIfCancelled();
+            // Ctrl-C also makes child processes fail. Report the interruption instead of their errors.
+            cancellation.throwIfCancelled();
             throw e;
         }
     }
 
-    private static boolean wasRemoved(ManagedProcess part) {
-        return end(part.log()).contains(REMOVED_MESSAGE);
+    void startAndAwaitReady(List<ManagedProcess> processes) {
+        endLineOnFailure(() -> LocalCluster.runInParallel(startTasks(processes)));
+        awaitReady(processes);
     }
 
-    /** Some parts and what they need, which may still be starting when this returns. */
-    void begin(List<ManagedProcess> parts) {
-        orEndLine(() -> parts.forEach(part -> cluster.start(part, this)));
+    void startWithoutWaiting(List<ManagedProcess> processes) {
+        endLineOnFailure(() -> processes.forEach(this::start));
     }
 
-    /** Waits for what was begun. */
-    void finish(List<ManagedProcess> parts) {
-        orEndLine(() -> awaitReady(parts));
-        terminal.say("");
+    void awaitReady(List<ManagedProcess> processes) {
+        try {
+            pollUntilReady(processes, process -> false);
+        } finally {
+            terminal.println("");
+        }
     }
 
-    /** What is said of a failure begins a line of its own. */
-    private void orEndLine(Runnable task) {
+    private void endLineOnFailure(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException e) {
-            terminal.say("");
+            terminal.println("");
             throw e;
         }
     }
 
-    /** Several and what they need, at the same time. */
-    void some(List<ManagedProcess> parts) {
-        Together.all(parts.stream().map(part -> () -> cluster.start(part, this)));
-        awaitReady(parts);
+    private Stream<Runnable> startTasks(List<? extends ManagedProcess> processes) {
+        return processes.stream().map(process -> () -> start(process));
     }
 
-    @Override
-    public void start(ManagedProcess part) {
-        interruption.throwIfCancelled();
-        CompletableFuture<Void> excuse = CompletableFuture.runAsync(
-                () -> terminal.add(" (" + part.name()
-                        + " is not ready yet: after a crash it recovers first; its log is " + part.log() + ")"),
-                CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    /** Starts the process unless it is running. For a worker, starts its PostgreSQL server first. */
+    private void start(ManagedProcess process) {
+        cluster.postgresOf(process.name()).ifPresent(this::start);
+        if (process.isRunning()) {
+            return;
+        }
+        cancellation.throwIfCancelled();
+        CompletableFuture<Void> notice = CompletableFuture.runAsync(
+                () -> terminal.print(" (still waiting for " + process.name()
+                        + ", which may be recovering from a crash; see " + process.log() + ")"),
+                CompletableFuture.delayedExecutor(SLOW_START_NOTICE.toSeconds(), TimeUnit.SECONDS));
         try {
-            part.start();
+            process.start();
         } finally {
-            excuse.cancel(false);
+            notice.cancel(false);
         }
-        if (part.status().isReady()) {
-            tell(part);
-        }
-    }
-
-    private void tell(ManagedProcess part) {
-        if (told.add(part.name())) {
-            terminal.add(" " + part.name());
+        if (process.status().isReady()) {
+            announce(process);
         }
     }
 
-    private void awaitReady(List<ManagedProcess> parts) {
-        awaitReady(parts, part -> false);
+    private void announce(ManagedProcess process) {
+        if (announced.add(process.name())) {
+            terminal.print(" " + process.name());
+        }
     }
 
-    /** @param mayEnd of one that has ended, whether that is no failure */
-    private void awaitReady(List<ManagedProcess> parts, Predicate<ManagedProcess> mayEnd) {
-        Map<ManagedProcess, ManagedProcess.Status> waiting = new LinkedHashMap<>();
-        parts.forEach(part -> waiting.put(part, ManagedProcess.Status.DOWN));
-        long begun = System.nanoTime();
-        while (!waiting.isEmpty()) {
-            waiting.replaceAll((part, before) -> look(part, mayEnd));
-            waiting.values().removeIf(condition -> condition.isReady() || condition.isDown());
-            if (System.nanoTime() - begun > limit.toNanos()) {
-                throw new UserError(late(waiting));
+    private void pollUntilReady(List<? extends ManagedProcess> processes, Predicate<ManagedProcess> mayExit) {
+        Map<ManagedProcess, Status> pending = new LinkedHashMap<>();
+        processes.forEach(process -> pending.put(process, Status.DOWN));
+        long startNanos = System.nanoTime();
+        while (!pending.isEmpty()) {
+            pending.replaceAll((process, previous) -> poll(process, mayExit));
+            pending.values().removeIf(status -> status.isReady() || status.isDown());
+            if (System.nanoTime() - startNanos > READY_TIMEOUT.toNanos()) {
+                throw new UserError(timeoutMessage(pending));
             }
-            if (!waiting.isEmpty() && interruption.await(BETWEEN_LOOKS)) {
-                interruption.throwIfCancelled();
+            if (!pending.isEmpty()) {
+                cancellation.sleep(POLL_INTERVAL);
             }
         }
     }
 
-    private ManagedProcess.Status look(ManagedProcess part, Predicate<ManagedProcess> mayEnd) {
-        ManagedProcess.Status condition = part.status();
-        if (condition.isReady()) {
-            tell(part);
+    private Status poll(ManagedProcess process, Predicate<ManagedProcess> mayExit) {
+        Status status = process.status();
+        if (status.isReady()) {
+            announce(process);
         }
-        if (condition.isDown() && !mayEnd.test(part)) {
-            throw new UserError(
-                    part.name() + " ended before it was ready. The end of " + part.log() + ":\n" + end(part.log()));
+        if (status.isDown() && !mayExit.test(process)) {
+            throw new UserError(process.name() + " exited during startup. Last lines of " + process.log() + ":\n"
+                    + logTail(process));
         }
-        return condition;
+        return status;
     }
 
-    private String late(Map<ManagedProcess, ManagedProcess.Status> waiting) {
-        StringBuilder text = new StringBuilder("Not ready after " + limit.toSeconds() + " s:");
-        waiting.forEach((part, condition) ->
-                text.append("\n  %s %s; its log is %s".formatted(part.name(), condition.detail(), part.log())));
+    private static String timeoutMessage(Map<ManagedProcess, Status> pending) {
+        StringBuilder text = new StringBuilder("Not ready after " + READY_TIMEOUT.toSeconds() + " s:");
+        pending.forEach((process, status) ->
+                text.append("\n  %s: %s; see %s".formatted(process.name(), status.detail(), process.log())));
         return text.toString();
     }
 
-    private static String end(Path log) {
+    private static boolean wasRemoved(ManagedProcess process) {
+        return logTail(process).contains(REMOVED_MESSAGE);
+    }
+
+    private static String logTail(ManagedProcess process) {
         try {
-            List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+            List<String> lines = new String(Files.readAllBytes(process.log()), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,57 +1,65 @@
 package io.trivet.deploy.local;
 
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
-import java.time.Duration;
 import java.util.List;
 
-/** What a command has at hand while it is carried out. */
+/** Gives a running command access to its options, the terminal and the cluster. */
 record CommandContext(
-        LocalOptions options, String program, Terminal terminal, Cancellation interruption, NodeCommandLine nodes) {
-    static final Duration START_LIMIT = Duration.ofSeconds(120);
-
-    ClusterDirectory home() {
-        return options.home();
+        LocalOptions options,
+        String program,
+        Terminal terminal,
+        Cancellation cancellation,
+        NodeCommandLine nodeCommandLine) {
+    ClusterDirectory directory() {
+        return ClusterDirectory.at(options.data().orElseGet(ClusterDirectory::defaultPath));
     }
 
+    /** Reads the spec on every call, because another command may have added or removed workers. */
     LocalCluster cluster() {
-        return cluster(home().readSpec());
+        return cluster(directory().readSpec());
     }
 
-    LocalCluster cluster(ClusterSpec plan) {
-        return new LocalCluster(home(), plan, nodes);
+    LocalCluster cluster(ClusterSpec spec) {
+        return new LocalCluster(directory(), spec, nodeCommandLine);
     }
 
-    ClusterApiClient calls() {
+    ClusterApiClient apiClient() {
         return new ClusterApiClient(cluster());
     }
 
-    ClusterStarter launch(LocalCluster cluster) {
-        return new ClusterStarter(cluster, terminal, interruption, START_LIMIT);
+    ClusterStarter starter(LocalCluster cluster) {
+        return new ClusterStarter(cluster, terminal, cancellation);
     }
 
-    /** What to type for another command about the same cluster. */
-    String again() {
-        return options.commandPrefix(program);
+    /** Returns a complete command line for this cluster, which the user can copy. */
+    String commandLine(String arguments) {
+        return options.commandPrefix(program) + " " + arguments;
     }
 
-    /** The workers that were named, each once. */
-    List<NodeSpec> workers() {
+    /** Returns the {@link #commandLine} in quotes, for use within a sentence. */
+    String hint(String arguments) {
+        return "'" + commandLine(arguments) + "'";
+    }
+
+    List<NodeSpec> namedWorkers() {
         return options.names().stream().distinct().map(this::worker).toList();
     }
 
     NodeSpec worker(String name) {
-        List<NodeSpec> known =
-                home().readSpec().nodes().stream().filter(NodeSpec::isWorker).toList();
-        return known.stream()
-                .filter(member -> member.name().equals(name))
+        List<NodeSpec> workers = directory().readSpec().workerNodes();
+        return workers.stream()
+                .filter(worker -> worker.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> UserError.usage(
-                        "There is no worker '" + name + "' in this cluster, but " + names(known, ", ") + "."));
+                        "Unknown worker '" + name + "'. This cluster has " + NodeSpec.joinNames(workers, ", ") + "."));
     }
 
-    static String names(List<NodeSpec> members, String between) {
-        return String.join(between, members.stream().map(NodeSpec::name).toList());
+    void checkPortsFree(List<NodeSpec> nodes, String advice) {
+        for (NodeSpec node : nodes) {
+            node.ports().forEach(port -> LocalPorts.checkFree(port, node.name(), advice, cancellation));
+        }
     }
 }

@@ -1,102 +1,90 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.UserError;
-import io.trivet.postgres.LocalProcess;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 
-/** The process that does what the buttons of the console say, by the very commands that are typed here. */
-record FaultServerProcess(ClusterDirectory home, ClusterSpec plan) {
-    private static final String NAME = "switchboard";
-    private static final String PROGRAM = "io.trivet.deploy.Switchboard";
+/** Configures, starts and stops the fault server, which runs the commands behind the console's buttons. */
+record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
+    private static final String MAIN_CLASS = "io.trivet.deploy.faults.FaultServer";
     private static final int KEY_BYTES = 24;
 
     private Path directory() {
-        return home.of(NAME);
+        return clusterDirectory.resolve("fault-server");
     }
 
     private Path settingsFile() {
-        return directory().resolve("switchboard.json");
+        return directory().resolve("settings.json");
     }
 
-    /** What a controller has to know of it; nothing where there was none when the cluster was started. */
-    JsonObject settings() {
-        JsonObject settings = new JsonObject();
-        key().ifPresent(key -> settings.put(
-                        "CONSOLE_FAULT_SERVER", "http://" + NodeSpec.HOST + ":" + plan.switchboardPort())
-                .put("CONSOLE_FAULT_SERVER_KEY", key));
-        return settings;
-    }
-
-    private Optional<String> key() {
+    /** Returns the settings that point a console to the fault server, or none before {@link #writeSettings}. */
+    JsonObject controllerSettings() {
+        if (!Files.exists(settingsFile())) {
+            return new JsonObject();
+        }
         try {
-            return Files.exists(settingsFile())
-                    ? Optional.of(new JsonObject(Files.readString(settingsFile())).getString("key"))
-                    : Optional.empty();
-        } catch (IOException | DecodeException unreadable) {
-            throw new UserError(settingsFile() + " cannot be read (" + unreadable + ").");
+            String key = new JsonObject(Files.readString(settingsFile())).getString("key");
+            return new JsonObject()
+                    .put("CONSOLE_FAULT_SERVER", LocalPorts.url(spec.faultServerPort()))
+                    .put("CONSOLE_FAULT_SERVER_KEY", key);
+        } catch (IOException | DecodeException e) {
+            throw new UserError("Cannot read " + settingsFile() + " (" + e + ").");
         }
     }
 
-    /** Makes a new key, which those that are started from now on are told. */
-    void prepare() {
+    /** Writes the fault server's settings with a new random key. */
+    void writeSettings() {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         JsonArray origins = new JsonArray();
-        plan.nodes().stream()
-                .filter(member -> !member.isWorker())
-                .forEach(member -> origins.add("http://" + NodeSpec.HOST + ":" + member.httpPort())
-                        .add("http://localhost:" + member.httpPort()));
+        spec.controllerNodes().forEach(node -> origins.add(node.url()).add("http://localhost:" + node.httpPort()));
         try {
-            Files.createDirectories(directory());
-            Files.setPosixFilePermissions(directory(), PosixFilePermissions.fromString("rwx------"));
+            DetachedProcess.createDirectory(directory());
         } catch (IOException e) {
-            throw new UserError(directory() + " cannot be made (" + e + ").");
+            throw new UserError("Cannot create " + directory() + " (" + e + ").");
         }
-        ClusterDirectory.write(
+        ClusterDirectory.writeAtomically(
                 settingsFile(),
                 new JsonObject()
-                        .put("port", plan.switchboardPort())
+                        .put("port", spec.faultServerPort())
                         .put("key", HexFormat.of().formatHex(key))
-                        .put("data", home.path().toString())
+                        .put("data", clusterDirectory.path().toString())
                         .put("origins", origins));
     }
 
     void start() {
         try {
-            DetachedProcess.begin(directory(), words());
+            DetachedProcess.start(directory(), commandLine());
         } catch (IOException e) {
-            throw new UserError("The switchboard of the console cannot be started (" + e + ").");
+            throw new UserError("Cannot start the server for the console's fault buttons (" + e + ").");
         }
     }
 
-    private List<String> words() {
-        NodeCommandLine command = NodeCommandLine.ofThisProcess();
-        List<String> words = new ArrayList<>(List.of(command.java(), "-Dtrivet.switchboard=" + settingsFile()));
-        words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms16m", "-Xmx64m", "-XX:-UsePerfData"));
-        command.archive()
-                .ifPresent(file -> words.addAll(
+    private List<String> commandLine() {
+        NodeCommandLine jvm = NodeCommandLine.ofThisProcess();
+        List<String> command = new ArrayList<>(List.of(jvm.java(), "-Dtrivet.faultServer=" + settingsFile()));
+        command.addAll(
+                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms16m", "-Xmx64m", "-XX:-UsePerfData"));
+        jvm.archive()
+                .ifPresent(file -> command.addAll(
                         List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off", "-Dtrivet.archive=" + file)));
-        words.add("-Dtrivet.command=" + System.getProperty("trivet.command", "deploy/local"));
-        words.addAll(List.of("-cp", command.classPath(), PROGRAM, settingsFile().toString()));
-        return words;
+        command.add("-Dtrivet.command=" + LocalCli.programName());
+        command.addAll(
+                List.of("-cp", jvm.classPath(), MAIN_CLASS, settingsFile().toString()));
+        return command;
     }
 
     void stop() {
-        process().ifPresent(process -> process.stop(ManagedProcess.STOP_TIMEOUT));
-    }
-
-    private Optional<LocalProcess> process() {
-        return LocalProcesses.in(directory(), settingsFile().toString());
+        DetachedProcess.find(directory(), settingsFile().toString())
+                .ifPresent(process -> process.stop(ManagedProcess.STOP_TIMEOUT));
     }
 }

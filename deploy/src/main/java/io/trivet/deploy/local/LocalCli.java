@@ -1,224 +1,266 @@
 package io.trivet.deploy.local;
 
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.CliSupport;
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.LocalProcess;
-import io.trivet.postgres.PostgresException;
+import io.trivet.postgres.PostgresAccess;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 
-/** What deploy/local can be told to do. */
+/** The main class of {@code deploy/local}: dispatches all commands, and implements those that manage processes. */
 public final class LocalCli {
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
-    /** Longer than a worker takes to start; a process that is to end has two minutes for everything. */
-    private static final int MOST_LOOKS = 60;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    /** Enough for another command to start a worker, and well within the cleanup timeout of {@link Cancellation}. */
+    private static final int MAX_LOCK_ATTEMPTS = 60;
 
-    private static final long MEGABYTES_LATER = 20;
-    private static final String OTHER_PORTS = "End that program, or choose other ports with --port.";
-    private static final Set<String> KNOWN = Set.of(
-            "up", "status", "pause", "unpause", "kill", "start", "logs", "psql", "down", "help", "add", "drain",
-            "undrain", "remove", "replace", "recover");
+    private static final String LOG_LINES = "100";
+    private static final String PORT_ADVICE = "Stop that program, or choose other ports with --port.";
 
-    private final String program;
+    private final CommandContext context;
+    private final LocalOptions options;
+    private final ClusterDirectory directory;
     private final Terminal terminal;
-    private final Cancellation interruption;
-    private final NodeCommandLine nodes;
 
-    LocalCli(String program, Terminal terminal, Cancellation interruption, NodeCommandLine nodes) {
-        this.program = program;
-        this.terminal = terminal;
-        this.interruption = interruption;
-        this.nodes = nodes;
+    /** The exit code of a command and everything that it printed. */
+    public record Result(int exitCode, String output) {
+        public boolean succeeded() {
+            return exitCode == 0;
+        }
+
+        /** Whether the command did not run because another command holds the cluster's lock. */
+        public boolean isBusy() {
+            return output.startsWith(ClusterDirectory.BUSY_MESSAGE);
+        }
     }
 
-    /** Those of the product. */
-    public static LocalCli of(String program, Terminal terminal, Cancellation interruption) {
-        return new LocalCli(program, terminal, interruption, NodeCommandLine.ofThisProcess());
+    private LocalCli(CommandContext context) {
+        this.context = context;
+        this.options = context.options();
+        this.directory = context.directory();
+        this.terminal = context.terminal();
     }
 
-    /** Where a cluster lies for which no other place was said. */
-    public static Path usualDirectory() {
-        return ClusterDirectory.usual();
+    public static void main(String[] arguments) {
+        CliSupport.runAndExit(cancellation -> run(
+                programName(), List.of(arguments), Terminal.standard(), cancellation, NodeCommandLine.ofThisProcess()));
     }
 
-    /** The exit code. */
-    public int run(List<String> arguments) {
-        try {
+    public static String programName() {
+        return CliSupport.programName("deploy/local");
+    }
+
+    /** Runs a command in this JVM. Ctrl-C does not cancel it, so callers can use it while they clean up. */
+    public static Result runCaptured(String program, List<String> arguments) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
+        int exitCode = run(
+                program, arguments, new Terminal(stream, stream), new Cancellation(), NodeCommandLine.ofThisProcess());
+        return new Result(exitCode, output.toString(StandardCharsets.UTF_8).strip());
+    }
+
+    /** Runs a command and returns its exit code. */
+    static int run(
+            String program,
+            List<String> arguments,
+            Terminal terminal,
+            Cancellation cancellation,
+            NodeCommandLine nodeCommandLine) {
+        return CliSupport.reportErrors(terminal, program + " help", () -> {
             LocalOptions options = LocalOptions.parse(arguments);
-            if (!KNOWN.contains(options.command())) {
-                throw UserError.usage("There is no command '" + options.command() + "'.");
-            }
-            return run(options);
-        } catch (UserError e) {
-            terminal.refuse(e.getMessage());
-            if (e.exitCode() == UserError.EXIT_USAGE) {
-                terminal.refuse("Try " + program + " help.");
-            }
-            return e.exitCode();
-        } catch (PostgresException e) {
-            terminal.refuse(e.getMessage());
-            return 1;
-        }
+            return new LocalCli(new CommandContext(options, program, terminal, cancellation, nodeCommandLine))
+                    .dispatch();
+        });
     }
 
-    private int run(LocalOptions options) {
-        CommandContext work = new CommandContext(options, program, terminal, interruption, nodes);
+    private int dispatch() {
+        int exitCode = 0;
         switch (options.command()) {
-            case "up" -> up(work);
-            case "down" -> down(work);
-            case "start" -> start(work);
-            case "pause" -> signal(work, "is paused", LocalProcess::pause);
-            case "unpause" -> signal(work, "goes on", LocalProcess::unpause);
-            case "kill" -> signal(work, "is killed", process -> process.kill(ManagedProcess.STOP_TIMEOUT));
-            case "add" -> new AddWorkerCommands(work).add();
-            case "replace" -> new AddWorkerCommands(work).replace();
-            case "drain" -> new RemoveWorkerCommands(work).drain();
-            case "undrain" -> new RemoveWorkerCommands(work).undrain();
-            case "remove" -> new RemoveWorkerCommands(work).remove();
-            case "help" -> terminal.add(Help.text(program, ClusterDirectory.usual()));
-            default -> {
-                return ask(work);
-            }
+            case "up" -> up();
+            case "down" -> down();
+            case "status" -> exitCode = new StatusReport(context).printStatus();
+            case "start" -> start();
+            case "pause" -> signal("Paused", LocalProcess::pause);
+            case "unpause" -> signal("Resumed", LocalProcess::unpause);
+            case "kill" -> signal("Killed", process -> process.kill(ManagedProcess.STOP_TIMEOUT));
+            case "logs" -> exitCode = logs();
+            case "psql" -> exitCode = psql();
+            case "add" -> new AddWorkerCommands(context).add();
+            case "replace" -> new AddWorkerCommands(context).replace();
+            case "drain" -> new RemoveWorkerCommands(context).drain();
+            case "undrain" -> new RemoveWorkerCommands(context).undrain();
+            case "remove" -> new RemoveWorkerCommands(context).remove();
+            case "recover" -> new RecoverCommand(context).recover();
+            case "help" -> terminal.print(LocalOptions.help(context.program(), ClusterDirectory.defaultPath()));
+            default -> throw UserError.usage("Unknown command '" + options.command() + "'.");
         }
-        return 0;
+        return exitCode;
     }
 
-    /** Those whose exit code says something. */
-    private int ask(CommandContext work) {
-        LocalOptions options = work.options();
-        return switch (options.command()) {
-            case "status" -> StatusReport.say(work);
-            case "recover" -> new RecoverCommand(work).recover();
-            case "logs" ->
-                Foreign.tail(work.cluster().process(options.names().get(0)).log(), options.operands());
-            default -> Foreign.psql(postgres(work), options.operands(), terminal);
-        };
-    }
-
-    // ---------------------------------------------------------------- all of it
-
-    private void up(CommandContext work) {
-        work.home().open();
-        work.home().withLock(() -> launch(work, work.home()));
-        if (!work.options().background()) {
-            stay(work);
+    private void up() {
+        directory.createOrVerify();
+        directory.withLock(this::startCluster);
+        if (!options.background()) {
+            runInForeground();
         }
     }
 
-    private void launch(CommandContext work, ClusterDirectory home) {
-        LocalOptions options = work.options();
-        boolean isNew = home.findSpec().isEmpty();
-        ClusterSpec plan = home.findSpec()
-                .map(known -> known.with(options.overrides()).withRaisedReplicas())
+    private void startCluster() {
+        boolean isNew = directory.findSpec().isEmpty();
+        ClusterSpec spec = directory
+                .findSpec()
+                .map(saved -> saved.with(options.overrides()).withRaisedReplicas())
                 .orElseGet(() -> options.overrides().applyTo(ClusterSpec.DEFAULT));
-        if (!isNew && work.cluster().isAnyRunning()) {
-            throw new UserError("The cluster in " + home.path() + " runs already. See '" + work.again()
-                    + " status'; 'down' ends it. For another one give --data and --port.");
+        if (!isNew && context.cluster().isAnyRunning()) {
+            throw new UserError("The cluster in " + directory.path() + " is already running. Check it with "
+                    + context.hint("status") + " or stop it with " + context.hint("down")
+                    + ". To start a second cluster, use --data and --port.");
         }
-        ClusterSpec present = plan.withoutRemoved();
-        home.checkFreeSpace(present.workers().size() * (isNew ? ClusterDirectory.MEGABYTES_AT_FIRST : MEGABYTES_LATER));
+        ClusterSpec active = spec.withoutRemoved();
+        long megabytesPerWorker = isNew ? ClusterDirectory.NEW_WORKER_MEGABYTES : ClusterDirectory.RESTART_MEGABYTES;
+        directory.checkFreeSpace(active.workers().size() * megabytesPerWorker);
         if (!isNew) {
-            // One that is left over from parts that were killed one by one.
-            work.cluster(plan).stopSwitchboard();
+            // The fault server is still running if the user has killed all other processes one by one.
+            context.cluster(spec).faultServer().stop();
         }
-        LocalPorts.mustBeFree(present.nodes(), OTHER_PORTS, interruption);
-        LocalPorts.mustBeFree(plan.switchboardPort(), "the console's switchboard", OTHER_PORTS, interruption);
-        home.keep(plan);
-        terminal.add((isNew ? "Starting a new cluster in " : "Starting the cluster in ") + home.path() + ":");
-        // Those that turn out to be removed from the cluster are not even tried the next time.
-        ClusterSpec started =
-                plan.markRemoved(work.launch(work.cluster(present)).all());
-        home.keep(started);
-        terminal.add(Help.ready(started, work.again(), options.background()));
+        context.checkPortsFree(active.nodes(), PORT_ADVICE);
+        LocalPorts.checkFree(spec.faultServerPort(), "the console", PORT_ADVICE, context.cancellation());
+        directory.writeSpec(spec);
+        terminal.print((isNew ? "Starting a new cluster in " : "Starting the cluster in ") + directory.path() + ":");
+        List<String> removedWorkers = context.starter(context.cluster(active)).startAll();
+        ClusterSpec started = spec.markRemoved(removedWorkers);
+        directory.writeSpec(started);
+        new StatusReport(context).printWelcome(started);
     }
 
-    /** Until somebody ends it here or elsewhere. Workers may come and go meanwhile. */
-    private void stay(CommandContext work) {
-        while (!interruption.await(BETWEEN_LOOKS)) {
-            if (!work.cluster().isAnyRunning()) {
-                terminal.say("The cluster was ended elsewhere.");
-                work.cluster().stopSwitchboard();
+    private void runInForeground() {
+        while (!context.cancellation().await(POLL_INTERVAL)) {
+            if (!context.cluster().isAnyRunning()) {
+                terminal.println("The cluster was stopped by another command.");
+                context.cluster().faultServer().stop();
                 return;
             }
         }
-        terminal.say("%nEnding the cluster. Its data stays: %s starts it again.", work.again());
-        end(work);
+        terminal.println("\nStopping the cluster. Its data is kept; start it again with " + context.hint("up") + ".");
+        stopAfterOtherCommands();
     }
 
-    /** After any other command, such as 'add': what that has not started yet would go on by itself. */
-    private void end(CommandContext work) {
-        Runnable all = () -> work.cluster().stopAll();
-        for (int look = 0; look < MOST_LOOKS; look++) {
-            if (work.home().tryWithLock(all)) {
+    /** Waits for the lock. Otherwise a concurrent {@code add} could start a worker that outlives the cluster. */
+    private void stopAfterOtherCommands() {
+        Runnable stopAll = () -> context.cluster().stopAll();
+        for (int attempt = 0; attempt < MAX_LOCK_ATTEMPTS; attempt++) {
+            if (directory.tryWithLock(stopAll)) {
                 return;
             }
-            if (look == 0) {
-                terminal.say("Another command is at work on it; waiting for its end.");
+            if (attempt == 0) {
+                terminal.println("Waiting for another command on this cluster to finish.");
             }
-            // Not by our own, which has come already.
-            new Cancellation().await(BETWEEN_LOOKS);
+            Cancellation.sleepUncancellably(POLL_INTERVAL);
         }
-        all.run();
+        stopAll.run();
     }
 
-    private void down(CommandContext work) {
-        LocalCluster cluster = work.cluster();
-        work.home().withLock(() -> {
-            boolean ran = cluster.isAnyRunning();
+    private void down() {
+        LocalCluster cluster = context.cluster();
+        directory.withLock(() -> {
+            boolean wasRunning = cluster.isAnyRunning();
             cluster.stopAll();
-            terminal.say(
-                    ran ? "Ended. The data stays in %s." : "Nothing of the cluster in %s runs.",
-                    work.home().path());
+            terminal.println(
+                    wasRunning
+                            ? "Stopped the cluster. Its data is kept in " + directory.path() + "."
+                            : "The cluster in " + directory.path() + " is not running.");
         });
     }
 
-    // ---------------------------------------------------------------- a part
-
-    private void start(CommandContext work) {
-        ClusterDirectory home = work.home();
-        // If workers have come, controllers can be told of more copies. Only all of them: one that went on with the old
-        // number would take the copies away again when it is in charge.
-        boolean areTold = work.cluster().nodes().stream().noneMatch(LocalCli::isControllerThatRuns);
-        ClusterSpec known = home.readSpec();
-        LocalCluster cluster = work.cluster((areTold ? known.withRaisedReplicas() : known).withoutRemoved());
-        List<ManagedProcess> parts =
-                work.options().names().stream().map(cluster::process).toList();
-        ClusterStarter launch = work.launch(cluster);
-        home.withLock(() -> {
-            if (areTold) {
-                home.keep(home.readSpec().withRaisedReplicas());
+    private void start() {
+        // Raise the replica count only while all controllers are stopped. A controller that kept the old count
+        // would delete the new replicas once it became active.
+        boolean raiseReplicas = context.cluster().nodes().stream()
+                .noneMatch(node -> !node.spec().isWorker() && node.isRunning());
+        ClusterSpec saved = directory.readSpec();
+        LocalCluster cluster = context.cluster((raiseReplicas ? saved.withRaisedReplicas() : saved).withoutRemoved());
+        List<ManagedProcess> processes = namedProcesses(cluster);
+        ClusterStarter starter = context.starter(cluster);
+        directory.withLock(() -> {
+            if (raiseReplicas) {
+                directory.writeSpec(directory.readSpec().withRaisedReplicas());
             }
-            terminal.add("Starting:");
-            launch.begin(parts);
+            terminal.print("Starting:");
+            starter.startWithoutWaiting(processes);
         });
-        // Others may have to be started before these are ready: a worker is vouched for by the rest.
-        launch.finish(parts);
+        // Wait without the lock. Other workers must confirm a worker's database, and the user may have to start them.
+        starter.awaitReady(processes);
     }
 
-    private static boolean isControllerThatRuns(ManagedProcess part) {
-        return part instanceof NodeProcess node && !node.member().isWorker() && node.isRunning();
+    private void signal(String pastTense, Consumer<LocalProcess> action) {
+        List<ManagedProcess> processes = namedProcesses(context.cluster());
+        directory.withLock(() -> processes.forEach(process -> {
+            action.accept(process.osProcess().orElseThrow(() -> notRunning(process)));
+            terminal.println(pastTense + " " + process.name() + ".");
+        }));
     }
 
-    private void signal(CommandContext work, String done, Consumer<LocalProcess> action) {
-        LocalCluster cluster = work.cluster();
-        List<ManagedProcess> parts =
-                work.options().names().stream().map(cluster::process).toList();
-        work.home()
-                .withLock(() -> parts.forEach(part -> {
-                    action.accept(part.osProcess().orElseThrow(() -> new UserError(part.name() + " does not run.")));
-                    terminal.say("%s %s.", part.name(), done);
-                }));
+    private List<ManagedProcess> namedProcesses(LocalCluster cluster) {
+        return options.names().stream().map(cluster::process).toList();
     }
 
-    private PostgresProcess postgres(CommandContext work) {
-        LocalCluster cluster = work.cluster();
-        String name = work.options().names().get(0).replaceFirst("^pg", "w");
-        return cluster.postgresOf(cluster.process(name).name())
-                .orElseThrow(() -> UserError.usage(name + " has no PostgreSQL: only workers have."));
+    private UserError notRunning(ManagedProcess process) {
+        return new UserError(
+                process.name() + " is not running. Start it with " + context.hint("start " + process.name()) + ".");
+    }
+
+    private int logs() {
+        Path log = context.cluster().process(options.names().get(0)).log();
+        List<String> command = new ArrayList<>(List.of("tail", "-n", LOG_LINES));
+        command.addAll(options.passThroughArguments());
+        command.add(log.toString());
+        try {
+            return runAttached(command, Map.of());
+        } catch (IOException e) {
+            throw new UserError("Cannot show the log because tail is not installed. The log file is " + log + ".");
+        }
+    }
+
+    private int psql() {
+        LocalCluster cluster = context.cluster();
+        String name = options.names().get(0).replaceFirst("^pg", "w");
+        PostgresProcess postgres = cluster.postgresOf(cluster.process(name).name())
+                .orElseThrow(() -> UserError.usage(name + " is a controller. Only workers have a database."));
+        if (!postgres.isRunning()) {
+            throw notRunning(postgres);
+        }
+        PostgresAccess access = postgres.access();
+        List<String> command = new ArrayList<>(List.of("psql", "-h", access.host(), "-p", access.port() + ""));
+        command.addAll(List.of("-U", access.user(), "-d", access.database()));
+        command.addAll(options.passThroughArguments());
+        try {
+            return runAttached(command, Map.of("PGPASSWORD", access.password()));
+        } catch (IOException notInstalled) {
+            return SqlPrompt.run(access, options.passThroughArguments(), terminal);
+        }
+    }
+
+    /** Runs a program on this terminal and returns its exit code. */
+    private static int runAttached(List<String> command, Map<String, String> environment) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        // Variables such as PGOPTIONS and PGSSLMODE are meant for the user's own servers.
+        builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
+        builder.environment().putAll(environment);
+        try {
+            return builder.start().waitFor();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw UserError.interrupted("Interrupted.");
+        }
     }
 }

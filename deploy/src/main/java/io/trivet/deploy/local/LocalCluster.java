@@ -3,44 +3,73 @@ package io.trivet.deploy.local;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
+import io.trivet.postgres.PostgresException;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** The parts of a cluster, by name. */
-final class LocalCluster {
-    private final ClusterSpec plan;
-    private final FaultServerProcess switchboard;
-    private final String command;
-    private final List<ManagedProcess> nodes = new ArrayList<>();
-    private final Map<String, PostgresProcess> postgres = new HashMap<>();
+/** The processes of a local cluster, whether they are running or not. {@link ClusterStarter} starts them. */
+public final class LocalCluster {
+    private final ClusterSpec spec;
+    private final FaultServerProcess faultServer;
+    private final String consoleCommand;
+    private final List<NodeProcess> nodes = new ArrayList<>();
+    private final Map<String, PostgresProcess> postgresByWorker = new HashMap<>();
 
-    LocalCluster(ClusterDirectory home, ClusterSpec plan, NodeCommandLine command) {
-        this.plan = plan;
-        this.switchboard = new FaultServerProcess(home, plan);
-        this.command = System.getProperty("trivet.command", "deploy/local") + home.option();
-        for (NodeSpec member : plan.nodes()) {
-            if (member.isWorker()) {
-                postgres.put(member.name(), PostgresProcess.of(home, member));
+    /** The state of a process according to the operating system. */
+    public record ProcessState(String name, boolean running, boolean paused) {}
+
+    LocalCluster(ClusterDirectory directory, ClusterSpec spec, NodeCommandLine commandLine) {
+        this.spec = spec;
+        this.faultServer = new FaultServerProcess(directory, spec);
+        this.consoleCommand = LocalCli.programName() + directory.dataOption();
+        for (NodeSpec node : spec.nodes()) {
+            if (node.isWorker()) {
+                postgresByWorker.put(node.name(), PostgresProcess.of(directory, node));
             }
-            nodes.add(new NodeProcess(member, home.of(member.name()), () -> settings(member), command));
+            nodes.add(new NodeProcess(node, directory.resolve(node.name()), () -> settings(node), commandLine));
         }
     }
 
-    private JsonObject settings(NodeSpec member) {
-        JsonObject settings = plan.settings(member);
-        if (!member.isWorker()) {
-            settings.mergeIn(switchboard.settings()).put("CONSOLE_COMMAND", command);
+    public static List<ProcessState> processStates(Path dataDirectory) {
+        ClusterDirectory directory = ClusterDirectory.at(dataDirectory);
+        LocalCluster cluster =
+                new LocalCluster(directory, directory.readSpec().withoutRemoved(), NodeCommandLine.ofThisProcess());
+        return cluster.processes().parallelStream()
+                .flatMap(LocalCluster::stateOf)
+                .toList();
+    }
+
+    private static Stream<ProcessState> stateOf(ManagedProcess process) {
+        try {
+            return Stream.of(process.osProcess()
+                    .map(running -> new ProcessState(process.name(), true, running.isPaused()))
+                    .orElseGet(() -> new ProcessState(process.name(), false, false)));
+        } catch (UserError | PostgresException unreadable) {
+            // Another command is creating or deleting the files of this process.
+            return Stream.empty();
         }
-        postgresOf(member.name()).map(PostgresProcess::access).ifPresent(access -> put(settings, access));
+    }
+
+    private JsonObject settings(NodeSpec node) {
+        JsonObject settings = spec.settings(node);
+        if (!node.isWorker()) {
+            settings.mergeIn(faultServer.controllerSettings()).put("CONSOLE_COMMAND", consoleCommand);
+        }
+        postgresOf(node.name()).ifPresent(postgres -> putAccess(settings, postgres.access()));
         return settings;
     }
 
-    private static void put(JsonObject settings, PostgresAccess access) {
+    private static void putAccess(JsonObject settings, PostgresAccess access) {
         settings.put("POSTGRES_HOST", access.host())
                 .put("POSTGRES_PORT", access.port())
                 .put("POSTGRES_DATABASE", access.database())
@@ -48,85 +77,72 @@ final class LocalCluster {
                 .put("POSTGRES_PASSWORD", access.password());
     }
 
-    /** Controllers and workers. */
-    List<ManagedProcess> nodes() {
+    List<NodeProcess> nodes() {
         return List.copyOf(nodes);
     }
 
-    Optional<PostgresProcess> postgresOf(String worker) {
-        return Optional.ofNullable(postgres.get(worker));
+    FaultServerProcess faultServer() {
+        return faultServer;
     }
 
-    /** Each worker's PostgreSQL right after it. */
+    Optional<PostgresProcess> postgresOf(String worker) {
+        return Optional.ofNullable(postgresByWorker.get(worker));
+    }
+
+    /** Lists the controllers, then each worker followed by its PostgreSQL server. */
     List<ManagedProcess> processes() {
-        List<ManagedProcess> parts = new ArrayList<>();
-        for (ManagedProcess node : nodes) {
-            parts.add(node);
-            postgresOf(node.name()).ifPresent(parts::add);
+        List<ManagedProcess> processes = new ArrayList<>();
+        for (NodeProcess node : nodes) {
+            processes.add(node);
+            postgresOf(node.name()).ifPresent(processes::add);
         }
-        return parts;
+        return processes;
     }
 
     ManagedProcess process(String name) {
-        return processes().stream()
-                .filter(part -> part.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> UserError.usage("There is no '" + name + "' in this cluster, but "
-                        + String.join(
-                                ", ",
-                                processes().stream().map(ManagedProcess::name).toList()) + "."));
+        List<String> names = processes().stream().map(ManagedProcess::name).toList();
+        if (!names.contains(name)) {
+            throw UserError.usage("Unknown name '" + name + "'. This cluster has " + String.join(", ", names) + ".");
+        }
+        return processes().get(names.indexOf(name));
     }
 
     boolean isAnyRunning() {
         return processes().stream().anyMatch(ManagedProcess::isRunning);
     }
 
-    // ---------------------------------------------------------------- start and stop
-
-    /** Begins a part and what it needs, unless they run. */
-    void start(ManagedProcess part, Progress progress) {
-        postgresOf(part.name()).ifPresent(needed -> start(needed, progress));
-        if (!part.isRunning()) {
-            progress.start(part);
-        }
-    }
-
-    /** All at the same time; after a failure or an interruption as many as were begun by then. */
-    void startAll(Progress progress) {
-        // Its key is told to the controllers when they are started.
-        switchboard.prepare();
-        Together.all(Stream.concat(
-                Stream.of(switchboard::start), nodes.stream().map(node -> () -> start(node, progress))));
-    }
-
-    /** The console's buttons do nothing from then on. */
-    void stopSwitchboard() {
-        switchboard.stop();
-    }
-
-    /** The nodes first: a worker whose database goes away has much to say about it. */
+    /** Stops the nodes before the databases, so that workers do not fill their logs with connection errors. */
     void stopAll() {
-        switchboard.stop();
-        // Those that are frozen would keep the others waiting for an answer.
-        processes().forEach(part -> part.osProcess().ifPresent(LocalProcess::unpause));
+        faultServer.stop();
+        // Stopping nodes would wait for responses from paused processes.
+        processes().forEach(process -> process.osProcess().ifPresent(LocalProcess::unpause));
         try {
-            Together.all(nodes.stream().map(node -> node::stop));
+            runInParallel(nodes.stream().map(node -> node::stop));
         } finally {
-            Together.all(postgres.values().stream().map(server -> server::stop));
+            runInParallel(postgresByWorker.values().stream().map(postgres -> postgres::stop));
         }
     }
 
-    /** One worker and its PostgreSQL, which then are no more needed. */
-    void end(String worker) {
-        Optional<PostgresProcess> server = postgresOf(worker);
-        // A worker whose database is frozen would wait for it.
-        server.flatMap(ManagedProcess::osProcess).ifPresent(LocalProcess::unpause);
-        process(worker).stop();
-        server.ifPresent(ManagedProcess::stop);
+    /** Stops a worker and its PostgreSQL server. */
+    void stopWorker(String name) {
+        Optional<PostgresProcess> postgres = postgresOf(name);
+        // The worker would wait for a paused database.
+        postgres.flatMap(ManagedProcess::osProcess).ifPresent(LocalProcess::unpause);
+        process(name).stop();
+        postgres.ifPresent(ManagedProcess::stop);
     }
 
-    /** Who starts each part and tells of it, and may put an end to it by an exception. */
-    interface Progress {
-        void start(ManagedProcess part);
+    /** Waits for all tasks, even if some fail, and then throws the first failure. */
+    static void runInParallel(Stream<Runnable> tasks) {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            CompletableFuture.allOf(tasks.map(task -> CompletableFuture.runAsync(task, threads))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            threads.shutdown();
+        }
     }
 }

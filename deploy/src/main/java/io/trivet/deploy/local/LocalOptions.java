@@ -15,84 +15,130 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What was typed.
+ * The parsed command line of {@code deploy/local}, and its help text.
  *
- * @param given options with a value
- * @param flags options without
- * @param operands the names of parts, and for psql and logs what is handed on to those
+ * @param values the options that take a value
+ * @param flags the options that take none
+ * @param operands process names; for {@code psql} and {@code logs}, one name and the arguments to pass through
  */
-record LocalOptions(String command, Map<String, String> given, Set<String> flags, List<String> operands) {
-    private static final String START_ALL = "up";
-    private static final Set<String> WITH_VALUE = Set.of("--data", "--workers", "--controllers", "--port");
-    private static final Set<String> HANDING_ON = Set.of("psql", "logs");
+record LocalOptions(String command, Map<String, String> values, Set<String> flags, List<String> operands) {
+    private static final String HELP = """
+            Usage: %1$s [COMMAND] [OPTIONS]
+
+            Runs a Trivet cluster on this machine. To get started: %1$s -d
+
+            A cluster has controllers (c1, ...), workers (w1, w2, ...) and one PostgreSQL
+            server per worker (pg1, pg2, ...). NAME below is any of these names.
+
+            Start and stop:
+              up [-d]              Start the cluster. This is the default command.
+                                   Runs until Ctrl-C, or with -d in the background.
+              down                 Stop the cluster and keep its data.
+
+            Inspect:
+              status               List all processes. Exits with 1 unless all are ready.
+              logs NAME [-f]       Show the end of a log. With -f, follow it.
+              psql WORKER [ARGS]   Run psql on a worker's database.
+
+            Simulate failures:
+              pause NAME...        Freeze processes (SIGSTOP).
+              unpause NAME...      Resume paused processes.
+              kill NAME...         Kill processes (SIGKILL). Their data is kept.
+              start NAME...        Start killed processes again.
+
+            Change a running cluster:
+              add [-n N]           Add one worker, or N workers.
+              drain WORKER... [-d] Move all data off workers, but keep them running.
+                                   With -d or after Ctrl-C, this continues in the background.
+              undrain WORKER...    Let drained workers store data again.
+              remove WORKER...     Drain workers, stop them and delete their databases.
+              replace WORKER [-d]  Delete a worker's database and refill it from the others.
+                                   With -d, the copying continues in the background.
+              recover --lost w1,w2 [--yes]
+                                   Restore service after too many workers are permanently
+                                   lost. May lose data. Without --yes, only shows the risk.
+
+            Options for up:
+              --workers N          Number of workers in a new cluster (default: 4).
+              --controllers N      Number of controllers (default: 1).
+              --port N             HTTP port of c1 (default: 8000). w1 uses N+1, and so on.
+
+            Options for every command:
+              --data DIR           The cluster's directory (default: %2$s).
+              -h, --help           Show this help.
+
+            PostgreSQL is included. To use your own (version 14 to 18), set POSTGRES_HOME,
+            for example to /usr/lib/postgresql/17, whenever you run up, start, add or replace.
+
+            Exit codes: 0 success, 1 failure, 2 invalid usage.
+            """;
+
     private static final String BACKGROUND = "-d";
     private static final String COUNT = "-n";
     private static final String LOST = "--lost";
     private static final String YES = "--yes";
-    /** Each of these belongs to one command. */
-    private static final Map<String, Set<String>> OWN = Map.of(
-            START_ALL,
-            Set.of("--workers", "--controllers", "--port"),
-            "add",
-            Set.of(COUNT),
-            "recover",
-            Set.of(LOST, YES));
+    private static final Set<String> CLUSTER_OPTIONS = Set.of("--data", "--workers", "--controllers", "--port");
+    private static final Map<String, Set<String>> OPTIONS_BY_COMMAND = Map.of(
+            "up", Set.of("--workers", "--controllers", "--port"), "add", Set.of(COUNT), "recover", Set.of(LOST, YES));
+    private static final Set<String> PASS_THROUGH_COMMANDS = Set.of("psql", "logs");
+    private static final Set<String> WHOLE_CLUSTER_COMMANDS = Set.of("up", "down", "status");
 
-    private static final Set<String> ABOUT_ALL = Set.of(START_ALL, "down", "status");
+    static String help(String program, Path defaultDirectory) {
+        return HELP.formatted(program, defaultDirectory);
+    }
 
     static LocalOptions parse(List<String> arguments) {
-        Deque<String> left = new ArrayDeque<>(arguments);
-        Map<String, String> given = new HashMap<>();
+        Deque<String> remaining = new ArrayDeque<>(arguments);
+        Map<String, String> values = new HashMap<>();
         Set<String> flags = new HashSet<>();
         List<String> words = new ArrayList<>();
-        while (!left.isEmpty()) {
-            String next = left.removeFirst();
-            String name = next.replaceFirst("=.*", "");
-            if (WITH_VALUE.contains(name)) {
-                given.put(name, CliSupport.optionValue(next, name, left));
-            } else if (words.size() >= 2 && HANDING_ON.contains(words.get(0))) {
-                words.add(next);
+        while (!remaining.isEmpty()) {
+            String argument = remaining.removeFirst();
+            String name = argument.replaceFirst("=.*", "");
+            if (CLUSTER_OPTIONS.contains(name)) {
+                values.put(name, CliSupport.optionValue(argument, name, remaining));
+            } else if (words.size() >= 2 && PASS_THROUGH_COMMANDS.contains(words.get(0))) {
+                words.add(argument);
             } else if (name.equals(COUNT) || name.equals(LOST)) {
-                given.put(name, CliSupport.optionValue(next, name, left));
-            } else if (next.equals(BACKGROUND) || next.equals(YES)) {
-                flags.add(next);
-            } else if (next.equals("-h") || next.equals("--help")) {
+                values.put(name, CliSupport.optionValue(argument, name, remaining));
+            } else if (argument.equals(BACKGROUND) || argument.equals(YES)) {
+                flags.add(argument);
+            } else if (argument.equals("-h") || argument.equals("--help")) {
                 words.add(0, "help");
-            } else if (next.startsWith("-")) {
-                throw UserError.usage("There is no option " + next + ".");
+            } else if (argument.startsWith("-")) {
+                throw UserError.usage("Unknown option " + argument + ".");
             } else {
-                words.add(next);
+                words.add(argument);
             }
         }
-        String command = words.isEmpty() ? START_ALL : words.get(0);
-        mustBelong(command, given.keySet());
-        mustBelong(command, flags);
-        LocalOptions options = new LocalOptions(
-                command, given, flags, List.copyOf(words.subList(Math.min(1, words.size()), words.size())));
-        options.mustNotNameInVain();
-        options.overrides();
-        options.count();
+        String command = words.isEmpty() ? "up" : words.remove(0);
+        LocalOptions options = new LocalOptions(command, values, flags, List.copyOf(words));
+        options.validate();
         return options;
     }
 
-    private static void mustBelong(String command, Set<String> options) {
-        OWN.forEach((owner, own) -> options.stream()
-                .filter(option -> own.contains(option) && !owner.equals(command) && !command.equals("help"))
-                .findFirst()
-                .ifPresent(option -> {
-                    throw UserError.usage(option + " goes with '" + owner + "' only.");
-                }));
+    private void validate() {
+        values.keySet().forEach(this::checkAllowed);
+        flags.forEach(this::checkAllowed);
+        // A user who types "down w2" does not want to stop everything.
+        if (WHOLE_CLUSTER_COMMANDS.contains(command) && !operands.isEmpty()) {
+            throw UserError.usage("'" + command + "' applies to the whole cluster and takes no names.");
+        }
+        // Reject malformed numbers before the command changes anything.
+        overrides();
+        count();
     }
 
-    /** Whoever types 'down w2' does not want all to be ended. */
-    private void mustNotNameInVain() {
-        if (ABOUT_ALL.contains(command) && !operands.isEmpty()) {
-            throw UserError.usage("'" + command + "' is about the whole cluster, and takes no names.");
-        }
+    private void checkAllowed(String option) {
+        OPTIONS_BY_COMMAND.forEach((owner, options) -> {
+            if (options.contains(option) && !owner.equals(command) && !command.equals("help")) {
+                throw UserError.usage(option + " is only valid with '" + owner + "'.");
+            }
+        });
     }
 
     private Optional<Integer> number(String name) {
-        return Optional.ofNullable(given.get(name)).map(text -> {
+        return Optional.ofNullable(values.get(name)).map(text -> {
             try {
                 return Integer.valueOf(text);
             } catch (NumberFormatException e) {
@@ -102,18 +148,13 @@ record LocalOptions(String command, Map<String, String> given, Set<String> flags
     }
 
     Optional<Path> data() {
-        return Optional.ofNullable(given.get("--data")).map(Path::of);
-    }
-
-    ClusterDirectory home() {
-        return ClusterDirectory.at(data().orElseGet(ClusterDirectory::usual));
+        return Optional.ofNullable(values.get("--data")).map(Path::of);
     }
 
     ClusterSpec.Overrides overrides() {
         return new ClusterSpec.Overrides(number("--workers"), number("--controllers"), number("--port"));
     }
 
-    /** Whether to come back instead of waiting. */
     boolean background() {
         return flags.contains(BACKGROUND);
     }
@@ -122,35 +163,38 @@ record LocalOptions(String command, Map<String, String> given, Set<String> flags
         return flags.contains(YES);
     }
 
-    /** How many are to be added. */
     int count() {
         return number(COUNT).orElse(1);
     }
 
-    /** The names of the workers that never come back. */
+    /** Includes the operands, so that {@code --lost w1, w2} works despite the space. */
     List<String> lost() {
         List<String> names = Stream.concat(
-                        Optional.ofNullable(given.get(LOST)).stream().flatMap(text -> Stream.of(text.split(","))),
+                        Optional.ofNullable(values.get(LOST)).stream().flatMap(text -> Stream.of(text.split(","))),
                         operands.stream())
                 .filter(name -> !name.isBlank())
                 .map(String::strip)
                 .distinct()
                 .toList();
         if (names.isEmpty()) {
-            throw UserError.usage("Say which workers never come back: --lost w1,w2.");
+            throw UserError.usage("'recover' needs the permanently lost workers, for example --lost w1,w2.");
         }
         return names;
     }
 
-    /** What to type for another command about the same cluster. */
-    String commandPrefix(String program) {
-        return program + data().map(ClusterDirectory::option).orElse("");
-    }
-
     List<String> names() {
         if (operands.isEmpty()) {
-            throw UserError.usage("Say which: '" + command + "' needs a name, such as w2, c1 or pg2.");
+            throw UserError.usage("'" + command + "' needs a name, such as w2.");
         }
         return operands;
+    }
+
+    List<String> passThroughArguments() {
+        return operands.subList(1, operands.size());
+    }
+
+    /** Returns the start of a command line that addresses the same cluster. */
+    String commandPrefix(String program) {
+        return program + data().map(ClusterDirectory::dataOption).orElse("");
     }
 }

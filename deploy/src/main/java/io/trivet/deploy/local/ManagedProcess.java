@@ -5,34 +5,34 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Something that runs by itself and can be ended, frozen and started again: a node or a PostgreSQL. */
+/** A node or a PostgreSQL server that {@code deploy/local} starts and stops. */
 interface ManagedProcess {
     Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     String name();
 
-    /** Where it listens. */
     String address();
 
     Path log();
 
-    /** Its process, if it runs. */
+    /** Returns empty if the process is not running. A paused process counts as running. */
     Optional<LocalProcess> osProcess();
 
-    /** Begins it, which must not run. */
+    /** Starts the process, which must not be running. It may not be ready when this returns. */
     void start();
 
-    /** Ends it in an orderly way, also when it is frozen. */
+    /** Stops the process gracefully, even if it is paused. */
     void stop();
 
-    /** Whether it does its work, and if not, why not. */
     Status status();
 
     default boolean isRunning() {
         return osProcess().isPresent();
     }
 
-    /** A sentence for each thing that may be the matter, or none. */
+    /**
+     * @param detail the reason for {@code NOT_READY}, otherwise empty
+     */
     record Status(Kind kind, String detail) {
         enum Kind {
             READY,

@@ -9,56 +9,54 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How a node is started.
+ * Builds the command line that starts a node's JVM.
  *
- * @param java the program
- * @param classPath of the nodes
- * @param archive of classes that are loaded quickly
+ * @param java the path of the Java executable
+ * @param archive the class data sharing archive that {@link WarmUpVerticle} has produced
  */
 record NodeCommandLine(
         String java, String classPath, Optional<String> archive, String workerVerticle, String controllerVerticle) {
     private static final String LAUNCHER = "io.vertx.launcher.application.VertxApplication";
 
-    /** On the few cores that all of them share, one loop for everything of a node is quicker than several that wait. */
+    /** All nodes share a few cores, so one event loop per node is faster than several. */
     private static final String VERTX_OPTIONS = "{\"preferNativeTransport\": true, \"eventLoopPoolSize\": 1}";
 
-    /** Five of these and four PostgreSQL servers fit a small laptop. */
+    /** Sized so that five nodes and four PostgreSQL servers fit on a small laptop. */
     private static final List<String> JVM_OPTIONS = List.of(
-            // Not every system and every Java has all of these.
+            // Some of these options exist only on some platforms and Java versions.
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseSerialGC",
-            // It grows by a collection of all of it only, up to a third of a second each time.
+            // Start with a large heap. Each growth needs a full collection, which takes up to 300 ms.
             "-Xms128m",
             "-Xmx192m",
             "-XX:MetaspaceSize=64m",
-            // Nearly all objects live as long as one operation: the more room they have, the seldomer it is cleared.
+            // Most objects live for one operation, so a large young generation means fewer collections.
             "-Xmn40m",
             "-XX:MaxDirectMemorySize=96m",
-            // Processes that share a core find little of their heap and code in its tables of pages.
+            // Reduces TLB misses, which are frequent when processes share a core.
             "-XX:+UseTransparentHugePages",
-            // Compiled code is good for what has never happened before, too. Else it is thrown away and compiled anew,
-            // all of it at the very moment when another node is lost.
+            // Compile rare branches too. Otherwise the JIT discards and recompiles hot code exactly when another node
+            // fails.
             "-XX:PerMethodTrapLimit=0",
-            // With Java's own limits (325, 2500) all nodes compile for minutes after the start, on the same few cores,
-            // and what comes of it is no faster in the end.
+            // With the defaults (325, 2500), the nodes keep compiling for minutes and end up no faster.
             "-XX:FreqInlineSize=180",
             "-XX:InlineSmallCode=1500",
-            // Code that is counted for C2 takes twice as long as any other. A fifth of Java's own counts (5000, 600 and
-            // 15000) is enough, so all that matters is compiled in half a minute of load, and not in a whole one.
+            // Code runs at half speed while it is profiled for C2. A fifth of the default thresholds halves the warm-up
+            // time.
             "-XX:Tier4InvocationThreshold=1000",
             "-XX:Tier4MinInvocationThreshold=120",
             "-XX:Tier4CompileThreshold=3000",
-            // Netty's other one, its default, is a little slower for messages as short as these.
+            // Netty's default allocator is slightly slower for short messages.
             "-Dio.netty.allocator.type=pooled",
             "-Xss512k",
             "-XX:-UsePerfData",
             "-XX:+ExitOnOutOfMemoryError");
 
-    /** Where Java asks for it: without, Netty takes a slower way, and Hazelcast is told of at each start. */
+    /** From Java 24 on, Netty is slower without this option, and Hazelcast causes a warning at every start. */
     private static final List<String> UNSAFE_ACCESS_OPTIONS =
             Runtime.version().feature() < 24 ? List.of() : List.of("--sun-misc-unsafe-memory-access=allow");
 
-    /** With the Java and the class path of this very process. */
+    /** Uses the Java installation and class path of the current JVM. */
     static NodeCommandLine ofThisProcess() {
         return ofThisProcess("io.trivet.worker.WorkerVerticle", "io.trivet.controller.ControllerVerticle");
     }
@@ -74,11 +72,11 @@ record NodeCommandLine(
 
     List<String> forNode(NodeSpec node, Path settings) {
         List<String> command = new ArrayList<>(List.of(java));
-        // First, since an operating system may not show the whole of a long command line.
+        // This marker identifies the process. It comes first because the system may truncate long command lines.
         command.add("-Dtrivet.node=" + settings);
         command.addAll(JVM_OPTIONS);
         command.addAll(UNSAFE_ACCESS_OPTIONS);
-        // One that does not fit this Java is not used, and that needs no words.
+        // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
         archive.ifPresent(file -> command.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off")));
         command.addAll(List.of("-cp", classPath, LAUNCHER));
         command.addAll(List.of(node.isWorker() ? workerVerticle : controllerVerticle, "-conf", settings.toString()));

@@ -4,28 +4,32 @@ import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.LocalProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A worker or a controller: a Java process, started just as anybody would start one.
+ * The JVM of a worker or controller.
  *
- * @param settings what goes into its JSON file
- * @param command that starts it, but for the name of that file at its end
+ * @param settings evaluated at each start, because the database password and the fault server's key are created late
  */
-record NodeProcess(NodeSpec member, Path directory, Supplier<JsonObject> settings, NodeCommandLine command)
+record NodeProcess(NodeSpec spec, Path directory, Supplier<JsonObject> settings, NodeCommandLine commandLine)
         implements ManagedProcess {
+    private static final int PROBE_TIMEOUT_MILLIS = 1_000;
+    private static final int MAX_DETAIL_BYTES = 2_000;
+
     @Override
     public String name() {
-        return member.name();
+        return spec.name();
     }
 
     @Override
     public String address() {
-        return member.url();
+        return spec.url();
     }
 
     @Override
@@ -39,18 +43,17 @@ record NodeProcess(NodeSpec member, Path directory, Supplier<JsonObject> setting
 
     @Override
     public Optional<LocalProcess> osProcess() {
-        return LocalProcesses.in(directory, settingsFile().toString());
+        return DetachedProcess.find(directory, settingsFile().toString());
     }
 
     @Override
     public void start() {
         try {
-            Files.createDirectories(directory);
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            ClusterDirectory.write(settingsFile(), settings.get());
-            DetachedProcess.begin(directory, command.forNode(member, settingsFile()));
+            DetachedProcess.createDirectory(directory);
+            ClusterDirectory.writeAtomically(settingsFile(), settings.get());
+            DetachedProcess.start(directory, commandLine.forNode(spec, settingsFile()));
         } catch (IOException e) {
-            throw new UserError(name() + " cannot be started (" + e + ").");
+            throw new UserError("Cannot start " + name() + " (" + e + ").");
         }
     }
 
@@ -62,7 +65,30 @@ record NodeProcess(NodeSpec member, Path directory, Supplier<JsonObject> setting
     @Override
     public Status status() {
         return osProcess()
-                .map(process -> process.isPaused() ? Status.PAUSED : Health.of(member))
+                .map(process -> process.isPaused() ? Status.PAUSED : probeReadiness())
                 .orElse(Status.DOWN);
+    }
+
+    private Status probeReadiness() {
+        try {
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create(address() + "/health/ready").toURL().openConnection();
+            connection.setConnectTimeout(PROBE_TIMEOUT_MILLIS);
+            connection.setReadTimeout(PROBE_TIMEOUT_MILLIS);
+            int status = connection.getResponseCode();
+            return status == HttpURLConnection.HTTP_OK
+                    ? Status.READY
+                    : Status.notReady("HTTP " + status + ": " + readError(connection));
+        } catch (IOException e) {
+            return Status.notReady("no response from " + address() + " (" + e.getMessage() + ")");
+        }
+    }
+
+    private static String readError(HttpURLConnection connection) throws IOException {
+        try (InputStream body = connection.getErrorStream()) {
+            return body == null
+                    ? "no reason given"
+                    : new String(body.readNBytes(MAX_DETAIL_BYTES), StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+        }
     }
 }

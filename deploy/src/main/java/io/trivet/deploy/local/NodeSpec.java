@@ -1,32 +1,27 @@
 package io.trivet.deploy.local;
 
-import io.vertx.core.json.JsonObject;
+import io.trivet.deploy.tools.LocalPorts;
 import java.util.List;
 
-/** A process of the cluster. Its other ports follow from that of HTTP, so that there is nothing to remember. */
-public record NodeSpec(Role role, int number, int httpPort) {
+/** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
+record NodeSpec(Role role, int number, int httpPort) {
     enum Role {
-        CONTROLLER("c"),
-        WORKER("w");
-
-        private final String letter;
-
-        Role(String letter) {
-            this.letter = letter;
-        }
+        CONTROLLER,
+        WORKER
     }
 
-    public static final String HOST = "127.0.0.1";
-    /** Both lie below the ports that operating systems hand out by themselves. */
+    // With the default HTTP ports, both offsets stay below the operating system's ephemeral port range.
     private static final int CLUSTER_PORT_OFFSET = 10_000;
+    static final int POSTGRES_PORT_OFFSET = 20_000;
 
-    private static final int POSTGRES_PORT_OFFSET = 20_000;
-
-    public String name() {
-        return role.letter + number;
+    static String joinNames(List<NodeSpec> nodes, String separator) {
+        return String.join(separator, nodes.stream().map(NodeSpec::name).toList());
     }
 
-    /** What its PostgreSQL is called. */
+    String name() {
+        return (isWorker() ? "w" : "c") + number;
+    }
+
     String postgresName() {
         return "pg" + number;
     }
@@ -43,16 +38,11 @@ public record NodeSpec(Role role, int number, int httpPort) {
         return httpPort + POSTGRES_PORT_OFFSET;
     }
 
-    public List<Integer> ports() {
+    List<Integer> ports() {
         return isWorker() ? List.of(httpPort, clusterPort(), postgresPort()) : List.of(httpPort, clusterPort());
     }
 
     String url() {
-        return "http://" + HOST + ":" + httpPort;
-    }
-
-    /** What its verticle has to know of where it is. */
-    JsonObject settings() {
-        return new JsonObject().put("NAME", name()).put("HTTP_PORT", httpPort).put("CLUSTER_PORT", clusterPort());
+        return LocalPorts.url(httpPort);
     }
 }

@@ -1,15 +1,16 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The PostgreSQL of a worker. */
+/** The PostgreSQL server of a worker. */
 record PostgresProcess(NodeSpec worker, PostgresServer server) implements ManagedProcess {
     static PostgresProcess of(ClusterDirectory directory, NodeSpec worker) {
-        return new PostgresProcess(worker, PostgresServer.in(directory.of(worker.postgresName())));
+        return new PostgresProcess(worker, PostgresServer.in(directory.resolve(worker.postgresName())));
     }
 
     @Override
@@ -19,7 +20,7 @@ record PostgresProcess(NodeSpec worker, PostgresServer server) implements Manage
 
     @Override
     public String address() {
-        return NodeSpec.HOST + ":" + worker.postgresPort();
+        return LocalPorts.HOST + ":" + worker.postgresPort();
     }
 
     @Override

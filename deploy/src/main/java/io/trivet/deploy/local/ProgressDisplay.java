@@ -1,86 +1,91 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** Looks at the cluster until nothing is left to be done, and shows how far it is. */
+/** Polls the cluster until a change is complete, and shows a progress bar meanwhile. Use each instance once. */
 final class ProgressDisplay {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-    /** A single partition may be large, or the cluster in trouble; who waits longer wants to know which. */
-    private static final Duration NOTHING_MOVES = Duration.ofMinutes(10);
-    /** Where lines cannot be written over, there are fewer of them. */
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    /** Generous, because copying one large partition shows no progress until it is done. */
+    private static final Duration DEFAULT_STALL_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final int INTERRUPTED = 130;
+    private static final Duration NON_INTERACTIVE_INTERVAL = Duration.ofSeconds(5);
+    private static final int BAR_WIDTH = 30;
+    private static final int UNKNOWN = Integer.MAX_VALUE;
 
-    private final CommandContext work;
-    private final ClusterApiClient calls;
-    private final Duration patience;
+    private final Terminal terminal;
+    private final Cancellation cancellation;
+    private final ClusterApiClient api;
+    private final Duration stallTimeout;
     private int total;
-    private int before = Integer.MAX_VALUE;
-    private long changed = System.nanoTime();
-    private long shown;
+    private int remaining = UNKNOWN;
+    private long changedNanos = System.nanoTime();
+    private long shownNanos;
 
-    ProgressDisplay(CommandContext work, ClusterApiClient calls) {
-        this(work, calls, NOTHING_MOVES);
+    ProgressDisplay(CommandContext context, ClusterApiClient api) {
+        this(context, api, DEFAULT_STALL_TIMEOUT);
     }
 
-    /** @param patience how long it waits while nothing becomes better */
-    ProgressDisplay(CommandContext work, ClusterApiClient calls, Duration patience) {
-        this.work = work;
-        this.calls = calls;
-        this.patience = patience;
+    ProgressDisplay(CommandContext context, ClusterApiClient api, Duration stallTimeout) {
+        this.terminal = context.terminal();
+        this.cancellation = context.cancellation();
+        this.api = api;
+        this.stallTimeout = stallTimeout;
+    }
+
+    static String bar(int done, int total) {
+        // Round down, so that the bar is full only at the end.
+        int filled = total == 0 ? BAR_WIDTH : (int) ((long) BAR_WIDTH * done / total);
+        return "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + done + " of " + total;
     }
 
     /**
-     * Returns when nothing is left.
+     * Returns when no partitions remain.
      *
-     * @param what is done, in a word or two
-     * @param left how many partitions are still to be seen to
-     * @param unfinished what holds when this is broken off, by Ctrl-C for instance
+     * @param unfinishedMessage the error to report if progress stalls or the user presses Ctrl-C
      */
-    void until(String what, ToIntFunction<ClusterOverview> left, String unfinished) {
-        while (true) {
-            Optional<ClusterOverview> seen = calls.look();
-            int now = seen.map(left::applyAsInt).orElse(before);
-            note(now);
-            seen.ifPresent(overview -> show(what, now, overview));
-            if (now == 0) {
-                work.terminal().keep();
-                return;
+    void await(String label, ToIntFunction<ClusterOverview> remainingPartitions, String unfinishedMessage) {
+        try {
+            while (true) {
+                api.tryFetchOverview().ifPresent(overview -> {
+                    update(remainingPartitions.applyAsInt(overview));
+                    show(label, overview);
+                });
+                if (remaining == 0) {
+                    return;
+                }
+                if (System.nanoTime() - changedNanos > stallTimeout.toNanos()) {
+                    throw new UserError("No progress for " + stallTimeout.toSeconds() + " s. " + unfinishedMessage);
+                }
+                if (cancellation.await(POLL_INTERVAL)) {
+                    throw UserError.interrupted(unfinishedMessage);
+                }
             }
-            if (System.nanoTime() - changed > patience.toNanos()) {
-                throw broken("Nothing has changed for " + patience.toSeconds() + " s. " + unfinished, 1);
-            }
-            if (work.interruption().await(BETWEEN_LOOKS)) {
-                throw broken(unfinished, INTERRUPTED);
-            }
+        } finally {
+            terminal.endProgress();
         }
     }
 
-    private UserError broken(String sentence, int exitCode) {
-        work.terminal().keep();
-        return new UserError(sentence, exitCode);
-    }
-
-    private void note(int now) {
-        total = Math.max(total, now == Integer.MAX_VALUE ? 0 : now);
-        if (now != before) {
-            before = now;
-            changed = System.nanoTime();
+    private void update(int nowRemaining) {
+        total = Math.max(total, nowRemaining);
+        if (nowRemaining != remaining) {
+            remaining = nowRemaining;
+            changedNanos = System.nanoTime();
         }
     }
 
-    private void show(String what, int left, ClusterOverview overview) {
-        boolean isDue = work.terminal().interactive()
-                || left == 0
-                || shown == 0
-                || System.nanoTime() - shown > BETWEEN_LINES.toNanos();
+    private void show(String label, ClusterOverview overview) {
+        boolean isDue = terminal.interactive()
+                || remaining == 0
+                || shownNanos == 0
+                || System.nanoTime() - shownNanos > NON_INTERACTIVE_INTERVAL.toNanos();
         if (total > 0 && isDue) {
-            shown = System.nanoTime();
-            work.terminal().show(what + " " + Bar.of(total - left, total) + (left == 0 ? "" : overview.describeRate()));
+            shownNanos = System.nanoTime();
+            terminal.showProgress(
+                    label + " " + bar(total - remaining, total) + (remaining == 0 ? "" : overview.describeRate()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.local.ClusterApiClient.Response;
+import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -8,77 +10,74 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What is left to do when a quorum is gone for good. */
+/** The {@code recover} command, which makes partitions available again after a permanent loss of quorum. */
 final class RecoverCommand {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
-    private final CommandContext work;
-    private final ClusterApiClient calls;
+    private final CommandContext context;
+    private final Terminal terminal;
+    private final ClusterApiClient api;
 
-    RecoverCommand(CommandContext work) {
-        this.work = work;
-        this.calls = work.calls();
+    RecoverCommand(CommandContext context) {
+        this.context = context;
+        this.terminal = context.terminal();
+        this.api = context.apiClient();
     }
 
-    /** The exit code: 1 when nothing was done because it was not confirmed. */
-    int recover() {
-        List<String> lost = work.options().lost();
-        lost.forEach(this::mustNotRun);
-        ClusterOverview overview = calls.mustLook();
-        overview.outageReason().ifPresent(why -> work.terminal().say("%s", why));
-        JsonObject content = new JsonObject().put("lost", new JsonArray(lost));
-        String names = String.join(",", lost);
-        if (!work.options().confirmed()) {
-            work.terminal().say("%s", cost(content));
-            work.terminal()
-                    .refuse("Nothing was done. If they are lost for good: " + work.again() + " recover --lost " + names
-                            + " --yes");
-            return 1;
+    void recover() {
+        List<String> lost = context.options().lost();
+        lost.forEach(this::checkNotRunning);
+        ClusterOverview overview = api.fetchOverview();
+        overview.outageReason().ifPresent(terminal::println);
+        JsonObject request = new JsonObject().put("lost", new JsonArray(lost));
+        if (!context.options().confirmed()) {
+            terminal.println(describeRisk(request));
+            throw new UserError("Nothing was changed. If the loss is permanent, confirm with "
+                    + context.hint("recover --lost " + String.join(",", lost) + " --yes") + ".");
         }
-        content.put("confirm", overview.clusterId());
-        AtomicLong version = new AtomicLong();
-        work.home().withLock(() -> version.set(giveUp(lost, content)));
-        work.terminal().say("%s are given up; the survivors go on.", names);
-        await(version.get());
-        work.terminal()
-                .say(
-                        "Every partition is served. %s will not be started with the old data: 'remove' deletes it,"
-                                + " 'replace' begins anew with an empty disk.",
-                        names);
-        return 0;
+        request.put("confirm", overview.clusterId());
+        AtomicLong mapVersion = new AtomicLong();
+        // The lock keeps other commands from starting the lost workers before the spec marks them as removed.
+        context.directory().withLock(() -> mapVersion.set(removeLostWorkers(lost, request)));
+        String names = String.join(", ", lost);
+        terminal.println("Removed " + names + " from the cluster.");
+        awaitAvailable(mapVersion.get());
+        terminal.println("All partitions are available. " + names + " cannot rejoin with the old data."
+                + " Use 'remove' to delete that data, or 'replace' to rejoin with an empty database.");
     }
 
-    /** In the server's own words, which it has for whoever does not confirm. */
-    private String cost(JsonObject content) {
-        Answer answer = calls.order("POST", "/v1/recover", Optional.of(content));
-        if (!answer.isProblem("not-confirmed")) {
-            throw answer.refusal();
+    /** The server rejects an unconfirmed request with a description of the possible data loss. */
+    private String describeRisk(JsonObject request) {
+        Response response = api.sendCommand("POST", "/v1/recover", Optional.of(request));
+        if (!response.isProblem("not-confirmed")) {
+            throw new UserError(response.detail());
         }
-        // What comes after it is for those who send it by themselves.
-        return answer.refusal().getMessage().replaceFirst(" Nothing was changed\\..*", "");
+        // Drop the instructions for confirming over HTTP.
+        return response.detail().replaceFirst(" Nothing was changed\\..*", "");
     }
 
-    /** The version of the map without them. Nobody may start them with their old data before they are written down. */
-    private long giveUp(List<String> lost, JsonObject content) {
-        Answer answer = calls.order("POST", "/v1/recover", Optional.of(content)).mustBeAccepted();
-        ClusterDirectory home = work.home();
-        home.keep(home.readSpec().markRemoved(lost));
-        return answer.mapVersion();
+    /** Returns the version of the cluster map without the lost workers. */
+    private long removeLostWorkers(List<String> lost, JsonObject request) {
+        Response response =
+                api.sendCommand("POST", "/v1/recover", Optional.of(request)).requireAccepted();
+        ClusterDirectory directory = context.directory();
+        directory.writeSpec(directory.readSpec().markRemoved(lost));
+        return response.mapVersion();
     }
 
-    private void mustNotRun(String name) {
-        if (work.cluster().process(work.worker(name).name()).isRunning()) {
-            throw new UserError(name + " runs, so it is not lost. To give it up all the same, 'kill " + name
-                    + "' first;" + " to let it go with nothing lost, 'remove " + name + "'.");
+    private void checkNotRunning(String name) {
+        if (context.cluster().process(context.worker(name).name()).isRunning()) {
+            throw new UserError(name + " is still running, so it is not lost. Nothing was changed. Use 'remove " + name
+                    + "' to take it out without data loss, or 'kill " + name + "' before you recover.");
         }
     }
 
-    private void await(long version) {
-        new ProgressDisplay(work, calls, PATIENCE)
-                .until(
-                        "Served again:",
-                        overview -> overview.remainingAsOf(version, overview.unavailable()),
-                        "Some partitions are not served yet: '" + work.again()
-                                + " status' says for whom they wait. They go on when all are up that are not lost.");
+    private void awaitAvailable(long mapVersion) {
+        new ProgressDisplay(context, api, STALL_TIMEOUT)
+                .await(
+                        "Recovering:",
+                        overview -> overview.remainingAsOf(mapVersion, overview.unavailable()),
+                        "Some partitions are still unavailable. They recover once all surviving workers are up; "
+                                + context.hint("status") + " shows which are missing.");
     }
 }

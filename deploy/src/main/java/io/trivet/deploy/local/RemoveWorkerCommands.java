@@ -1,141 +1,141 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.local.ClusterApiClient.Response;
+import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
 import java.time.Duration;
 import java.util.List;
 
-/** Workers that give up what they have, and those that go. */
+/** The commands {@code drain}, {@code undrain} and {@code remove}. */
 final class RemoveWorkerCommands {
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(2);
-    /** A node is taken to be dead when it was silent for some seconds. */
-    private static final Duration UNTIL_NOTICED = Duration.ofSeconds(20);
+    private static final String REJECTED = "command-refused";
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration FAILURE_DETECTION_TIMEOUT = Duration.ofSeconds(20);
 
-    private final CommandContext work;
-    private final ClusterApiClient calls;
+    private final CommandContext context;
+    private final Terminal terminal;
+    private final ClusterApiClient api;
 
-    RemoveWorkerCommands(CommandContext work) {
-        this.work = work;
-        this.calls = work.calls();
+    RemoveWorkerCommands(CommandContext context) {
+        this.context = context;
+        this.terminal = context.terminal();
+        this.api = context.apiClient();
     }
 
     private static String path(NodeSpec worker) {
         return "/v1/workers/" + worker.name();
     }
 
-    // ---------------------------------------------------------------- drain
-
     void drain() {
-        List<NodeSpec> workers = work.workers();
-        long version = order(workers, "/drain");
-        workers.forEach(worker -> work.terminal().say("%s is being drained; it serves meanwhile.", worker.name()));
-        if (!work.options().background()) {
-            awaitEmpty(workers, version);
+        List<NodeSpec> workers = context.namedWorkers();
+        long mapVersion = postForEach(workers, "/drain");
+        workers.forEach(worker -> terminal.println("Draining " + worker.name() + ". It keeps serving requests."));
+        if (!context.options().background()) {
+            awaitDrained(workers, mapVersion);
         }
     }
 
     void undrain() {
-        List<NodeSpec> workers = work.workers();
-        order(workers, "/undrain");
-        workers.forEach(worker -> work.terminal().say("%s may have partitions again.", worker.name()));
+        List<NodeSpec> workers = context.namedWorkers();
+        postForEach(workers, "/undrain");
+        workers.forEach(worker -> terminal.println(worker.name() + " can store data again."));
     }
 
-    /** The version of the map that has all of it. */
-    private long order(List<NodeSpec> workers, String what) {
-        long version = 0;
+    /** Returns the version of the cluster map that includes all the changes. */
+    private long postForEach(List<NodeSpec> workers, String action) {
+        long mapVersion = 0;
         for (NodeSpec worker : workers) {
-            version = Math.max(
-                    version,
-                    calls.order("POST", path(worker) + what).mustBeAccepted().mapVersion());
+            Response response = api.sendCommand("POST", path(worker) + action).requireAccepted();
+            mapVersion = Math.max(mapVersion, response.mapVersion());
         }
-        return version;
+        return mapVersion;
     }
 
-    private void awaitEmpty(List<NodeSpec> workers, long version) {
-        if (workers.isEmpty()) {
-            return;
-        }
-        String names = CommandContext.names(workers, " ");
-        new ProgressDisplay(work, calls)
-                .until(
-                        "Drained:",
-                        overview -> left(overview, workers, version),
-                        names + " is not empty yet, and goes on being drained: '" + work.again()
-                                + " status' shows how far it is, 'undrain " + names + "' takes it back.");
-        work.terminal().say("Empty: %s.", names);
+    private void awaitDrained(List<NodeSpec> workers, long mapVersion) {
+        new ProgressDisplay(context, api)
+                .await(
+                        "Draining:",
+                        overview -> overview.remainingAsOf(mapVersion, replicaCount(overview, workers)),
+                        "Draining continues in the background. Check the progress with " + context.hint("status")
+                                + ", or cancel it with " + context.hint("undrain " + NodeSpec.joinNames(workers, " "))
+                                + ".");
+        terminal.println("Drained " + NodeSpec.joinNames(workers, ", ") + ".");
     }
 
-    private static int left(ClusterOverview overview, List<NodeSpec> workers, long version) {
-        int holds = workers.stream()
-                .mapToInt(worker -> overview.replicaCount(worker.name()))
+    private static int replicaCount(ClusterOverview overview, List<NodeSpec> workers) {
+        return workers.stream()
+                .map(NodeSpec::name)
+                .mapToInt(overview::replicaCount)
                 .sum();
-        return overview.remainingAsOf(version, holds);
     }
-
-    // ---------------------------------------------------------------- remove
 
     void remove() {
-        List<NodeSpec> workers = work.workers();
-        ClusterOverview overview = calls.mustLook();
-        // One that died has nothing to give, and one that never joined, or is removed already, holds nothing.
+        List<NodeSpec> workers = context.namedWorkers();
+        ClusterOverview overview = api.fetchOverview();
+        // Only workers that are running and belong to the cluster can be drained.
         List<NodeSpec> alive = workers.stream()
-                .filter(worker -> work.cluster().process(worker.name()).isRunning())
+                .filter(worker -> context.cluster().process(worker.name()).isRunning())
                 .filter(worker -> overview.worker(worker.name())
                         .filter(known -> !known.isRemoved())
                         .isPresent())
                 .toList();
-        workers.stream().filter(worker -> !alive.contains(worker)).forEach(dead -> mustNotBeNeeded(dead, overview));
+        workers.stream()
+                .filter(worker -> !alive.contains(worker))
+                .forEach(dead -> checkNotNeeded(dead.name(), overview));
         if (!alive.isEmpty()) {
-            awaitEmpty(alive, order(alive, "/drain"));
+            awaitDrained(alive, postForEach(alive, "/drain"));
         }
         workers.forEach(worker -> remove(worker, alive.contains(worker)));
     }
 
-    private void mustNotBeNeeded(NodeSpec dead, ClusterOverview overview) {
-        if (overview.unavailable() > 0 && overview.replicaCount(dead.name()) > 0) {
-            throw new UserError("Partitions may be waiting for " + dead.name() + ", so its data is kept. "
-                    + overview.outageReason().orElse("") + " Here that is 'start " + dead.name()
-                    + "', or, if it is lost for"
-                    + " good, '" + work.again() + " recover --lost " + dead.name() + "'.");
+    private void checkNotNeeded(String name, ClusterOverview overview) {
+        if (overview.unavailable() > 0 && overview.replicaCount(name) > 0) {
+            throw new UserError("Cannot remove " + name
+                    + ": unavailable partitions may need its data. Nothing was changed.\n"
+                    + overview.outageReason().map(reason -> reason + "\n").orElse("") + "Start the worker with "
+                    + context.hint("start " + name) + ". If it is permanently lost, run "
+                    + context.hint("recover --lost " + name) + ".");
         }
     }
 
     private void remove(NodeSpec worker, boolean isAlive) {
-        Answer answer = calls.order("DELETE", path(worker));
-        if (!isAlive && answer.isProblem("command-refused")) {
-            answer = again(worker, answer);
+        Response response = api.sendCommand("DELETE", path(worker));
+        if (!isAlive && response.isProblem(REJECTED)) {
+            response = retryUntilSeenAsDown(worker, response);
         }
-        // One that never came so far as to join is nobody to the others.
-        if (!answer.isProblem("no-such-worker")) {
-            answer.mustBeAccepted();
+        // The cluster does not know a worker that never managed to join.
+        if (!response.isProblem("no-such-worker")) {
+            response.requireAccepted();
         }
-        work.home().withLock(() -> forget(worker));
-        work.terminal().say("%s is removed, and its data deleted.", worker.name());
+        context.directory().withLock(() -> stopAndDelete(worker));
+        terminal.println("Removed " + worker.name() + " and deleted its database.");
     }
 
-    /** It may only be that the others have not noticed yet that it is dead. */
-    private Answer again(NodeSpec worker, Answer first) {
-        Answer answer = first;
-        boolean noticed = false;
-        long begun = System.nanoTime();
-        while (answer.isProblem("command-refused") && !noticed && System.nanoTime() - begun < UNTIL_NOTICED.toNanos()) {
-            noticed = calls.mustLook()
+    /** The cluster rejects the removal of a dead worker until it has detected the failure. */
+    private Response retryUntilSeenAsDown(NodeSpec worker, Response rejection) {
+        Response response = rejection;
+        boolean seenAsDown = false;
+        long startNanos = System.nanoTime();
+        while (response.isProblem(REJECTED)
+                && !seenAsDown
+                && System.nanoTime() - startNanos < FAILURE_DETECTION_TIMEOUT.toNanos()) {
+            seenAsDown = api.fetchOverview()
                     .worker(worker.name())
                     .filter(ClusterOverview.Worker::isDown)
                     .isPresent();
-            work.interruption().await(BETWEEN_TRIES);
-            work.interruption().throwIfCancelled();
-            answer = calls.order("DELETE", path(worker));
+            context.cancellation().sleep(RETRY_INTERVAL);
+            response = api.sendCommand("DELETE", path(worker));
         }
-        return answer;
+        return response;
     }
 
-    private void forget(NodeSpec worker) {
-        // Others may have come or gone while this one was drained.
-        ClusterSpec plan = work.home().readSpec();
-        ClusterSpec rest = plan.with(plan.workers().without(worker.number()));
-        work.cluster(plan).end(worker.name());
-        work.home().keep(rest);
-        work.home().delete(worker.name());
-        work.home().delete(worker.postgresName());
+    private void stopAndDelete(NodeSpec worker) {
+        ClusterDirectory directory = context.directory();
+        // Read the spec again: other commands may have changed it during the drain.
+        ClusterSpec before = directory.readSpec();
+        ClusterSpec after = before.with(before.workers().without(worker.number()));
+        context.cluster(before).stopWorker(worker.name());
+        directory.writeSpec(after);
+        directory.deleteWorker(worker);
     }
 }

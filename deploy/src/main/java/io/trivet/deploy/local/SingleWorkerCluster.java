@@ -11,15 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The settings of a controller and a worker that are a cluster.
+ * The settings for a cluster of one controller and one worker, for the warm-up run and for tests.
  *
- * @param ports for HTTP, the controller's first, and then for the cluster in the same order
+ * @param ports the HTTP ports of the controller and the worker, followed by their cluster ports
  */
 public record SingleWorkerCluster(List<Integer> ports) {
     private static final String HOST = "127.0.0.1";
     private static final int NODES = 2;
 
-    /** On ports that nobody has at the moment. */
     public static SingleWorkerCluster onFreePorts() {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
@@ -36,7 +35,9 @@ public record SingleWorkerCluster(List<Integer> ports) {
         }
     }
 
-    /** @param node 0, the controller, or 1, the worker */
+    /**
+     * @param node 0 for the controller, 1 for the worker
+     */
     public int httpPort(int node) {
         return ports.get(node);
     }

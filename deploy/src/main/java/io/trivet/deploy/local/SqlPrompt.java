@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A little of psql, where there is none: statements that end with a semicolon, and their rows. */
+/** A minimal SQL prompt for machines without psql. */
 final class SqlPrompt {
     private static final int TIMEOUT_SECONDS = 60;
 
@@ -36,19 +36,19 @@ final class SqlPrompt {
         this.terminal = terminal;
     }
 
-    /** Of psql's options it knows {@code -c STATEMENT}. */
+    /** Returns the exit code. The only supported psql option is {@code -c STATEMENT}. */
     static int run(PostgresAccess access, List<String> options, Terminal terminal) {
         boolean isStatement = options.size() == 2 && options.get(0).equals("-c");
         if (!isStatement && !options.isEmpty()) {
-            throw new UserError("psql is not installed here. Without it only -c STATEMENT is understood. Connect to "
-                    + access + " from elsewhere.");
+            throw new UserError("psql is not installed, and the built-in prompt supports only -c STATEMENT."
+                    + " Install psql, or connect another client to " + access + ".");
         }
         Vertx vertx = Vertx.vertx();
         try {
             SqlPrompt prompt = new SqlPrompt(await(PgConnection.connect(vertx, options(access))), terminal);
-            return isStatement ? prompt.say(options.get(1)) : prompt.readAndExecute();
+            return isStatement ? prompt.execute(options.get(1)) : prompt.readAndExecute();
         } catch (CompletionException e) {
-            throw new UserError("There is no connection to " + access + " (" + e.getCause() + ").");
+            throw new UserError("Cannot connect to " + access + " (" + e.getCause() + ").");
         } finally {
             vertx.close();
         }
@@ -64,8 +64,7 @@ final class SqlPrompt {
     }
 
     private int readAndExecute() {
-        terminal.refuse(
-                "psql is not installed here; this is a simple prompt. Statements end with ';', Ctrl-D ends it.");
+        terminal.printError("psql is not installed; using a basic prompt. End statements with ';'. Quit with Ctrl-D.");
         StringBuilder statement = new StringBuilder();
         int code = 0;
         try (BufferedReader lines = new BufferedReader(
@@ -73,34 +72,34 @@ final class SqlPrompt {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 statement.append(line).append('\n');
                 if (line.stripTrailing().endsWith(";")) {
-                    code = say(statement.toString());
+                    code = execute(statement.toString());
                     statement.setLength(0);
                 }
             }
-            return statement.toString().isBlank() ? code : say(statement.toString());
+            return statement.toString().isBlank() ? code : execute(statement.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private int say(String statement) {
+    private int execute(String statement) {
         try {
             for (RowSet<Row> rows = await(connection.query(statement).execute()); rows != null; rows = rows.next()) {
-                say(rows);
+                print(rows);
             }
             return 0;
         } catch (CompletionException e) {
-            terminal.refuse(e.getCause().getMessage());
+            terminal.printError(e.getCause().getMessage());
             return 1;
         }
     }
 
-    private void say(RowSet<Row> rows) {
+    private void print(RowSet<Row> rows) {
         if (rows.columnsNames() != null) {
-            terminal.say("%s", String.join(" | ", rows.columnsNames()));
-            rows.forEach(row -> terminal.say("%s", format(row)));
+            terminal.println(String.join(" | ", rows.columnsNames()));
+            rows.forEach(row -> terminal.println(format(row)));
         }
-        terminal.say("(%d rows)", rows.rowCount());
+        terminal.println("(" + rows.rowCount() + " rows)");
     }
 
     private static String format(Row row) {

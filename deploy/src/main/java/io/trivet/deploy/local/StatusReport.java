@@ -1,65 +1,97 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.local.ManagedProcess.Status;
 import io.trivet.deploy.tools.Terminal;
+import io.trivet.deploy.tools.UserError;
 import java.util.List;
 import java.util.Locale;
 
-/** A line for each part, and what the cluster says of itself. */
+/** Prints the state of a local cluster, for {@code status} and after a start. */
 final class StatusReport {
-    private StatusReport() {}
+    private final CommandContext context;
+    private final Terminal terminal;
 
-    static int say(CommandContext work) {
-        Terminal terminal = work.terminal();
-        ClusterSpec plan = work.home().readSpec();
-        LocalCluster cluster = work.cluster(plan.withoutRemoved());
-        List<ManagedProcess> parts = cluster.processes();
-        // Each may take its time.
-        List<ManagedProcess.Status> conditions =
-                parts.parallelStream().map(ManagedProcess::status).toList();
-        terminal.say("The cluster in %s:", work.home().path());
-        for (int i = 0; i < parts.size(); i++) {
-            terminal.say("%s", line(parts.get(i), conditions.get(i)));
-        }
-        terminal.add(Help.leftOut(plan, work.again()));
-        new ClusterApiClient(cluster).look().ifPresent(overview -> say(terminal, overview));
-        return conditions.stream().allMatch(ManagedProcess.Status::isReady) ? 0 : 1;
+    StatusReport(CommandContext context) {
+        this.context = context;
+        this.terminal = context.terminal();
     }
 
-    /** What the cluster itself says. */
-    private static void say(Terminal terminal, ClusterOverview overview) {
-        int left = overview.remaining();
-        if (left > 0) {
-            terminal.say(
-                    "%nIn place: %s partitions; %d on their way%s",
-                    Bar.of(overview.partitions() - left, overview.partitions()),
-                    overview.moving(),
-                    overview.describeRate());
+    /** Lists the nodes of a cluster that has just started, and suggests first steps. */
+    void printWelcome(ClusterSpec spec) {
+        terminal.println("\n\nThe cluster is ready.");
+        List<NodeSpec> nodes = spec.withoutRemoved().nodes();
+        for (NodeSpec node : nodes) {
+            String role = node.isWorker() ? "worker (PostgreSQL on port " + node.postgresPort() + ")" : "controller";
+            terminal.println("  %-4s %s  %s".formatted(node.name(), node.url(), role));
         }
-        if (overview.underReplicated() > 0) {
-            terminal.say(
-                    "%n%s fewer copies on live workers than there should be.",
-                    partitions(overview.underReplicated(), "has", "have"));
-        }
-        if (overview.unavailable() > 0) {
-            terminal.say("%n%s not served.", partitions(overview.unavailable(), "is", "are"));
-        }
-        overview.outageReason().ifPresent(why -> terminal.say("%s", why));
+        printRemovedWorkers(spec);
+        NodeSpec first = nodes.get(0);
+        NodeSpec last = nodes.get(nodes.size() - 1);
+        String prefix = context.options().commandPrefix(context.program());
+        terminal.println("""
+
+                Open the console in your browser: %1$s
+
+                Write through one node and read through another:
+                  curl -X PUT -d ripe %1$s/v1/kv/plum
+                  curl %2$s/v1/kv/plum
+
+                Pause a worker and read again:
+                  %3$s pause %4$s
+                  curl %1$s/v1/kv/plum
+                  %3$s unpause %4$s
+
+                List all commands: %3$s help""".formatted(first.url(), last.url(), prefix, last.name()));
+        terminal.println("Stop the cluster:  " + (context.options().background() ? prefix + " down" : "press Ctrl-C"));
     }
 
-    private static String partitions(int count, String one, String many) {
-        return count == 1 ? "1 partition " + one : count + " partitions " + many;
+    /** Returns the exit code, which is 0 only if every process is ready. */
+    int printStatus() {
+        ClusterSpec spec = context.directory().readSpec();
+        LocalCluster cluster = context.cluster(spec.withoutRemoved());
+        List<ManagedProcess> processes = cluster.processes();
+        List<Status> statuses =
+                processes.parallelStream().map(ManagedProcess::status).toList();
+        terminal.println("Cluster in " + context.directory().path() + ":");
+        for (int i = 0; i < processes.size(); i++) {
+            terminal.println(statusLine(processes.get(i), statuses.get(i)));
+        }
+        printRemovedWorkers(spec);
+        new ClusterApiClient(cluster).tryFetchOverview().ifPresent(this::printPartitions);
+        return statuses.stream().allMatch(Status::isReady) ? 0 : UserError.EXIT_FAILED;
     }
 
-    private static String line(ManagedProcess part, ManagedProcess.Status condition) {
-        String process =
-                part.osProcess().map(running -> "process " + running.pid()).orElse("");
+    /** {@code deploy/demos/on-local.sh} parses the first three columns. */
+    private static String statusLine(ManagedProcess process, Status status) {
+        String state = status.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String pid = process.osProcess().map(running -> "pid " + running.pid()).orElse("");
         return "  %-4s %-9s %-22s %-14s %s"
-                .formatted(
-                        part.name(),
-                        condition.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                        part.address(),
-                        process,
-                        condition.detail())
+                .formatted(process.name(), state, process.address(), pid, status.detail())
                 .stripTrailing();
+    }
+
+    private void printRemovedWorkers(ClusterSpec spec) {
+        String names = NodeSpec.joinNames(spec.removedWorkers(), " ");
+        if (!names.isEmpty()) {
+            terminal.println("No longer in the cluster: " + names + ". Delete the leftover data with "
+                    + context.hint("remove " + names) + ".");
+        }
+    }
+
+    private void printPartitions(ClusterOverview overview) {
+        if (overview.remaining() > 0) {
+            String bar = ProgressDisplay.bar(overview.partitions() - overview.remaining(), overview.partitions());
+            terminal.println("\nRebalancing: " + bar + " partitions in place, " + overview.moving() + " moving"
+                    + overview.describeRate());
+        }
+        printPartitionCount(overview.underReplicated(), "under-replicated");
+        printPartitionCount(overview.unavailable(), "unavailable");
+        overview.outageReason().ifPresent(terminal::println);
+    }
+
+    private void printPartitionCount(int count, String state) {
+        if (count > 0) {
+            terminal.println("\n" + count + (count == 1 ? " partition is " : " partitions are ") + state + ".");
+        }
     }
 }

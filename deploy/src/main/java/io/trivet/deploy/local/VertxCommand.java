@@ -6,18 +6,18 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 
 /**
- * The {@code vertx} command. Vert.x' own ends with exit code 0 when a verticle does not start, and whatever supervises
- * the process would think that all is well.
+ * The {@code vertx} command, with a failing exit code if the verticle does not start. The standard command exits with
+ * 0, which a supervisor would take for success.
  */
 public final class VertxCommand extends Launcher {
-    /** The one that the other launcher of Vert.x has for it. */
+    /** The same code that {@code VertxApplication} uses. */
     private static final int EXIT_DEPLOYMENT_FAILED = 15;
 
     public static void main(String[] arguments) {
         new VertxCommand().dispatch(arguments);
     }
 
-    /** Where there is no native transport for the system, Vert.x takes Java's. */
+    /** Vert.x falls back to NIO on platforms without a native transport. */
     @Override
     public void beforeStartingVertx(VertxOptions options) {
         options.setPreferNativeTransport(true);

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plays a whole cluster in one process, for a moment, and ends the process. Java notes meanwhile which classes that
- * takes, and loads them in half the time when nodes are started; so the build ends with a rehearsal (program.sh).
+ * Runs a tiny cluster in one JVM, sends a few requests and exits. {@code deploy/program.sh} saves the loaded classes in
+ * a class data sharing archive, which makes nodes start faster.
  */
 public final class WarmUpVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUpVerticle.class);
@@ -25,12 +25,13 @@ public final class WarmUpVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        warmUp().onFailure(cause -> LOG.error("the rehearsal failed", cause))
+        warmUp().onFailure(
+                        cause -> LOG.error("The warm-up run failed. Nodes still work, but start more slowly.", cause))
                 .onComplete(result -> exit(result.succeeded() ? 0 : FAILED));
         return Future.succeededFuture();
     }
 
-    /** On a thread of its own: this one has its part in the orderly end. */
+    /** Exits from a new thread, because the shutdown hooks need the event loop. */
     private static void exit(int exitCode) {
         new Thread(() -> Runtime.getRuntime().exit(exitCode)).start();
     }
@@ -56,13 +57,13 @@ public final class WarmUpVerticle extends VerticleBase {
                 return Future.succeededFuture();
             }
             return attempts == 0
-                    ? Future.failedFuture("not ready")
+                    ? Future.failedFuture("A node did not become ready in time.")
                     : vertx.timer(RETRY_MILLIS).compose(later -> awaitReady(node, attempts - 1));
         });
     }
 
     private Future<Integer> accessKey(HttpMethod method, int node) {
-        return request(method, node, "/v1/kv/rehearsal");
+        return request(method, node, "/v1/kv/warm-up");
     }
 
     private Future<Integer> request(HttpMethod method, int node, String path) {

@@ -1,2 +1,5 @@
-/** A cluster on one machine: its processes and their PostgreSQL servers, found again by the directory of their data. */
+/**
+ * The {@code deploy/local} command, which runs a whole cluster on one machine. Each command finds the cluster's
+ * processes through files in its data directory. Start with {@link io.trivet.deploy.local.LocalCli}.
+ */
 package io.trivet.deploy.local;

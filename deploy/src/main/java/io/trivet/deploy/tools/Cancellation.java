@@ -5,45 +5,56 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wish of whoever typed Ctrl-C, or closed the terminal, that all of it end. It is fulfilled by the thread that is
- * at work; the process waits until that has cleared up.
+ * Tells a running command that the user has pressed Ctrl-C or closed the terminal. The command cleans up on its own
+ * thread, and the JVM waits for that before it exits.
  */
 public final class Cancellation {
-    private static final Duration CLEARING_UP = Duration.ofMinutes(2);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(2);
 
-    private final CountDownLatch asked = new CountDownLatch(1);
-    private final CountDownLatch clearedUp = new CountDownLatch(1);
+    private final CountDownLatch cancelled = new CountDownLatch(1);
+    private final CountDownLatch cleanedUp = new CountDownLatch(1);
 
-    /** From now on the end of this process waits for {@link #cleanupFinished}. */
+    /** Creates a cancellation that the JVM's shutdown triggers. You must call {@link #cleanupFinished} in the end. */
     public static Cancellation onShutdown() {
-        Cancellation interruption = new Cancellation();
-        Runtime.getRuntime().addShutdownHook(new Thread(interruption::cancel));
-        return interruption;
+        Cancellation cancellation = new Cancellation();
+        Runtime.getRuntime().addShutdownHook(new Thread(cancellation::cancel));
+        return cancellation;
     }
 
+    /** Waits for the whole duration, even after Ctrl-C. */
+    public static void sleepUncancellably(Duration duration) {
+        new Cancellation().await(duration);
+    }
+
+    /** Cancels the command and waits until it has cleaned up. */
     public void cancel() {
-        asked.countDown();
-        await(clearedUp, CLEARING_UP);
+        cancelled.countDown();
+        await(cleanedUp, CLEANUP_TIMEOUT);
     }
 
     public void cleanupFinished() {
-        clearedUp.countDown();
+        cleanedUp.countDown();
     }
 
-    /** Whether it has come; waits for it that long. */
-    public boolean await(Duration time) {
-        return await(asked, time);
+    /** Returns true as soon as the command is cancelled, or false after the timeout. */
+    public boolean await(Duration timeout) {
+        return await(cancelled, timeout);
     }
 
-    public void throwIfCancelled() {
-        if (await(Duration.ZERO)) {
-            throw new UserError("Interrupted.", 130);
+    /** Waits for the duration, but throws a {@link UserError} as soon as the command is cancelled. */
+    public void sleep(Duration duration) {
+        if (await(duration)) {
+            throw UserError.interrupted("Interrupted.");
         }
     }
 
-    private static boolean await(CountDownLatch latch, Duration time) {
+    public void throwIfCancelled() {
+        sleep(Duration.ZERO);
+    }
+
+    private static boolean await(CountDownLatch latch, Duration timeout) {
         try {
-            return latch.await(time.toMillis(), TimeUnit.MILLISECONDS);
+            return latch.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;

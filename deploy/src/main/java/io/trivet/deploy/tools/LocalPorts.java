@@ -1,39 +1,37 @@
 package io.trivet.deploy.tools;
 
-import io.trivet.deploy.local.NodeSpec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.List;
 
-/** The ports that a cluster needs, looked at before anything is started. */
+/** Checks whether TCP ports on the loopback address are free. */
 public final class LocalPorts {
-    /** Time for what was killed a moment ago to be wholly gone. */
-    private static final Duration LEAVING = Duration.ofSeconds(2);
+    public static final String HOST = "127.0.0.1";
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+    /** A process that was just killed may hold its ports for a moment. */
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private LocalPorts() {}
 
-    /** @param remedy what to do where they are not, in a sentence */
-    public static void mustBeFree(List<NodeSpec> members, String remedy, Cancellation interruption) {
-        for (NodeSpec member : members) {
-            member.ports().forEach(port -> mustBeFree(port, member.name(), remedy, interruption));
-        }
+    public static String url(int port) {
+        return "http://" + HOST + ":" + port;
     }
 
-    public static void mustBeFree(int port, String whose, String remedy, Cancellation interruption) {
-        Duration left = LEAVING;
-        while (!isFree(port) && !left.isNegative() && !interruption.await(BETWEEN_LOOKS)) {
-            left = left.minus(BETWEEN_LOOKS);
+    /** Throws a {@link UserError} that ends with the advice, unless the port is free or becomes free shortly. */
+    public static void checkFree(int port, String neededBy, String advice, Cancellation cancellation) {
+        Duration remaining = RELEASE_TIMEOUT;
+        while (!isFree(port) && !remaining.isNegative() && !cancellation.await(POLL_INTERVAL)) {
+            remaining = remaining.minus(POLL_INTERVAL);
         }
         try {
             bind(port);
         } catch (IOException e) {
-            throw new UserError("Port " + port + ", which " + whose + " needs, is in use by another program ("
-                    + e.getMessage() + "). " + remedy);
+            throw new UserError("Port " + port + ", which " + neededBy + " needs, is in use by another program ("
+                    + e.getMessage() + "). " + advice);
         }
     }
 
@@ -48,9 +46,9 @@ public final class LocalPorts {
 
     private static void bind(int port) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
-            // As servers do; one whose connections are still fading away is not in the way.
+            // The real servers set this too, so connections in TIME_WAIT do not block the port.
             socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(NodeSpec.HOST), port));
+            socket.bind(new InetSocketAddress(InetAddress.getByName(HOST), port));
         }
     }
 }

@@ -6,9 +6,9 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 
 /**
- * Where a command says what it does: not a log, but what was asked for.
+ * The standard output and standard error of a command.
  *
- * @param interactive whether somebody looks on, so that a line can be written over
+ * @param interactive whether the output goes to a terminal, where lines can be overwritten
  */
 public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     private static final String ERASE_LINE = "\r\033[K";
@@ -18,42 +18,40 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     }
 
     public static Terminal standard() {
-        boolean interactive = Boolean.getBoolean("trivet.live");
-        return new Terminal(stream(FileDescriptor.out), stream(FileDescriptor.err), interactive);
+        return new Terminal(stream(FileDescriptor.out), stream(FileDescriptor.err), Boolean.getBoolean("trivet.live"));
     }
 
     private static PrintStream stream(FileDescriptor descriptor) {
         return new PrintStream(new FileOutputStream(descriptor), true, Charset.defaultCharset());
     }
 
-    public void say(String format, Object... arguments) {
-        out.println(format.formatted(arguments));
+    public void println(String line) {
+        out.println(line);
     }
 
-    /** A part of a line, seen at once. */
-    public synchronized void add(String text) {
+    public synchronized void print(String text) {
         out.print(text);
         out.flush();
     }
 
-    /** A line that takes the place of the one shown before, on a terminal where that can be done. */
-    public void show(String line) {
-        add(interactive ? unwrapped(ERASE_LINE + line) : line + System.lineSeparator());
+    public void printError(String message) {
+        err.println(message);
     }
 
-    /** Cut off where the window ends: of a line that wraps only the last row could be written over. */
-    public static String unwrapped(String line) {
-        return "\033[?7l" + line + "\033[?7h";
+    /** Overwrites the previous progress line if the terminal is interactive. Otherwise prints a new line. */
+    public void showProgress(String line) {
+        print(interactive ? unwrapped(ERASE_LINE + line) : line + System.lineSeparator());
     }
 
-    /** What was shown last stays, and the next begins a line of its own. */
-    public void keep() {
+    /** Leaves the last progress line on the screen and moves below it. */
+    public void endProgress() {
         if (interactive) {
-            say("");
+            println("");
         }
     }
 
-    public void refuse(String sentence) {
-        err.println(sentence);
+    /** Turns off wrapping for this line, because only the last row of a wrapped line would be overwritten. */
+    public static String unwrapped(String line) {
+        return "\033[?7l" + line + "\033[?7h";
     }
 }

@@ -3,115 +3,118 @@ package io.trivet.deploy.availability;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.deploy.availability.CounterChecker.Violation;
 import io.trivet.deploy.availability.CounterChecker.Violation.Kind;
+import io.trivet.deploy.availability.CounterStore.Counter;
+import io.trivet.deploy.availability.CounterStore.WriteOutcome;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What may be read and acknowledged, and what not. */
+/** Tests which reads and writes count as consistency violations. */
 class CounterCheckerTest {
-    private final CounterChecker ledger = new CounterChecker("k");
+    private final CounterChecker checker = new CounterChecker("k");
 
-    private static CounterStore.Counter seen(long value) {
-        return new CounterStore.Counter(value, value, "t" + value);
+    private static Counter counter(long value) {
+        return new Counter(value, value, "t" + value);
     }
 
-    private static void assertFound(Kind kind, Optional<CounterChecker.Violation> violation) {
-        assertEquals(Optional.of(kind), violation.map(CounterChecker.Violation::kind), violation::toString);
+    private static void assertFound(Kind kind, Optional<Violation> violation) {
+        assertEquals(Optional.of(kind), violation.map(Violation::kind), violation::toString);
     }
 
-    private static void assertNone(Optional<CounterChecker.Violation> violation) {
+    private static void assertNone(Optional<Violation> violation) {
         assertTrue(violation.isEmpty(), violation::toString);
     }
 
     private void countUpTo(long value) {
         for (long i = 1; i <= value; i++) {
-            assertNone(ledger.checkRead(seen(i - 1)));
-            assertNone(ledger.checkWrite(i, CounterStore.WriteOutcome.DONE));
+            assertNone(checker.checkRead(counter(i - 1)));
+            assertNone(checker.checkWrite(i, WriteOutcome.DONE));
         }
     }
 
     @Test
-    void countingUpIsAsItShouldBe() {
+    void acceptsConsistentIncrements() {
         countUpTo(5);
-        assertNone(ledger.checkFinalRead(seen(5)));
-        assertEquals(5, ledger.reads());
-        assertEquals(5, ledger.acknowledged());
+        assertNone(checker.checkFinalRead(counter(5)));
+        assertEquals(5, checker.reads());
+        assertEquals(5, checker.acknowledged());
     }
 
     @Test
     void aReadOlderThanWhatWasAcknowledgedIsStale() {
         countUpTo(5);
-        assertFound(Kind.STALE, ledger.checkRead(seen(4)));
+        assertFound(Kind.STALE, checker.checkRead(counter(4)));
     }
 
     @Test
     void aReadOlderThanWhatWasReadBeforeIsStale() {
-        assertNone(ledger.checkWrite(1, CounterStore.WriteOutcome.UNKNOWN));
-        assertNone(ledger.checkRead(seen(1)));
-        assertFound(Kind.STALE, ledger.checkRead(seen(0)));
+        assertNone(checker.checkWrite(1, WriteOutcome.UNKNOWN));
+        assertNone(checker.checkRead(counter(1)));
+        assertFound(Kind.STALE, checker.checkRead(counter(0)));
     }
 
     @Test
-    void aKeyThatIsNoMoreThereIsStale() {
+    void aVanishedKeyIsStale() {
         countUpTo(2);
-        assertFound(Kind.STALE, ledger.checkRead(CounterStore.Counter.ABSENT));
+        assertFound(Kind.STALE, checker.checkRead(Counter.ABSENT));
     }
 
     @Test
     void anAcknowledgedWriteThatIsMissingAtTheEndIsLost() {
         countUpTo(5);
-        assertFound(Kind.LOST, ledger.checkFinalRead(seen(4)));
+        assertFound(Kind.LOST, checker.checkFinalRead(counter(4)));
     }
 
     @Test
     void aNumberThatIsAcknowledgedAgainWasLost() {
         countUpTo(5);
-        assertFound(Kind.LOST, ledger.checkWrite(5, CounterStore.WriteOutcome.DONE));
+        assertFound(Kind.LOST, checker.checkWrite(5, WriteOutcome.DONE));
     }
 
     @Test
     void aWriteOfUnknownOutcomeMayBeThereOrNot() {
         countUpTo(3);
-        assertNone(ledger.checkWrite(4, CounterStore.WriteOutcome.UNKNOWN));
-        assertNone(ledger.checkRead(seen(3)));
-        assertNone(ledger.checkRead(seen(4)));
-        assertNone(ledger.checkFinalRead(seen(4)));
-        assertEquals(1, ledger.unknownWrites());
+        assertNone(checker.checkWrite(4, WriteOutcome.UNKNOWN));
+        assertNone(checker.checkRead(counter(3)));
+        assertNone(checker.checkRead(counter(4)));
+        assertNone(checker.checkFinalRead(counter(4)));
+        assertEquals(1, checker.unknownWrites());
     }
 
     @Test
     void aWriteOfUnknownOutcomeThatWasReadStays() {
         countUpTo(3);
-        assertNone(ledger.checkWrite(4, CounterStore.WriteOutcome.UNKNOWN));
-        assertNone(ledger.checkRead(seen(4)));
-        assertFound(Kind.LOST, ledger.checkFinalRead(seen(3)));
+        assertNone(checker.checkWrite(4, WriteOutcome.UNKNOWN));
+        assertNone(checker.checkRead(counter(4)));
+        assertFound(Kind.LOST, checker.checkFinalRead(counter(3)));
     }
 
     @Test
     void aWriteThatWasNotDoneMustNotBeRead() {
         countUpTo(3);
-        assertNone(ledger.checkWrite(4, CounterStore.WriteOutcome.NOT_DONE));
-        assertFound(Kind.WRONG, ledger.checkRead(seen(4)));
+        assertNone(checker.checkWrite(4, WriteOutcome.NOT_DONE));
+        assertFound(Kind.WRONG, checker.checkRead(counter(4)));
     }
 
     @Test
-    void whatNobodyWroteIsWrong() {
+    void aValueThatWasNeverWrittenIsWrong() {
         countUpTo(3);
-        assertFound(Kind.WRONG, ledger.checkRead(seen(5)));
+        assertFound(Kind.WRONG, checker.checkRead(counter(5)));
     }
 
     @Test
     void aWriteThatTookEffectTwiceIsWrong() {
         countUpTo(3);
-        assertFound(Kind.WRONG, ledger.checkRead(new CounterStore.Counter(3, 4, "t")));
+        assertFound(Kind.WRONG, checker.checkRead(new Counter(3, 4, "t")));
     }
 
     @Test
-    void aConditionFailsOnlyBecauseOfAnOwnWriteOfUnknownOutcome() {
+    void onlyAnUnknownWriteExplainsARejection() {
         countUpTo(3);
-        assertNone(ledger.checkWrite(4, CounterStore.WriteOutcome.UNKNOWN));
-        assertNone(ledger.checkWrite(4, CounterStore.WriteOutcome.REJECTED));
-        assertNone(ledger.checkRead(seen(4)));
-        assertFound(Kind.WRONG, ledger.checkWrite(5, CounterStore.WriteOutcome.REJECTED));
+        assertNone(checker.checkWrite(4, WriteOutcome.UNKNOWN));
+        assertNone(checker.checkWrite(4, WriteOutcome.REJECTED));
+        assertNone(checker.checkRead(counter(4)));
+        assertFound(Kind.WRONG, checker.checkWrite(5, WriteOutcome.REJECTED));
     }
 }

@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.deploy.availability.CounterChecker.Violation;
 import io.trivet.deploy.availability.CounterChecker.Violation.Kind;
+import io.trivet.deploy.availability.CounterStore.Counter;
+import io.trivet.deploy.availability.CounterStore.WriteOutcome;
+import io.trivet.deploy.availability.FaultTarget.EntryPoint;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,16 +16,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A client at a store that may be as bad as can be. */
+/** Tests a client against a store that loses writes, returns stale values or fails. */
 class CounterClientTest {
-    private static final FaultTarget.EntryPoint PORT = new FaultTarget.EntryPoint("w1", 1);
+    private static final EntryPoint PORT = new EntryPoint("w1", 1);
 
-    private final Memory store = new Memory();
-    private final Notes notes = new Notes();
+    private final FaultyStore store = new FaultyStore();
+    private final RecordingListener events = new RecordingListener();
     private final List<CounterChecker> keys = List.of(new CounterChecker("a"), new CounterChecker("b"));
-    private final CounterClient client = new CounterClient("w1a", PORT, keys, store, notes);
+    private final CounterClient client = new CounterClient("w1a", PORT, keys, store, events);
 
-    private static final class Notes implements CounterClient.Listener {
+    private static final class RecordingListener implements CounterClient.Listener {
         private final List<Kind> violations = new ArrayList<>();
         private int successes;
 
@@ -31,40 +35,40 @@ class CounterClientTest {
         }
 
         @Override
-        public void violated(String client, CounterChecker.Violation violation) {
+        public void violated(String client, Violation violation) {
             violations.add(violation.kind());
         }
     }
 
-    /** Answers at once. */
-    private static final class Memory implements CounterStore {
+    /** A store whose futures are already complete. */
+    private static final class FaultyStore implements CounterStore {
         private final Map<String, Long> values = new HashMap<>();
-        private boolean forgets;
+        private boolean losesWrites;
         private boolean reads = true;
         private long readsOlderBy;
-        private CounterStore.WriteOutcome says = CounterStore.WriteOutcome.DONE;
+        private WriteOutcome writeOutcome = WriteOutcome.DONE;
 
         @Override
-        public Future<CounterStore.Counter> read(FaultTarget.EntryPoint at, String key) {
+        public Future<Counter> read(EntryPoint at, String key) {
             long value = values.getOrDefault(key, 0L) - readsOlderBy;
             return reads
-                    ? Future.succeededFuture(new CounterStore.Counter(value, value, "" + value))
+                    ? Future.succeededFuture(new Counter(value, value, "" + value))
                     : Future.failedFuture(new NoAnswerException("503"));
         }
 
         @Override
-        public Future<CounterStore.WriteOutcome> write(FaultTarget.EntryPoint at, String key, CounterStore.Counter on) {
+        public Future<WriteOutcome> write(EntryPoint at, String key, Counter on) {
             if (values.getOrDefault(key, 0L) != on.value()) {
-                return Future.succeededFuture(CounterStore.WriteOutcome.REJECTED);
+                return Future.succeededFuture(WriteOutcome.REJECTED);
             }
-            if (!forgets) {
+            if (!losesWrites) {
                 values.put(key, on.value() + 1);
             }
-            return Future.succeededFuture(says);
+            return Future.succeededFuture(writeOutcome);
         }
     }
 
-    private boolean turn() {
+    private boolean increment() {
         return client.readAndIncrement().result();
     }
 
@@ -73,73 +77,72 @@ class CounterClientTest {
     }
 
     @Test
-    void countsItsKeysUpByTurns() {
-        assertTrue(turn() && turn() && turn());
+    void incrementsItsKeysInTurn() {
+        assertTrue(increment() && increment() && increment());
         assertEquals(Map.of("a", 2L, "b", 1L), store.values);
         checkAll();
-        assertEquals(List.of(), notes.violations);
-        assertEquals(6, notes.successes);
+        assertEquals(List.of(), events.violations);
+        assertEquals(6, events.successes);
     }
 
     @Test
     void findsAStaleRead() {
-        assertTrue(turn() && turn());
+        assertTrue(increment() && increment());
         store.readsOlderBy = 1;
-        turn();
-        assertEquals(Kind.STALE, notes.violations.get(0));
+        increment();
+        assertEquals(Kind.STALE, events.violations.get(0));
     }
 
     @Test
     void findsALostWriteWhenItReadsAgain() {
-        store.forgets = true;
-        assertTrue(turn() && turn());
-        store.forgets = false;
-        turn();
-        assertEquals(List.of(Kind.STALE, Kind.LOST), notes.violations);
+        store.losesWrites = true;
+        assertTrue(increment() && increment());
+        store.losesWrites = false;
+        increment();
+        assertEquals(List.of(Kind.STALE, Kind.LOST), events.violations);
     }
 
     @Test
     void findsALostWriteAtTheEnd() {
-        turn();
-        store.forgets = true;
-        turn();
+        increment();
+        store.losesWrites = true;
+        increment();
         checkAll();
-        assertEquals(List.of(Kind.LOST), notes.violations);
+        assertEquals(List.of(Kind.LOST), events.violations);
     }
 
     @Test
-    void staysAtAKeyUntilItIsServed() {
+    void retriesAKeyUntilItSucceeds() {
         store.reads = false;
-        assertFalse(turn());
+        assertFalse(increment());
         store.reads = true;
-        store.says = CounterStore.WriteOutcome.UNKNOWN;
-        assertFalse(turn());
-        store.says = CounterStore.WriteOutcome.DONE;
-        assertTrue(turn());
+        store.writeOutcome = WriteOutcome.UNKNOWN;
+        assertFalse(increment());
+        store.writeOutcome = WriteOutcome.DONE;
+        assertTrue(increment());
         assertEquals(Map.of("a", 2L), store.values);
-        assertEquals(List.of(), notes.violations);
-        assertEquals(3, notes.successes);
+        assertEquals(List.of(), events.violations);
+        assertEquals(3, events.successes);
     }
 
     @Test
-    void whatGoesWrongInThisProgramIsNotTakenForTheStores() {
+    void propagatesUnexpectedExceptions() {
         CounterClient broken = new CounterClient(
                 "w1a",
                 PORT,
                 keys,
                 new CounterStore() {
                     @Override
-                    public Future<CounterStore.Counter> read(FaultTarget.EntryPoint at, String key) {
+                    public Future<Counter> read(EntryPoint at, String key) {
                         return Future.failedFuture(new IllegalStateException());
                     }
 
                     @Override
-                    public Future<CounterStore.WriteOutcome> write(
-                            FaultTarget.EntryPoint at, String key, CounterStore.Counter on) {
-                        return Future.succeededFuture(CounterStore.WriteOutcome.DONE);
+                    public Future<WriteOutcome> write(EntryPoint at, String key, Counter on) {
+                        return Future.succeededFuture(WriteOutcome.DONE);
                     }
                 },
-                notes);
+                events);
         assertTrue(broken.readAndIncrement().failed());
     }
 }

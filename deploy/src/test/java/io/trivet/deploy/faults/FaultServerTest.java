@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is let in. The directory holds no cluster, so whoever is let in is told that. */
+/** Tests access control. The directory has no cluster, so an accepted request fails with status 409. */
 final class FaultServerTest {
     private static final String PAGE = "http://127.0.0.1:8000";
     private static final String PAUSE = "{\"action\":\"pause\",\"name\":\"w2\"}";
@@ -40,7 +40,7 @@ final class FaultServerTest {
         server.stop(0);
     }
 
-    /** The whole answer. */
+    /** Returns the raw response, including its headers. */
     private String send(String method, String path, String host, String origin, String key, String content)
             throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
@@ -62,7 +62,7 @@ final class FaultServerTest {
     }
 
     @Test
-    void aPageOfTheClusterWithTheKeyHasTheCommandCarriedOut() throws IOException {
+    void runsACommandForTheConsole() throws IOException {
         String answer = ask(PAGE, "secret", PAUSE);
         assertEquals(409, status(answer));
         assertTrue(answer.contains("There is no cluster in"), answer);
@@ -83,19 +83,19 @@ final class FaultServerTest {
     }
 
     @Test
-    void aNameThatSomebodyHasResolveToThisMachineIsRefused() throws IOException {
+    void rejectsDnsRebinding() throws IOException {
         assertEquals(403, status(send("POST", "/do", "evil.example:" + port, PAGE, "secret", PAUSE)));
     }
 
     @Test
-    void withoutTheKeyNothingIsDoneAndNothingSaid() throws IOException {
+    void rejectsAMissingOrWrongKey() throws IOException {
         assertEquals(401, status(ask(PAGE, "", PAUSE)));
         assertEquals(401, status(ask(PAGE, "guess", PAUSE)));
         assertEquals(401, status(send("GET", "/state", "127.0.0.1:" + port, PAGE, "", "")));
     }
 
     @Test
-    void whatIsNoActionIsNotRun() throws IOException {
+    void rejectsInvalidActions() throws IOException {
         for (String content : new String[] {
             "{\"action\":\"down\"}",
             "{\"action\":\"remove\",\"name\":\"w2\"}",
@@ -109,7 +109,7 @@ final class FaultServerTest {
     }
 
     @Test
-    void aBrowserThatAsksFirstIsToldWhatIsAllowed() throws IOException {
+    void answersCorsPreflightRequests() throws IOException {
         String answer = send("OPTIONS", "/do", "127.0.0.1:" + port, PAGE, "", "");
         assertEquals(204, status(answer));
         assertTrue(answer.contains("Access-control-allow-origin: " + PAGE), answer);

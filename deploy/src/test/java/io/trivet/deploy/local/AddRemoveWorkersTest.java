@@ -19,111 +19,110 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Workers that come and go: real processes and PostgreSQL servers, and nodes that are stand-ins. */
+/** Tests add, remove and replace with stub nodes and real PostgreSQL servers. */
 class AddRemoveWorkersTest {
-    private static LocalCliFixture shell;
+    private static LocalCliFixture cli;
 
     @BeforeAll
     static void open() throws IOException {
-        shell = new LocalCliFixture(ScriptedStubNode.class, 2);
-        assertEquals(0, shell.up("-d"), shell.takeOutput());
+        cli = new LocalCliFixture(ScriptedStubNode.class, 2);
+        assertEquals(0, cli.up("-d"), cli.takeOutput());
     }
 
     @AfterAll
     static void close() throws IOException {
-        shell.close();
+        cli.close();
     }
 
     @BeforeEach
     void reset() {
-        shell.script("c1", new JsonObject());
-        shell.takeOutput();
+        cli.script("c1", new JsonObject());
+        cli.takeOutput();
     }
 
-    /** Another worker, of which the number is told. */
-    private static int added() {
-        int next = ClusterDirectory.at(shell.data).readSpec().workers().next();
-        shell.assertSays(0, "w" + next + " serves now", shell.run("add"));
+    /** Adds a worker and returns its number. */
+    private static int addWorker() {
+        int next = ClusterDirectory.at(cli.data).readSpec().workers().next();
+        cli.assertResult(0, "Added w" + next, cli.run("add"));
         return next;
     }
 
     private static void assertGone(int number) {
-        List<String> parts =
-                shell.cluster().processes().stream().map(ManagedProcess::name).toList();
+        List<String> names =
+                cli.cluster().processes().stream().map(ManagedProcess::name).toList();
         for (String each : List.of("w" + number, "pg" + number)) {
-            assertFalse(parts.contains(each), each);
-            assertFalse(Files.exists(shell.data.resolve(each)), each);
+            assertFalse(names.contains(each), each);
+            assertFalse(Files.exists(cli.data.resolve(each)), each);
         }
     }
 
     @Test
-    void addsWorkersAndRemovesThemWithAllTheyHad() {
-        shell.assertSays(2, "takes no names", shell.run("add", "w4"));
-        shell.assertSays(2, "1 to 9 workers can be added", shell.run("add", "-n", "0"));
-        int number = added();
+    void addsAWorkerAndRemovesItWithItsFiles() {
+        cli.assertResult(2, "takes no names", cli.run("add", "w4"));
+        cli.assertResult(2, "add 1 to 9 workers", cli.run("add", "-n", "0"));
+        int number = addWorker();
         String name = "w" + number;
-        shell.assertSays(0, name + "   ready", shell.run("status"));
-        shell.script("c1", overviews(overview(worker(name, 2, "UP", 4)), overview(worker(name, 2, "UP", 0))));
-        shell.assertSays(0, name + " is removed", shell.run("remove", name));
-        assertEquals(List.of("POST /v1/workers/" + name + "/drain", "DELETE /v1/workers/" + name), shell.orders("c1"));
+        cli.assertResult(0, name + "   ready", cli.run("status"));
+        cli.script("c1", overviews(overview(worker(name, 2, "UP", 4)), overview(worker(name, 2, "UP", 0))));
+        cli.assertResult(0, "Removed " + name, cli.run("remove", name));
+        assertEquals(List.of("POST /v1/workers/" + name + "/drain", "DELETE /v1/workers/" + name), cli.commands("c1"));
         assertGone(number);
         assertEquals(
-                number + 1, ClusterDirectory.at(shell.data).readSpec().workers().next(), "no number is given twice");
+                number + 1, ClusterDirectory.at(cli.data).readSpec().workers().next(), "numbers are not reused");
     }
 
     @Test
-    void removesTheDeadWithoutDraining() {
-        int number = added();
+    void removesADeadWorkerWithoutDraining() {
+        int number = addWorker();
         String name = "w" + number;
-        String order = "DELETE /v1/workers/" + name;
-        assertEquals(0, shell.run("kill", name, "pg" + number));
+        String command = "DELETE /v1/workers/" + name;
+        assertEquals(0, cli.run("kill", name, "pg" + number));
         JsonObject down = worker(name, 2, "DOWN", 4);
-        shell.script("c1", overviews(overview(down).put("progress", progress(0, 0, 0, 1))));
-        shell.assertSays(1, "its data is kept", shell.run("remove", name));
+        cli.script("c1", overviews(overview(down).put("progress", progress(0, 0, 0, 1))));
+        cli.assertResult(1, "may need its data", cli.run("remove", name));
 
-        JsonObject refused = new JsonObject().put(order, problem(409, "command-refused", "It is not down."));
-        shell.script("c1", overviews(overview(down)).put("answers", refused));
-        shell.assertSays(1, "It is not down.", shell.run("remove", name));
-        assertEquals(2, shell.orders("c1").size(), "tried again, since it may not have been noticed yet");
-        assertTrue(Files.exists(shell.data.resolve("pg" + number)));
+        JsonObject refused = new JsonObject().put(command, problem(409, "command-refused", "It is not down."));
+        cli.script("c1", overviews(overview(down)).put("answers", refused));
+        cli.assertResult(1, "It is not down.", cli.run("remove", name));
+        assertEquals(2, cli.commands("c1").size(), "retried, because the failure may be undetected");
+        assertTrue(Files.exists(cli.data.resolve("pg" + number)));
 
-        shell.script("c1", overviews(overview(down)));
-        shell.assertSays(0, name + " is removed", shell.run("remove", name));
-        assertEquals(List.of(order), shell.orders("c1"));
+        cli.script("c1", overviews(overview(down)));
+        cli.assertResult(0, "Removed " + name, cli.run("remove", name));
+        assertEquals(List.of(command), cli.commands("c1"));
         assertGone(number);
     }
 
-    /** Those that run have not heard of a third worker, and it may be gone before they are started again. */
+    /** Running controllers keep their replica count, and the third worker may be removed before they restart. */
     @Test
-    void countsOnThreeCopiesOnceAControllerIsStartedWithThem() {
-        ClusterDirectory home = ClusterDirectory.at(shell.data);
-        shell.assertSays(0, "can be on 3 now", shell.run("add"));
-        assertEquals(0, shell.run("start", "c1"), shell.takeOutput());
-        assertEquals(1, home.readSpec().replicas(), "it ran already");
-        assertEquals(0, shell.run("kill", "c1"), shell.takeOutput());
-        assertEquals(0, shell.run("start", "c1"), shell.takeOutput());
-        assertEquals(3, home.readSpec().replicas());
-        shell.assertSays(
+    void raisesTheReplicaCountWhenTheControllerRestarts() {
+        ClusterDirectory clusterDirectory = ClusterDirectory.at(cli.data);
+        cli.assertResult(0, "enough workers for 3", cli.run("add"));
+        assertEquals(0, cli.run("start", "c1"), cli.takeOutput());
+        assertEquals(1, clusterDirectory.readSpec().replicas(), "the controller was not restarted");
+        assertEquals(0, cli.run("kill", "c1"), cli.takeOutput());
+        assertEquals(0, cli.run("start", "c1"), cli.takeOutput());
+        assertEquals(3, clusterDirectory.readSpec().replicas());
+        cli.assertResult(
                 0,
-                "is removed",
-                shell.run("remove", "w" + (home.readSpec().workers().next() - 1)));
-        assertEquals(3, home.readSpec().replicas(), "never fewer by itself");
+                "Removed w",
+                cli.run("remove", "w" + (clusterDirectory.readSpec().workers().next() - 1)));
+        assertEquals(3, clusterDirectory.readSpec().replicas(), "the replica count is never lowered");
     }
 
     @Test
-    void replacesADiskByAnEmptyOne() {
+    void replacesAWorkerWithAnEmptyDatabase() {
         JsonObject w1 = worker("w1", 0, "UP", 4);
         JsonObject w2 = worker("w2", 1, "UP", 4);
-        shell.script("c1", overviews(overview(worker("w1", 0, "SUSPECT", 4), w2)));
-        shell.assertSays(1, "w1 is not well (SUSPECT)", shell.run("replace", "w2"));
-        shell.script("c1", overviews(overview(w1, w2).put("replicas", 1)));
-        shell.assertSays(1, "on one worker only", shell.run("replace", "w2"));
-        shell.assertSays(2, "one at a time", shell.run("replace", "w1", "w2"));
+        cli.script("c1", overviews(overview(worker("w1", 0, "SUSPECT", 4), w2)));
+        cli.assertResult(1, "w1 is not healthy (SUSPECT)", cli.run("replace", "w2"));
+        cli.script("c1", overviews(overview(w1, w2).put("replicas", 1)));
+        cli.assertResult(1, "the only replica of its keys", cli.run("replace", "w2"));
+        cli.assertResult(2, "one at a time", cli.run("replace", "w1", "w2"));
 
-        String password =
-                shell.cluster().postgresOf("w2").orElseThrow().access().password();
+        String password = cli.cluster().postgresOf("w2").orElseThrow().access().password();
         JsonObject copying = overview(w1, w2, worker("w2", 7, "UP", 0)).put("progress", progress(4, 0, 4, 0));
-        shell.script(
+        cli.script(
                 "c1",
                 overviews(
                         overview(w1, w2),
@@ -132,11 +131,10 @@ class AddRemoveWorkersTest {
                         overview(w1, w2),
                         copying,
                         overview(w1, worker("w2", 7, "UP", 4))));
-        String said = shell.assertSays(0, "First the others:", shell.run("replace", "w2"));
-        assertTrue(said.contains("Copied:") && said.contains("has its share"), said);
+        String output = cli.assertResult(0, "Waiting for replication:", cli.run("replace", "w2"));
+        assertTrue(output.contains("Copying:") && output.contains("Replaced w2"), output);
         assertNotEquals(
-                password,
-                shell.cluster().postgresOf("w2").orElseThrow().access().password());
-        shell.assertSays(0, "pg2  ready", shell.run("status"));
+                password, cli.cluster().postgresOf("w2").orElseThrow().access().password());
+        cli.assertResult(0, "pg2  ready", cli.run("status"));
     }
 }

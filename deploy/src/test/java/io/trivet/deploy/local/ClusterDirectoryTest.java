@@ -12,13 +12,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a cluster and its processes are found again. */
+/** Tests the path, lock and PID files of a cluster directory. */
 class ClusterDirectoryTest {
     @TempDir
     Path directory;
 
     @Test
-    void isTheSameByEveryNameAndBeforeItIsMade() throws IOException {
+    void resolvesLinksBeforeTheDirectoryExists() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
         ClusterDirectory before = ClusterDirectory.at(link.resolve("new/data"));
         assertEquals(ClusterDirectory.at(directory.resolve("new/data")), before);
@@ -26,23 +26,23 @@ class ClusterDirectoryTest {
         assertEquals(before, ClusterDirectory.at(link.resolve("new/data")));
     }
 
-    /** As a power cut may leave it. */
+    /** A power failure can leave the file empty. */
     @Test
-    void holdsNoProcessWhereItsNumberIsLost() throws IOException {
+    void ignoresAnEmptyPidFile() throws IOException {
         Files.createFile(DetachedProcess.pidFile(directory));
-        assertEquals(Optional.empty(), LocalProcesses.in(directory, "mark"));
+        assertEquals(Optional.empty(), DetachedProcess.find(directory, "mark"));
     }
 
     @Test
     void isChangedByOneCommandAtATime() {
-        ClusterDirectory home = ClusterDirectory.at(directory);
-        home.withLock(() -> assertFalse(home.tryWithLock(() -> fail("two at a time"))));
-        assertTrue(home.tryWithLock(() -> {}));
+        ClusterDirectory clusterDirectory = ClusterDirectory.at(directory);
+        clusterDirectory.withLock(() -> assertFalse(clusterDirectory.tryWithLock(() -> fail("two at a time"))));
+        assertTrue(clusterDirectory.tryWithLock(() -> {}));
     }
 
     @Test
-    void isNamedInTheHelpAsItIs() {
-        String help = Help.text("deploy/local", Path.of("/home/me@work/trivet"));
-        assertTrue(help.contains("(/home/me@work/trivet)"), help);
+    void appearsVerbatimInTheHelp() {
+        String help = LocalOptions.help("deploy/local", Path.of("/home/me@work/trivet"));
+        assertTrue(help.contains("(default: /home/me@work/trivet)"), help);
     }
 }

@@ -19,129 +19,131 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A start that fails, or is broken off, says why and leaves nothing running. */
+/** Checks that a failed or interrupted start explains the cause and leaves nothing running. */
 class FailingStartTest {
     private static final int INTERRUPTED = 130;
-    private static final Path LAST_WORDS =
+    private static final Path WORKER_EXIT_SOURCE =
             Path.of("..", "worker-verticle", "src", "main", "java", "io", "trivet", "worker", "Ending.java");
 
-    private static void assertSaid(LocalCliFixture shell, String words) {
-        String said = shell.takeOutput();
-        assertTrue(said.contains(words), said);
+    private static void assertPrinted(LocalCliFixture cli, String expected) {
+        String output = cli.takeOutput();
+        assertTrue(output.contains(expected), output);
     }
 
     @Test
-    void ofANodeThatEnds() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.Broken.class, 1)) {
-            assertEquals(1, shell.up("-d"));
-            assertSaid(shell, "This stand-in is broken.");
-            assertFalse(shell.cluster().isAnyRunning());
+    void failsIfANodeExits() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.Broken.class, 1)) {
+            assertEquals(1, cli.up("-d"));
+            assertPrinted(cli, "This stub is broken.");
+            assertFalse(cli.cluster().isAnyRunning());
         }
     }
 
-    /** It would end each time, and can be deleted only while the others run. */
+    /** The worker exits at every start, and the remove command needs the rest of the cluster to be running. */
     @Test
-    void butNotForWantOfAWorkerThatTheClusterHasRemoved() throws IOException {
-        assertTrue(Files.readString(LAST_WORDS).contains(ClusterStarter.REMOVED_MESSAGE), "what a real one says");
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.Removed.class, 2)) {
-            shell.assertSays(0, "remove w2' deletes the data", shell.up("-d"));
-            assertFalse(shell.cluster().process("pg2").isRunning());
-            shell.assertSays(0, "so left out: w2", shell.run("status"));
-            shell.assertSays(2, "There is no 'w2'", shell.run("start", "w2"));
-            shell.assertSays(0, "Ended.", shell.run("down"));
+    void skipsAWorkerThatTheClusterHasRemoved() throws IOException {
+        assertTrue(
+                Files.readString(WORKER_EXIT_SOURCE).contains(ClusterStarter.REMOVED_MESSAGE),
+                "a real worker logs this");
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.Removed.class, 2)) {
+            cli.assertResult(0, "remove w2'.", cli.up("-d"));
+            assertFalse(cli.cluster().process("pg2").isRunning());
+            cli.assertResult(0, "No longer in the cluster: w2", cli.run("status"));
+            cli.assertResult(2, "Unknown name 'w2'", cli.run("start", "w2"));
+            cli.assertResult(0, "Stopped the cluster.", cli.run("down"));
         }
     }
 
     @Test
-    void onAPortThatIsInUse() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
-            try (ServerSocket taken = new ServerSocket(shell.port + 20_001, 1, InetAddress.getByName("127.0.0.1"))) {
-                assertEquals(1, shell.up("-d"));
-                assertSaid(shell, "Port " + taken.getLocalPort() + ", which w1 needs, is in use");
-                assertThrows(UserError.class, shell::cluster, "nothing has been made yet");
+    void failsIfAPortIsInUse() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            try (ServerSocket taken = new ServerSocket(cli.port + 20_001, 1, InetAddress.getByName("127.0.0.1"))) {
+                assertEquals(1, cli.up("-d"));
+                assertPrinted(cli, "Port " + taken.getLocalPort() + ", which w1 needs, is in use");
+                assertThrows(UserError.class, cli::cluster, "no cluster was created");
             }
-            assertEquals(0, shell.up("-d"), shell.takeOutput());
+            assertEquals(0, cli.up("-d"), cli.takeOutput());
         }
     }
 
     @Test
-    void thatIsInterruptedHalfWay() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.Unready.class, 1)) {
-            Cancellation interruption = new Cancellation();
-            CompletableFuture<Integer> up = shell.upMeanwhile(interruption);
-            while (!shell.hasSaid(" pg1")) {
-                assertFalse(interruption.await(Duration.ofMillis(10)) || up.isDone(), "it waits for the nodes");
+    void cleansUpAfterCtrlCDuringTheStart() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.Unready.class, 1)) {
+            Cancellation cancellation = new Cancellation();
+            CompletableFuture<Integer> up = cli.upAsync(cancellation);
+            while (!cli.hasPrinted(" pg1")) {
+                assertFalse(cancellation.await(Duration.ofMillis(10)) || up.isDone(), "it waits for the nodes");
             }
-            CompletableFuture<Void> ctrlC = LocalCliFixture.meanwhile(interruption::cancel);
+            CompletableFuture<Void> ctrlC = LocalCliFixture.inBackground(cancellation::cancel);
             assertEquals(INTERRUPTED, up.orTimeout(60, TimeUnit.SECONDS).join());
-            assertFalse(shell.cluster().isAnyRunning());
-            interruption.cleanupFinished();
+            assertFalse(cli.cluster().isAnyRunning());
+            cancellation.cleanupFinished();
             ctrlC.join();
         }
     }
 
     @Test
-    void andARunInTheForegroundIsEndedByCtrlC() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
-            Cancellation interruption = new Cancellation();
-            CompletableFuture<Integer> up = shell.upMeanwhile(interruption);
-            while (!shell.hasSaid("Ctrl-C ends it.")) {
-                assertFalse(interruption.await(Duration.ofMillis(10)) || up.isDone(), "it stays");
+    void ctrlCStopsAForegroundCluster() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            Cancellation cancellation = new Cancellation();
+            CompletableFuture<Integer> up = cli.upAsync(cancellation);
+            while (!cli.hasPrinted("press Ctrl-C")) {
+                assertFalse(cancellation.await(Duration.ofMillis(10)) || up.isDone(), "the command keeps running");
             }
-            CompletableFuture<Void> ctrlC = LocalCliFixture.meanwhile(interruption::cancel);
+            CompletableFuture<Void> ctrlC = LocalCliFixture.inBackground(cancellation::cancel);
             assertEquals(0, up.orTimeout(60, TimeUnit.SECONDS).join());
-            assertFalse(shell.cluster().isAnyRunning());
-            interruption.cleanupFinished();
+            assertFalse(cli.cluster().isAnyRunning());
+            cancellation.cleanupFinished();
             ctrlC.join();
         }
     }
 
     @Test
-    void andARunInTheForegroundEndsWhenTheClusterIsEndedElsewhere() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
-            CompletableFuture<Integer> up = shell.upMeanwhile(new Cancellation());
-            while (!shell.hasSaid("Ctrl-C ends it.")) {
-                assertFalse(new Cancellation().await(Duration.ofMillis(10)) || up.isDone(), "it stays");
+    void downEndsTheForegroundCommand() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            CompletableFuture<Integer> up = cli.upAsync(new Cancellation());
+            while (!cli.hasPrinted("press Ctrl-C")) {
+                assertFalse(
+                        new Cancellation().await(Duration.ofMillis(10)) || up.isDone(), "the command keeps running");
             }
-            assertEquals(0, shell.run("down"));
+            assertEquals(0, cli.run("down"));
             assertEquals(0, up.orTimeout(60, TimeUnit.SECONDS).join());
         }
     }
 
     @Test
-    void inADirectoryThatIsNotOne() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
-            Path file = Files.writeString(shell.data.resolve("thesis.txt"), "years of work");
-            assertEquals(1, shell.up("-d"));
-            assertSaid(shell, "holds something, but no cluster");
-            assertEquals(1, shell.up("-d", "--data", file.toString()));
-            assertSaid(shell, "thesis.txt is not a directory");
-            assertEquals(1, shell.up("-d", "--data", "/dev/null/data"));
-            assertSaid(shell, "/dev/null");
-            assertEquals(1, shell.run("status"));
-            assertSaid(shell, "There is no cluster in " + shell.data);
+    void rejectsAnUnsuitableDirectory() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            Path file = Files.writeString(cli.data.resolve("thesis.txt"), "years of work");
+            assertEquals(1, cli.up("-d"));
+            assertPrinted(cli, "does not contain a cluster");
+            assertEquals(1, cli.up("-d", "--data", file.toString()));
+            assertPrinted(cli, "thesis.txt is not a directory");
+            assertEquals(1, cli.up("-d", "--data", "/dev/null/data"));
+            assertPrinted(cli, "/dev/null");
+            assertEquals(1, cli.run("status"));
+            assertPrinted(cli, "There is no cluster in " + cli.data);
         }
     }
 
     @Test
-    void whileAnotherCommandIsAtWork() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1);
+    void failsWhileTheClusterIsLocked() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.class, 1);
                 FileChannel other = FileChannel.open(
-                        shell.data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                        cli.data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             other.lock();
-            assertEquals(1, shell.up("-d"));
-            assertSaid(shell, "Another command is at work");
+            assertEquals(1, cli.up("-d"));
+            assertPrinted(cli, "Another command is running");
         }
     }
 
     @Test
-    void onAFullDisk() throws IOException {
-        try (LocalCliFixture shell = new LocalCliFixture(StubNodeVerticle.class, 1)) {
-            String sentence = assertThrows(
-                            UserError.class,
-                            () -> ClusterDirectory.at(shell.data).checkFreeSpace(Long.MAX_VALUE))
+    void failsIfTheDiskIsFull() throws IOException {
+        try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.class, 1)) {
+            String message = assertThrows(
+                            UserError.class, () -> ClusterDirectory.at(cli.data).checkFreeSpace(Long.MAX_VALUE))
                     .getMessage();
-            assertTrue(sentence.contains("MB are needed. Make room"), sentence);
+            assertTrue(message.contains("MB needed. Free some space"), message);
         }
     }
 }

@@ -21,152 +21,150 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What is ordered and asked of a cluster that runs, whose nodes are stand-ins. */
+/** Tests drain, undrain, status and recover against scripted stub nodes. */
 class LocalAdminCommandsTest {
-    private static final JsonObject AT_REST = new JsonObject();
+    private static final JsonObject DEFAULT_SCRIPT = new JsonObject();
 
-    private static LocalCliFixture shell;
+    private static LocalCliFixture cli;
 
     @BeforeAll
     static void open() throws IOException {
-        shell = new LocalCliFixture(ScriptedStubNode.class, 2);
-        assertEquals(0, shell.up("-d"), shell.takeOutput());
+        cli = new LocalCliFixture(ScriptedStubNode.class, 2);
+        assertEquals(0, cli.up("-d"), cli.takeOutput());
     }
 
     @AfterAll
     static void close() throws IOException {
-        shell.close();
+        cli.close();
     }
 
     @AfterEach
     void reset() {
-        shell.script("c1", AT_REST);
-        shell.script("w1", AT_REST);
-        shell.takeOutput();
+        cli.script("c1", DEFAULT_SCRIPT);
+        cli.script("w1", DEFAULT_SCRIPT);
+        cli.takeOutput();
     }
 
-    private static JsonObject answers(String order, JsonObject answer) {
-        return new JsonObject().put("answers", new JsonObject().put(order, answer));
+    private static JsonObject answers(String command, JsonObject answer) {
+        return new JsonObject().put("answers", new JsonObject().put(command, answer));
     }
 
     @Test
-    void drainsAndShowsHowFarItIs() {
-        shell.script(
+    void drainShowsProgress() {
+        cli.script(
                 "c1",
                 overviews(
                         overview(worker("w2", 1, "UP", 6)).put("map_version", 0),
                         overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0)),
                         overview(worker("w2", 1, "UP", 0).put("map_voter", true)),
                         overview(worker("w2", 1, "UP", 0))));
-        String said = shell.assertSays(0, "Drained: [" + "-".repeat(30) + "] 0 of 6", shell.run("drain", "w2"));
-        assertTrue(said.contains("] 6 of 6"), said);
-        assertTrue(said.contains("Empty: w2."), said);
-        assertEquals(List.of("POST /v1/workers/w2/drain"), shell.orders("c1"));
+        String output = cli.assertResult(0, "Draining: [" + "-".repeat(30) + "] 0 of 6", cli.run("drain", "w2"));
+        assertTrue(output.contains("] 6 of 6"), output);
+        assertTrue(output.contains("Drained w2."), output);
+        assertEquals(List.of("POST /v1/workers/w2/drain"), cli.commands("c1"));
     }
 
     @Test
-    void doesNotWaitWhenToldSo() {
-        shell.script("c1", overviews(overview(worker("w2", 1, "UP", 6))));
-        shell.assertSays(0, "w2 is being drained", shell.run("drain", "w2", "-d"));
-        shell.assertSays(0, "w2 may have partitions again", shell.run("undrain", "w2"));
-        assertEquals(List.of("POST /v1/workers/w2/drain", "POST /v1/workers/w2/undrain"), shell.orders("c1"));
+    void drainsInTheBackground() {
+        cli.script("c1", overviews(overview(worker("w2", 1, "UP", 6))));
+        cli.assertResult(0, "Draining w2", cli.run("drain", "w2", "-d"));
+        cli.assertResult(0, "w2 can store data again", cli.run("undrain", "w2"));
+        assertEquals(List.of("POST /v1/workers/w2/drain", "POST /v1/workers/w2/undrain"), cli.commands("c1"));
     }
 
     @Test
-    void stopsWaitingByCtrlCButNotDraining() {
-        shell.script("c1", overviews(overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0))));
-        Cancellation interruption = new Cancellation();
-        CompletableFuture<Integer> drain = shell.runMeanwhile(interruption, "drain", "w2");
-        while (!shell.hasSaid("0 of 6, 2.5 per second, about 3 s left")) {
-            assertFalse(interruption.await(Duration.ofMillis(10)) || drain.isDone(), "it waits");
+    void ctrlCStopsWaitingButNotDraining() {
+        cli.script("c1", overviews(overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0))));
+        Cancellation cancellation = new Cancellation();
+        CompletableFuture<Integer> drain = cli.runAsync(cancellation, "drain", "w2");
+        while (!cli.hasPrinted("0 of 6, 2.5 per second, about 3 s left")) {
+            assertFalse(cancellation.await(Duration.ofMillis(10)) || drain.isDone(), "it waits");
         }
-        CompletableFuture<Void> ctrlC = LocalCliFixture.meanwhile(interruption::cancel);
-        shell.assertSays(
-                130,
-                "goes on being drained",
-                drain.orTimeout(60, TimeUnit.SECONDS).join());
-        interruption.cleanupFinished();
+        CompletableFuture<Void> ctrlC = LocalCliFixture.inBackground(cancellation::cancel);
+        cli.assertResult(
+                130, "Draining continues", drain.orTimeout(60, TimeUnit.SECONDS).join());
+        cancellation.cleanupFinished();
         ctrlC.join();
-        assertEquals(List.of("POST /v1/workers/w2/drain"), shell.orders("c1"));
+        assertEquals(List.of("POST /v1/workers/w2/drain"), cli.commands("c1"));
     }
 
     @Test
-    void passesOnWhyNot() {
-        JsonObject refused = problem(409, "command-refused", "Three workers are the least.");
-        shell.script("c1", answers("POST /v1/workers/w2/drain", refused));
-        shell.assertSays(1, "Three workers are the least.", shell.run("drain", "w2"));
-        assertEquals(List.of(), shell.orders("w1"));
-        shell.assertSays(2, "There is no worker 'w9' in this cluster, but w1, w2", shell.run("drain", "w9"));
-        shell.assertSays(2, "There is no worker 'c1'", shell.run("remove", "c1"));
-        shell.assertSays(2, "needs a name", shell.run("undrain"));
+    void printsTheReasonForARejection() {
+        JsonObject refused = problem(409, "command-refused", "Three workers must remain.");
+        cli.script("c1", answers("POST /v1/workers/w2/drain", refused));
+        cli.assertResult(1, "Three workers must remain.", cli.run("drain", "w2"));
+        assertEquals(List.of(), cli.commands("w1"));
+        cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("drain", "w9"));
+        cli.assertResult(2, "Unknown worker 'c1'", cli.run("remove", "c1"));
+        cli.assertResult(2, "needs a name", cli.run("undrain"));
     }
 
     @Test
-    void asksAnotherNodeWhenOneCannotOrIsNotSure() {
-        shell.script("c1", answers("POST /v1/workers/w2/undrain", problem(504, "outcome-unknown", "Nobody knows.")));
-        shell.assertSays(0, "w2 may have", shell.run("undrain", "w2"));
-        assertEquals(1, shell.orders("w1").size());
-        JsonObject nobody = answers("POST /v1/workers/w2/undrain", problem(503, "unavailable", "No controller."));
+    void retriesOnAnotherNode() {
+        cli.script("c1", answers("POST /v1/workers/w2/undrain", problem(504, "outcome-unknown", "Outcome unknown.")));
+        cli.assertResult(0, "w2 can store data", cli.run("undrain", "w2"));
+        assertEquals(1, cli.commands("w1").size());
+        JsonObject unavailable = answers("POST /v1/workers/w2/undrain", problem(503, "unavailable", "No controller."));
         for (String node : List.of("c1", "w1", "w2")) {
-            shell.script(node, nobody);
+            cli.script(node, unavailable);
         }
-        shell.assertSays(1, "No controller.", shell.run("undrain", "w2"));
-        shell.script("w2", AT_REST);
+        cli.assertResult(1, "No controller.", cli.run("undrain", "w2"));
+        cli.script("w2", DEFAULT_SCRIPT);
     }
 
     @Test
-    void asksNobodyThatIsFrozen() {
-        assertEquals(0, shell.run("pause", "c1"));
-        shell.assertSays(0, "w2 may have", shell.run("undrain", "w2"));
-        assertEquals(1, shell.orders("w1").size());
-        assertEquals(0, shell.run("unpause", "c1"));
+    void skipsPausedNodes() {
+        assertEquals(0, cli.run("pause", "c1"));
+        cli.assertResult(0, "w2 can store data", cli.run("undrain", "w2"));
+        assertEquals(1, cli.commands("w1").size());
+        assertEquals(0, cli.run("unpause", "c1"));
     }
 
     @Test
-    void showsWhatTheClusterIsAt() {
-        assertFalse(shell.assertSays(0, "w2   ready", shell.run("status")).contains("["));
-        shell.script(
+    void statusShowsRebalancingAndOutages() {
+        assertFalse(cli.assertResult(0, "w2   ready", cli.run("status")).contains("["));
+        cli.script(
                 "c1",
                 overviews(overview()
                         .put("progress", progress(2, 2, 1, 3))
                         .put("unavailable_because", "Partitions 0, 1, 2 wait for w2.")));
-        String said =
-                shell.assertSays(0, "In place: [" + "#".repeat(15) + "-".repeat(15) + "] 4 of 8", shell.run("status"));
-        assertTrue(said.contains("2 on their way, 2.5 per second, about 3 s left"), said);
-        assertTrue(said.contains("1 partition has fewer copies"), said);
-        assertTrue(said.contains("3 partitions are not served"), said);
-        assertTrue(said.contains("wait for w2."), said);
+        String output =
+                cli.assertResult(0, "Rebalancing: [" + "#".repeat(15) + "-".repeat(15) + "] 4 of 8", cli.run("status"));
+        assertTrue(output.contains("2 moving, 2.5 per second, about 3 s left"), output);
+        assertTrue(output.contains("1 partition is under-replicated"), output);
+        assertTrue(output.contains("3 partitions are unavailable"), output);
+        assertTrue(output.contains("wait for w2."), output);
     }
 
-    /** It could not write down who is lost. */
+    /** Without the lock, the command could not record the lost workers. */
     @Test
-    void givesNothingUpWhileAnotherCommandIsAtWork() {
-        assertEquals(0, shell.run("kill", "w2"));
-        ClusterDirectory.at(shell.data).withLock(() -> {
-            int code = shell.run("recover", "--lost", "w2", "--yes");
-            shell.assertSays(1, "Another command is at work", code);
+    void doesNotRecoverWhileTheClusterIsLocked() {
+        assertEquals(0, cli.run("kill", "w2"));
+        ClusterDirectory.at(cli.data).withLock(() -> {
+            int code = cli.run("recover", "--lost", "w2", "--yes");
+            cli.assertResult(1, "Another command is running", code);
         });
-        assertEquals(List.of(), shell.orders("c1"));
-        assertEquals(0, shell.run("start", "w2"));
+        assertEquals(List.of(), cli.commands("c1"));
+        assertEquals(0, cli.run("start", "w2"));
     }
 
     @Test
-    void tellsWhatARecoveryCostsBeforeItIsConfirmed() {
-        shell.assertSays(1, "w2 runs, so it is not lost", shell.run("recover", "--lost", "w2", "--yes"));
-        shell.assertSays(2, "no worker 'w9'", shell.run("recover", "--lost", "w9"));
-        assertEquals(0, shell.run("kill", "w2"));
-        JsonObject unconfirmed = problem(409, "not-confirmed", "Much is lost. Nothing was changed. To have it done,");
-        shell.script("c1", answers("POST /v1/recover", unconfirmed));
-        String said = shell.assertSays(1, "Much is lost.\n", shell.run("recover", "--lost", "w2"));
-        assertTrue(said.contains("recover --lost w2 --yes"), said);
-        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"]}"), shell.orders("c1"));
+    void recoverShowsTheRiskUntilConfirmed() {
+        cli.assertResult(1, "w2 is still running, so it is not lost", cli.run("recover", "--lost", "w2", "--yes"));
+        cli.assertResult(2, "Unknown worker 'w9'", cli.run("recover", "--lost", "w9"));
+        assertEquals(0, cli.run("kill", "w2"));
+        JsonObject unconfirmed = problem(409, "not-confirmed", "Much is lost. Nothing was changed. To confirm,");
+        cli.script("c1", answers("POST /v1/recover", unconfirmed));
+        String output = cli.assertResult(1, "Much is lost.\n", cli.run("recover", "--lost", "w2"));
+        assertTrue(output.contains("recover --lost w2 --yes"), output);
+        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"]}"), cli.commands("c1"));
 
         JsonObject waiting = overview().put("progress", progress(0, 0, 0, 3));
-        shell.script("c1", overviews(waiting, waiting, overview()));
-        shell.assertSays(0, "Every partition is served", shell.run("recover", "--lost", "w2", "--yes"));
-        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"],\"confirm\":\"the-id\"}"), shell.orders("c1"));
-        shell.assertSays(2, "There is no 'w2' in this cluster", shell.run("start", "w2"));
-        shell.assertSays(0, "The data of w2 is deleted", shell.run("replace", "w2", "-d"));
-        shell.assertSays(0, "w2   ready", shell.run("status"));
+        cli.script("c1", overviews(waiting, waiting, overview()));
+        cli.assertResult(0, "All partitions are available", cli.run("recover", "--lost", "w2", "--yes"));
+        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"],\"confirm\":\"the-id\"}"), cli.commands("c1"));
+        cli.assertResult(2, "Unknown name 'w2'", cli.run("start", "w2"));
+        cli.assertResult(0, "Deleted the database of w2", cli.run("replace", "w2", "-d"));
+        cli.assertResult(0, "w2   ready", cli.run("status"));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.Terminal;
+import io.trivet.postgres.FileTrees;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,11 +16,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 
-/** Commands about a cluster with one controller, in a directory of its own. */
+/** Runs {@code deploy/local} commands on a temporary cluster of stub nodes, and captures their output. */
 final class LocalCliFixture implements AutoCloseable {
     private static final int ATTEMPTS = 50;
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final NodeCommandLine nodes;
     private final int workers;
     final Path data;
@@ -41,7 +39,7 @@ final class LocalCliFixture implements AutoCloseable {
         this.workers = workers;
         this.nodes = NodeCommandLine.ofThisProcess(verticle.getName(), verticle.getName());
         this.data = Files.createTempDirectory("trivet-local").toRealPath();
-        // As if we had made it: PostgreSQL, which does not run as root, has to pass through.
+        // PostgreSQL may run as another user and must reach its subdirectory.
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
@@ -49,78 +47,77 @@ final class LocalCliFixture implements AutoCloseable {
         return run(new Cancellation(), arguments);
     }
 
-    int run(Cancellation interruption, String... arguments) {
+    int run(Cancellation cancellation, String... arguments) {
         List<String> all = new ArrayList<>(List.of("--data", data.toString()));
         all.addAll(List.of(arguments));
-        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        return new LocalCli("deploy/local", new Terminal(out, out), interruption, nodes).run(all);
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        return LocalCli.run("deploy/local", all, new Terminal(out, out), cancellation, nodes);
     }
 
     int up(String... more) {
         return up(new Cancellation(), more);
     }
 
-    int up(Cancellation interruption, String... more) {
+    int up(Cancellation cancellation, String... more) {
         List<String> all = new ArrayList<>(List.of("up", "--workers", "" + workers, "--port", "" + port));
         all.addAll(List.of(more));
-        return run(interruption, all.toArray(String[]::new));
+        return run(cancellation, all.toArray(String[]::new));
     }
 
-    /** The same, while the test goes on. */
-    CompletableFuture<Integer> upMeanwhile(Cancellation interruption) {
-        return code(() -> up(interruption));
+    CompletableFuture<Integer> upAsync(Cancellation cancellation) {
+        return code(() -> up(cancellation));
     }
 
-    CompletableFuture<Integer> runMeanwhile(Cancellation interruption, String... arguments) {
-        return code(() -> run(interruption, arguments));
+    CompletableFuture<Integer> runAsync(Cancellation cancellation, String... arguments) {
+        return code(() -> run(cancellation, arguments));
     }
 
     private static CompletableFuture<Integer> code(IntSupplier command) {
         CompletableFuture<Integer> code = new CompletableFuture<>();
-        meanwhile(() -> code.complete(command.getAsInt())).exceptionally(failure -> {
+        inBackground(() -> code.complete(command.getAsInt())).exceptionally(failure -> {
             code.completeExceptionally(failure);
             return null;
         });
         return code;
     }
 
-    /** On a thread of its own: what waits must not take one from the pool that all share. */
-    static CompletableFuture<Void> meanwhile(Runnable task) {
-        return CompletableFuture.runAsync(task, work -> new Thread(work, "meanwhile").start());
+    /** Uses a new thread, because a blocking task could exhaust the common pool. */
+    static CompletableFuture<Void> inBackground(Runnable task) {
+        return CompletableFuture.runAsync(task, work -> new Thread(work, "inBackground").start());
     }
 
-    /** All that was said since the last time. */
+    /** Returns the output since the previous call. */
     String takeOutput() {
-        String text = said.toString(StandardCharsets.UTF_8);
-        said.reset();
+        String text = output.toString(StandardCharsets.UTF_8);
+        output.reset();
         return text;
     }
 
-    /** That a command ended with this code, and said these words among others. Returns all that it said. */
-    String assertSays(int code, String words, int actualCode) {
+    /** Asserts the exit code and a part of the output. Returns the whole output. */
+    String assertResult(int code, String expected, int actualCode) {
         String text = takeOutput();
         assertEquals(code, actualCode, text);
-        assertTrue(text.contains(words), text);
+        assertTrue(text.contains(expected), text);
         return text;
     }
 
-    boolean hasSaid(String words) {
-        return said.toString(StandardCharsets.UTF_8).contains(words);
+    boolean hasPrinted(String expected) {
+        return output.toString(StandardCharsets.UTF_8).contains(expected);
     }
 
-    /** What a scripted node is to answer from now on. */
+    /** Sets the responses of a {@link ScriptedStubNode}. */
     void script(String node, JsonObject script) {
-        tell(node, "PUT", "/script", script);
+        call(node, "PUT", "/script", script);
     }
 
-    /** What a scripted node was told to do, as {@code METHOD path content}. */
-    List<String> orders(String node) {
-        return tell(node, "GET", "/script", new JsonObject()).getJsonArray("orders").stream()
+    /** Returns the admin commands that a scripted node has received, as {@code METHOD path body}. */
+    List<String> commands(String node) {
+        return call(node, "GET", "/script", new JsonObject()).getJsonArray("commands").stream()
                 .map(String.class::cast)
                 .toList();
     }
 
-    private JsonObject tell(String node, String method, String path, JsonObject content) {
+    private JsonObject call(String node, String method, String path, JsonObject content) {
         String url = cluster().process(node).address() + path;
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .method(method, HttpRequest.BodyPublishers.ofString(content.encode()))
@@ -139,12 +136,12 @@ final class LocalCliFixture implements AutoCloseable {
         return new LocalCluster(home, home.readSpec(), nodes);
     }
 
-    /** With room for those that are derived from it. */
+    /** Finds a base port whose derived ports are free too. */
     private static int freePort() {
         for (int i = 0; i < ATTEMPTS; i++) {
             int port = ThreadLocalRandom.current().nextInt(2_000, 12_000);
             if (new ClusterSpec(4, 1, port)
-                    .nodes().stream().flatMap(member -> member.ports().stream()).allMatch(LocalCliFixture::isFree)) {
+                    .nodes().stream().flatMap(node -> node.ports().stream()).allMatch(LocalCliFixture::isFree)) {
                 return port;
             }
         }
@@ -164,18 +161,6 @@ final class LocalCliFixture implements AutoCloseable {
         if (ClusterDirectory.at(data).findSpec().isPresent()) {
             cluster().stopAll();
         }
-        Files.walkFileTree(data, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, IOException e) throws IOException {
-                Files.delete(directory);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        FileTrees.delete(data);
     }
 }

@@ -18,20 +18,20 @@ class LocalOptionsTest {
         return LocalOptions.parse(List.of(arguments));
     }
 
-    private static void assertMisuse(String words, Runnable action) {
-        UserError refusal = assertThrows(UserError.class, action::run);
-        assertEquals(UserError.EXIT_USAGE, refusal.exitCode());
-        assertTrue(refusal.getMessage().contains(words), refusal.getMessage());
+    private static void assertUsageError(String expected, Runnable action) {
+        UserError error = assertThrows(UserError.class, action::run);
+        assertEquals(UserError.EXIT_USAGE, error.exitCode());
+        assertTrue(error.getMessage().contains(expected), error.getMessage());
     }
 
     @Test
-    void startAllWhenNothingIsSaid() {
+    void defaultsToUp() {
         assertEquals("up", parse().command());
         assertEquals(ClusterSpec.DEFAULT, parse().overrides().applyTo(ClusterSpec.DEFAULT));
     }
 
     @Test
-    void mayStandAnywhereAndWithAnEqualsSign() {
+    void acceptsOptionsAnywhereAndWithAnEqualsSign() {
         LocalOptions options =
                 parse("-d", "--workers", "3", "up", "--data=/tmp/a=b", "--port=9000", "--controllers", "2");
         assertTrue(options.background());
@@ -42,7 +42,7 @@ class LocalOptionsTest {
     }
 
     @Test
-    void canBeCopiedFromWhatIsSaid() {
+    void quotesTheDirectoryInHints() {
         assertEquals("deploy/local", parse("up").commandPrefix("deploy/local"));
         assertEquals("local --data /tmp/a=b", parse("--data", "/tmp/a=b").commandPrefix("local"));
         assertEquals(
@@ -52,21 +52,21 @@ class LocalOptionsTest {
     }
 
     @Test
-    void meanTheHomeDirectoryBehindAnEqualsSignToo() {
+    void expandsATildeAfterAnEqualsSign() {
         String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
         assertEquals(Optional.of(Path.of(home, "t")), parse("--data=~/t").data());
         assertEquals(Optional.of(Path.of("~t")), parse("--data=~t").data());
     }
 
     @Test
-    void areHandedOnToPsqlAndTail() {
+    void passesArgumentsToPsqlAndTail() {
         LocalOptions options = parse("--data", "x", "psql", "w1", "-c", "select 1");
         assertEquals(List.of("w1", "-c", "select 1"), options.operands());
         assertEquals(List.of("c1", "-f"), parse("logs", "c1", "-f").operands());
     }
 
     @Test
-    void ofOneCommandOnly() {
+    void restrictsOptionsToTheirCommand() {
         assertEquals(1, parse("add").count());
         assertEquals(3, parse("add", "-n", "3").count());
         assertEquals(
@@ -77,38 +77,38 @@ class LocalOptionsTest {
         assertTrue(parse("recover", "--lost", "w1", "--yes").confirmed());
         assertFalse(parse("recover", "--lost", "w1").confirmed());
         assertEquals(List.of("c1", "-n", "5"), parse("logs", "c1", "-n", "5").operands());
-        assertMisuse("-n goes with 'add' only", () -> parse("up", "-n", "3"));
-        assertMisuse("--yes goes with 'recover' only", () -> parse("remove", "w1", "--yes"));
-        assertMisuse("--port goes with 'up' only", () -> parse("down", "--port", "9000"));
+        assertUsageError("-n is only valid with 'add'", () -> parse("up", "-n", "3"));
+        assertUsageError("--yes is only valid with 'recover'", () -> parse("remove", "w1", "--yes"));
+        assertUsageError("--port is only valid with 'up'", () -> parse("down", "--port", "9000"));
         assertEquals("help", parse("help", "--port", "9000").command());
-        assertMisuse("-n needs a number, not 'two'", () -> parse("add", "-n", "two"));
-        assertMisuse("--lost w1,w2", () -> parse("recover", "--lost", ",").lost());
+        assertUsageError("-n needs a number, not 'two'", () -> parse("add", "-n", "two"));
+        assertUsageError("--lost w1,w2", () -> parse("recover", "--lost", ",").lost());
     }
 
     @Test
-    void thatMakeNoSenseAreRefused() {
-        assertMisuse("no option --wrokers", () -> parse("--wrokers", "3"));
-        assertMisuse("--port needs a value", () -> parse("--port"));
-        assertMisuse("needs a number, not 'many'", () -> parse("--workers", "many"));
-        assertMisuse(
+    void rejectsInvalidOptions() {
+        assertUsageError("Unknown option --wrokers", () -> parse("--wrokers", "3"));
+        assertUsageError("--port needs a value", () -> parse("--port"));
+        assertUsageError("needs a number, not 'many'", () -> parse("--workers", "many"));
+        assertUsageError(
                 "1 to 99 workers, not 0",
                 () -> parse("--workers", "0").overrides().applyTo(ClusterSpec.DEFAULT));
-        assertMisuse(
+        assertUsageError(
                 "1 to 9 controllers",
                 () -> parse("--controllers", "10").overrides().applyTo(ClusterSpec.DEFAULT));
-        assertMisuse(
+        assertUsageError(
                 "from 1024 to 44000", () -> parse("--port", "80").overrides().applyTo(ClusterSpec.DEFAULT));
-        assertMisuse("needs a name", () -> parse("kill").names());
-        assertMisuse("'down' is about the whole cluster", () -> parse("down", "w2"));
+        assertUsageError("needs a name", () -> parse("kill").names());
+        assertUsageError("'down' applies to the whole cluster", () -> parse("down", "w2"));
     }
 
     @Test
-    void leadToPortsThatNeverMeet() {
+    void derivedPortsNeverCollide() {
         List<Integer> ports = new ClusterSpec(99, 9, 8000)
-                .nodes().stream().flatMap(member -> member.ports().stream()).toList();
+                .nodes().stream().flatMap(node -> node.ports().stream()).toList();
         Set<Integer> different = new HashSet<>(ports);
         assertEquals(ports.size(), different.size());
         assertTrue(new ClusterSpec(99, 9, 44_000)
-                .nodes().stream().flatMap(member -> member.ports().stream()).allMatch(port -> port < 65_536));
+                .nodes().stream().flatMap(node -> node.ports().stream()).allMatch(port -> port < 65_536));
     }
 }

@@ -7,19 +7,19 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /**
- * A node that answers what it was told to, and notes what it is ordered to do. Its script is put to {@code /script}:
- * {@code overviews}, of which each look takes the next, and the last stays; {@code answers} by method and path, with a
+ * A stub node that gives scripted responses and records admin commands. Tests PUT the script to {@code /script}. Its
+ * {@code overviews} are served in order, and the last one repeats. Its {@code answers} map a method and path to a
  * {@code code} and {@code json}.
  */
 public final class ScriptedStubNode extends StubNodeVerticle {
     private static final JsonObject ACCEPTED =
             new JsonObject().put("code", 202).put("json", new JsonObject().put("map_version", 1));
 
-    private final JsonArray orders = new JsonArray();
+    private final JsonArray commands = new JsonArray();
     private JsonArray overviews = new JsonArray().add(overview());
     private JsonObject answers = new JsonObject();
 
-    /** A cluster at rest, of which more can be said. */
+    /** Returns the overview of a healthy, balanced cluster. */
     static JsonObject overview(JsonObject... workers) {
         JsonArray nodes = new JsonArray();
         for (JsonObject worker : workers) {
@@ -70,17 +70,17 @@ public final class ScriptedStubNode extends StubNodeVerticle {
     @Override
     void answer(HttpServerRequest request) {
         if (request.path().equals("/v1/cluster")) {
-            request.response().end(look());
+            request.response().end(nextOverview());
         } else if (request.path().equals("/script")) {
             request.body().onSuccess(body -> request.response().end(script(request.method(), body)));
         } else if (request.path().startsWith("/v1/")) {
-            request.body().onSuccess(body -> obey(request, body));
+            request.body().onSuccess(body -> handleCommand(request, body));
         } else {
             super.answer(request);
         }
     }
 
-    private Buffer look() {
+    private Buffer nextOverview() {
         JsonObject overview = overviews.getJsonObject(0);
         if (overviews.size() > 1) {
             overviews.remove(0);
@@ -93,15 +93,15 @@ public final class ScriptedStubNode extends StubNodeVerticle {
             JsonObject script = body.toJsonObject();
             overviews = script.getJsonArray("overviews", new JsonArray().add(overview()));
             answers = script.getJsonObject("answers", new JsonObject());
-            orders.clear();
+            commands.clear();
         }
-        return new JsonObject().put("orders", orders).toBuffer();
+        return new JsonObject().put("commands", commands).toBuffer();
     }
 
-    private void obey(HttpServerRequest request, Buffer body) {
-        String order = request.method() + " " + request.path();
-        orders.add((order + " " + body).strip());
-        JsonObject answer = answers.getJsonObject(order, ACCEPTED);
+    private void handleCommand(HttpServerRequest request, Buffer body) {
+        String command = request.method() + " " + request.path();
+        commands.add((command + " " + body).strip());
+        JsonObject answer = answers.getJsonObject(command, ACCEPTED);
         request.response()
                 .setStatusCode(answer.getInteger("code"))
                 .end(answer.getJsonObject("json").toBuffer());

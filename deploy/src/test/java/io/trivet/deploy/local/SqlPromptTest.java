@@ -10,14 +10,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SqlPromptTest {
-    private static final int NOBODYS_PORT = 1;
+    private static final int CLOSED_PORT = 1;
 
     @Test
-    void saysThatNobodyAnswers() {
-        PostgresAccess access = new PostgresAccess("127.0.0.1", NOBODYS_PORT, "trivet", "trivet", "secret");
-        String sentence = assertThrows(
+    void reportsARefusedConnection() {
+        PostgresAccess access = new PostgresAccess("127.0.0.1", CLOSED_PORT, "trivet", "trivet", "secret");
+        String message = assertThrows(
                         UserError.class, () -> SqlPrompt.run(access, List.of("-c", "select 1"), Terminal.standard()))
                 .getMessage();
-        assertTrue(sentence.contains("Connection refused"), sentence);
+        assertTrue(message.contains("Connection refused"), message);
     }
 }

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;
 
-/** As much of a worker or a controller as matters here: ready, or not, or broken. */
+/** Stands in for a worker or controller. It only reports its readiness and its settings. */
 public class StubNodeVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
@@ -16,14 +16,13 @@ public class StubNodeVerticle extends VerticleBase {
     void answer(HttpServerRequest request) {
         request.response()
                 .setStatusCode(status())
-                .end(request.path().equals("/settings") ? config().encode() : "said the stand-in");
+                .end(request.path().equals("/settings") ? config().encode() : "stub response");
     }
 
     int status() {
         return 200;
     }
 
-    /** One that never becomes ready. */
     public static final class Unready extends StubNodeVerticle {
         @Override
         int status() {
@@ -31,7 +30,7 @@ public class StubNodeVerticle extends VerticleBase {
         }
     }
 
-    /** Of these the second worker is told that the cluster has removed it. */
+    /** Makes w2 exit like a worker that the cluster has removed. */
     public static final class Removed extends StubNodeVerticle {
         @Override
         public Future<?> start() {
@@ -43,11 +42,10 @@ public class StubNodeVerticle extends VerticleBase {
         }
     }
 
-    /** One that cannot start. */
     public static final class Broken extends StubNodeVerticle {
         @Override
         public Future<?> start() {
-            return Future.failedFuture("This stand-in is broken.");
+            return Future.failedFuture("This stub is broken.");
         }
     }
 }

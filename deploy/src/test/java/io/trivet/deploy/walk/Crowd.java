@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.KeyState;
-import io.trivet.deploy.availability.Connections;
+import io.trivet.deploy.tools.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -44,7 +44,7 @@ final class Crowd {
     private static final Buffer NOTHING = Buffer.buffer();
 
     private final Vertx vertx;
-    private final Connections connections;
+    private final LocalHttpClient connections;
     private final CrowdValues values = new CrowdValues();
     private final Map<String, Integer> confirmed = new TreeMap<>();
     private final Map<Integer, String> unknown = new HashMap<>();
@@ -67,7 +67,7 @@ final class Crowd {
 
     Crowd(Vertx vertx) {
         this.vertx = vertx;
-        this.connections = new Connections(vertx, LIMIT_MILLIS, CLIENTS);
+        this.connections = new LocalHttpClient(vertx, Duration.ofMillis(LIMIT_MILLIS), CLIENTS);
     }
 
     /** Returns the results of the batch's operations. */

@@ -2,12 +2,13 @@ package io.trivet.deploy.walk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.deploy.availability.Connections;
+import io.trivet.deploy.tools.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CrowdWatchers {
     static final int COUNT = 2_000;
 
-    private final Connections connections;
+    private final LocalHttpClient connections;
     private final Set<Integer> toldWatchers = ConcurrentHashMap.newKeySet();
     private final List<HttpConnection> watches = new ArrayList<>();
 
     CrowdWatchers(Vertx vertx) {
-        connections = new Connections(vertx, Crowd.LIMIT_MILLIS, COUNT);
+        connections = new LocalHttpClient(vertx, Duration.ofMillis(Crowd.LIMIT_MILLIS), COUNT);
     }
 
     /** A tenth of the watchers never read. */

@@ -1,7 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.availability.DiskWatcher;
-import io.trivet.deploy.availability.StallMonitor;
+import io.trivet.deploy.tools.StallMonitor;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class HealWalkTest {
     private RealCluster cluster;
     private StallMonitor watcher;
     private final List<String> slowDisk = new CopyOnWriteArrayList<>();
-    private DiskWatcher disk;
+    private StallMonitor disk;
     private long begun;
 
     @BeforeEach
@@ -43,8 +42,8 @@ class HealWalkTest {
         walk = new Walk(2, 4, Path.of("target", "heal-logs"));
         load = walk.load();
         cluster = walk.cluster();
-        watcher = new StallMonitor(load.seconds()::stalled);
-        disk = new DiskWatcher(this::slowDisk);
+        watcher = StallMonitor.ofJvm(load.seconds()::stalled);
+        disk = StallMonitor.ofDisk(this::slowDisk);
     }
 
     private void slowDisk(long from, long until) {

@@ -1,12 +1,13 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.availability.Connections;
+import io.trivet.deploy.tools.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ final class Http implements AutoCloseable {
     /** A request has 5 s; whoever has not answered by then, and well beyond, will not. */
     static final int ANSWER_MILLIS = 9_000;
 
-    private final Connections connections;
+    private final LocalHttpClient connections;
     private final int answerMillis;
     private volatile boolean closed;
 
@@ -28,7 +29,7 @@ final class Http implements AutoCloseable {
     /** @param answerMillis whoever has not answered by then is not waited for */
     Http(Vertx vertx, int connectionsToEach, int answerMillis) {
         this.answerMillis = answerMillis;
-        connections = new Connections(vertx, CONNECT_MILLIS, connectionsToEach);
+        connections = new LocalHttpClient(vertx, Duration.ofMillis(CONNECT_MILLIS), connectionsToEach);
     }
 
     record Request(HttpMethod method, String path, Map<String, String> fields, String content) {

@@ -20,7 +20,7 @@ record LocalCommands(List<String> program, Path data) {
     private static final Duration LIMIT = Duration.ofSeconds(150);
 
     private static final Duration BETWEEN = Duration.ofMillis(500);
-    private static final String BUSY = "Another command is at work";
+    private static final String BUSY = "Another command is running";
     private static final HostShell SHELL = new HostShell(Map.of(), LIMIT);
 
     LocalCommands {

@@ -14,7 +14,7 @@ class LocalCommandsTest {
             data=$1
             echo 'Picked up JAVA_TOOL_OPTIONS: -XX:TieredStopAtLevel=1'
             mkdir "$data/seen" 2>/dev/null || { echo done; exit 0; }
-            echo "Another command is at work on the cluster in $data. Wait for its end."
+            echo "Another command is running on the cluster in $data. Try again when it has finished."
             exit 1
             """;
 

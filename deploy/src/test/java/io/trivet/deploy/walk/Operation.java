@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.availability.Connections;
+import io.trivet.deploy.tools.LocalHttpClient;
 import io.trivet.deploy.walk.Http.Answer;
 import io.trivet.deploy.walk.Http.Request;
 import io.vertx.core.Future;
@@ -74,7 +74,7 @@ final class Operation {
     }
 
     private Future<Ending> failed(Node node, Throwable failure) {
-        boolean notSent = failure instanceof Connections.NotSent;
+        boolean notSent = failure instanceof LocalHttpClient.NotSentException;
         sender.clerk.tally().count(notSent ? Tally.NOT_SENT : Tally.LOST);
         unknown |= !notSent && !isRead();
         return again(node, new Answer(0, Optional.empty(), Optional.empty(), failure.toString()));

@@ -28,7 +28,7 @@ final class PatchedProgram {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 String.join(File.pathSeparator, classPath),
-                "io.trivet.deploy.Local");
+                "io.trivet.deploy.local.LocalCli");
     }
 
     private static Path compile(SourcePatch patch) throws IOException {

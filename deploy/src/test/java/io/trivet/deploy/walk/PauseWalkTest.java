@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.deploy.availability.StallMonitor;
+import io.trivet.deploy.tools.StallMonitor;
 import io.trivet.deploy.walk.Http.Request;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -30,7 +30,7 @@ class PauseWalkTest {
     @BeforeEach
     void open() throws IOException {
         walk = new Walk(1, 4, Path.of("target", "pause-logs"));
-        watcher = new StallMonitor(walk.load().seconds()::stalled);
+        watcher = StallMonitor.ofJvm(walk.load().seconds()::stalled);
     }
 
     @AfterEach

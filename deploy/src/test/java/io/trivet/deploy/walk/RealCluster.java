@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** A cluster that deploy/local runs, in a directory and on ports of its own. Workers come and go. */
 final class RealCluster implements Site {
     /** Of a worker that was taken in all the same. */
-    private static final Pattern UNFINISHED = Pattern.compile(" did not start\\.| goes on starting");
+    private static final Pattern UNFINISHED = Pattern.compile(" did not start\\.|Still starting");
 
     private static final Duration KILL_LIMIT = Duration.ofSeconds(20);
     private static final Pattern PROCESS = Pattern.compile("process (\\d+)");

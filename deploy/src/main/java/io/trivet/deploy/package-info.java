@@ -1,2 +1,0 @@
-/** What is typed on a command line. */
-package io.trivet.deploy;
