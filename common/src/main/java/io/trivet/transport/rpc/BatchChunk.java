@@ -8,18 +8,18 @@ import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * A slice of a large parcel. The event bus copies each message several times and cannot interleave messages, so a large
- * parcel in one message would take several times its size and delay all small ones.
+ * One slice of a large batch. The event bus copies each message several times and cannot interleave messages. Sent
+ * whole, a large batch would take several times its size in memory and delay all small batches.
  *
- * @param from the address of the sending desk
- * @param batchId a number that the sending desk uses only once
- * @param totalBytes the length of the whole parcel
+ * @param from the address of the sending endpoint
+ * @param batchId unique among the batches of that endpoint
+ * @param totalBytes the length of the whole batch
  */
 record BatchChunk(String from, long batchId, int totalBytes, int index, byte[] bytes) {
-    /** With its headers a piece still fits a buffer of 64 KiB. */
+    /** A chunk and its headers fit into a buffer of 64 KiB. */
     static final int SIZE = 62 << 10;
 
-    /** A full parcel and the largest item after it are far smaller. */
+    /** Far above the largest legal batch. */
     private static final int MAX_BATCH_BYTES = 16 << 20;
 
     private static final int FORMAT = 0x7F;
@@ -51,7 +51,7 @@ record BatchChunk(String from, long batchId, int totalBytes, int index, byte[] b
                 .appendBytes(bytes);
     }
 
-    /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
+    /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     static BatchChunk decode(Buffer message) {
         ByteReader in = new ByteReader(message.getBytes());
         require(in.readByte() == FORMAT, "unknown chunk format");

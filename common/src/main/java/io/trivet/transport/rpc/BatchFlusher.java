@@ -11,27 +11,28 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * What a desk says, by address: gathered until the end of the turn, and then sent. While an address owes an answer,
- * what comes up for it is kept a little longer: the busier it is, the more goes into a parcel. A parcel costs several
- * times as much as what is in it.
+ * Owns an endpoint's channels and decides when they send their batches: normally at the end of the event loop's turn.
+ *
+ * <p>While a channel waits for a response, new messages linger briefly, so a busier receiver gets larger batches. This
+ * pays off because the fixed cost of a batch is several times the cost of a message.
  */
 final class BatchFlusher {
     private final RpcEndpoint endpoint;
     private final Function<String, Optional<RpcChannel>> channelFactory;
-    private final BiConsumer<RpcChannel, List<PendingRequest>> onNotSent;
+    private final BiConsumer<RpcChannel, List<PendingRequests.Entry>> onNotSent;
     private final Map<String, RpcChannel> channels = new HashMap<>();
     private List<RpcChannel> unflushed = new ArrayList<>();
     private boolean flushScheduled;
     private boolean lingerTimerSet;
 
     /**
-     * @param channelFactory makes the line to an address, if there can be one
-     * @param onNotSent told of questions that have not left this process
+     * @param channelFactory opens the channel to an address; returns empty if the address cannot exist
+     * @param onNotSent receives the requests that never left this node
      */
     BatchFlusher(
             RpcEndpoint endpoint,
             Function<String, Optional<RpcChannel>> channelFactory,
-            BiConsumer<RpcChannel, List<PendingRequest>> onNotSent) {
+            BiConsumer<RpcChannel, List<PendingRequests.Entry>> onNotSent) {
         this.endpoint = endpoint;
         this.channelFactory = channelFactory;
         this.onNotSent = onNotSent;
@@ -51,7 +52,7 @@ final class BatchFlusher {
         return opened;
     }
 
-    Optional<RpcChannel> find(String address) {
+    private Optional<RpcChannel> find(String address) {
         return Optional.ofNullable(channels.get(address));
     }
 
@@ -63,12 +64,12 @@ final class BatchFlusher {
         return Optional.ofNullable(channels.remove(address));
     }
 
-    boolean addRequest(PendingRequest pending, long remainingMillis) {
+    boolean addRequest(PendingRequests.Entry pending, long remainingMillis) {
         scheduleFlush(pending.channel());
         return pending.channel().addRequest(pending, remainingMillis);
     }
 
-    /** Returns false if the answer is dropped, because there is no memory for it or no way to the sender. */
+    /** Returns false if the response is dropped for lack of memory or of a channel to the caller. */
     boolean addResponse(MessageBatch.Sender to, MessageBatch.ResponseMessage reply) {
         Optional<RpcChannel> channel = channel(to.address());
         channel.ifPresent(this::scheduleFlush);
@@ -79,7 +80,7 @@ final class BatchFlusher {
         return added;
     }
 
-    /** Somebody there is awake. */
+    /** A batch from this address may contain the response that lingering messages wait for. */
     void onReceived(String address) {
         find(address).ifPresent(channel -> {
             channel.onReceived(endpoint.scheduler().nowMillis());

@@ -1,14 +1,136 @@
 package io.trivet.transport.rpc;
 
-/** A parcel in the making, for one address. */
+import io.trivet.core.codec.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the messages for one address: as objects within a node, and as bytes between nodes. */
 interface BatchWriter {
     int NO_ROOM = -1;
 
-    /** @return how many bytes it takes, or {@link #NO_ROOM} if it was not added */
+    /** Returns the encoded size of the message, or {@link #NO_ROOM} if the message was not added. */
     int add(MessageBatch.Message message);
 
     boolean isFull();
 
-    /** @return false when nothing has left this process, for certain */
+    /** Returns false only if it is certain that no message has left this node. */
     boolean send();
+
+    /** Passes messages to an endpoint of the same node without encoding them. */
+    final class Local implements BatchWriter {
+        private final RpcEndpoint from;
+        private final RpcEndpoint to;
+        private final List<MessageBatch.Message> messages = new ArrayList<>();
+
+        Local(RpcEndpoint from, RpcEndpoint to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        public int add(MessageBatch.Message message) {
+            messages.add(message);
+            return 0;
+        }
+
+        @Override
+        public boolean isFull() {
+            return false;
+        }
+
+        @Override
+        public boolean send() {
+            MessageBatch batch =
+                    new MessageBatch(from.localSender(), from.scheduler().nowMillis(), messages);
+            if (from == to) {
+                to.receiveLocal(batch);
+            } else {
+                to.loop().execute(() -> to.receiveLocal(batch));
+            }
+            return true;
+        }
+    }
+
+    /**
+     * Encodes messages for another node. Small messages share batches that need no chunking, and each larger message gets
+     * its own batch. So a small message never queues behind large values.
+     */
+    final class Remote implements BatchWriter {
+        /** Leaves room for the batch header. */
+        private static final int MAX_SECTION_BYTES = BatchChunk.SIZE - 1_024;
+
+        private final RpcEndpoint endpoint;
+        private final SendQueue queue;
+        private final ByteWriter messages = new ByteWriter();
+        private final List<Section> sections = new ArrayList<>(1);
+        private final long createdAt;
+
+        /** The range of encoded messages that becomes one batch. */
+        private static final class Section {
+            private final int start;
+            private int length;
+            private int count;
+
+            Section(int start) {
+                this.start = start;
+            }
+        }
+
+        Remote(RpcEndpoint endpoint, SendQueue queue) {
+            this.endpoint = endpoint;
+            this.queue = queue;
+            this.createdAt = endpoint.scheduler().nowMillis();
+        }
+
+        @Override
+        public int add(MessageBatch.Message message) {
+            int start = messages.length();
+            boolean reserved = false;
+            try {
+                MessageBatchCodec.write(messages, message);
+                long retained = message instanceof MessageBatch.RequestMessage call
+                        ? call.request().retainedBytes()
+                        : 0;
+                reserved = queue.tryReserve(messages.length() - start + retained);
+            } finally {
+                if (!reserved) {
+                    messages.truncate(start);
+                }
+            }
+            if (!reserved) {
+                return NO_ROOM;
+            }
+            if (sections.isEmpty() || messages.length() - last().start > MAX_SECTION_BYTES) {
+                sections.add(new Section(start));
+            }
+            last().length = messages.length() - last().start;
+            last().count++;
+            return messages.length() - start;
+        }
+
+        private Section last() {
+            return sections.get(sections.size() - 1);
+        }
+
+        @Override
+        public boolean isFull() {
+            return messages.length() >= MAX_SECTION_BYTES;
+        }
+
+        @Override
+        public boolean send() {
+            queue.release(messages.length());
+            Optional<MessageBatch.Sender> self = endpoint.remoteSender();
+            boolean sent = false;
+            for (Section section : sections) {
+                sent |= self.isPresent()
+                        && queue.send(
+                                self.get().address(),
+                                MessageBatchCodec.encode(
+                                        self.get(), createdAt, section.count, messages, section.start, section.length));
+            }
+            return sent;
+        }
+    }
 }

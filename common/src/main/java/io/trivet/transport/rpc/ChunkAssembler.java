@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts the {@link BatchChunk}s that arrive at one desk together. A parcel that lacks a piece or finds no memory is lost. */
+/** Reassembles large batches from their chunks. A batch is dropped if a chunk is lost or the memory budget is full. */
 final class ChunkAssembler {
     private static final int MAX_BATCHES = 1_024;
 
@@ -21,7 +21,9 @@ final class ChunkAssembler {
 
     private record Id(String from, long batchId, int totalBytes) {}
 
-    /** @param bytes empty if there was no memory; the entry then keeps later pieces from starting the parcel again */
+    /**
+     * @param bytes empty if memory was short; the entry then keeps later chunks from starting the batch again
+     */
     private record Assembly(Optional<byte[]> bytes, BitSet arrived, Cancellable expiry) {}
 
     ChunkAssembler(MemoryBudget memory, Scheduler scheduler, RpcMetrics metrics) {
@@ -30,7 +32,7 @@ final class ChunkAssembler {
         this.metrics = metrics;
     }
 
-    /** Returns the parcel if this piece completes it. */
+    /** Returns the batch if this chunk completes it. */
     Optional<byte[]> add(BatchChunk chunk) {
         Id id = new Id(chunk.from(), chunk.batchId(), chunk.totalBytes());
         if (unfinished.size() >= MAX_BATCHES && !unfinished.containsKey(id)) {

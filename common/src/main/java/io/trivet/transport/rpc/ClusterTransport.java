@@ -2,17 +2,17 @@ package io.trivet.transport.rpc;
 
 import io.vertx.core.buffer.Buffer;
 
-/** Carries bytes to other processes: the event bus of the present cluster session. Any thread may call it. */
+/** Sends bytes to other nodes over the event bus of the current session. Any thread may send and publish. */
 public interface ClusterTransport {
     /**
-     * Sends once, delivered at most once.
+     * Sends a message with at-most-once delivery.
      *
-     * @return false when there is no session: then nothing has left this process, for certain
+     * @return false if there is no session, in which case the message has certainly not left this node
      */
     boolean send(String address, Buffer batch);
 
     /**
-     * Sends in the same way, and reports when the bytes no longer take memory here.
+     * Sends a message, and reports when its bytes no longer take memory on this node.
      *
      * @param onWritten runs on any thread when the bytes are written or dropped; does not run if this returns false
      */
@@ -27,6 +27,6 @@ public interface ClusterTransport {
     /** Reports an address that has not answered in time, so that another route can be tried. Main event loop only. */
     default void suspect(String address) {}
 
-    /** To everybody who listens, this process included. Without a session it goes nowhere. */
+    /** Sends a message to all subscribers, including this node. Without a session the message is dropped. */
     void publish(String topic, Buffer body);
 }

@@ -4,12 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How late parcels are. Two processes' clocks have nothing in common, but the difference between arrival and sending
- * is never smaller than when nothing held a parcel up: the smallest of the last ten seconds counts as punctual, and
- * what exceeds it was spent in buffers, of a frozen process for instance.
+ * Estimates how long a batch was stuck on its way, for example in the socket buffer of a frozen node.
  *
- * <p>They are made of two windows, of which parcels that come end one at a time. So whatever a process hears first
- * after a freeze, however long, is held against what was punctual before it.
+ * <p>The clocks of two nodes are unrelated, but arrival time minus send time is smallest for a batch without delay. The
+ * minimum over the last two windows is the baseline, and any excess counts as delay.
+ *
+ * <p>An arriving batch advances the windows by at most one. So the first batches after a freeze of any length are still
+ * compared with the baseline from before the freeze.
  */
 final class DelayEstimator {
     private static final long WINDOW_MILLIS = 5_000;
@@ -25,7 +26,6 @@ final class DelayEstimator {
         };
     }
 
-    /** By how many milliseconds a parcel is late. */
     long estimateMillis(String address, long sentAt, long arrivedAt) {
         return baselines.computeIfAbsent(address, a -> new Baseline(arrivedAt)).delayMillis(sentAt, arrivedAt);
     }

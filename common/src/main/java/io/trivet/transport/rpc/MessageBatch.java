@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that one desk says to another at the end of a turn of its event loop.
+ * The requests and responses that travel together from one endpoint to another.
  *
- * @param sentAtMillis milliseconds of the sender's monotonic clock
+ * @param sentAtMillis the time on the sender's monotonic clock
  */
 public record MessageBatch(Sender from, long sentAtMillis, List<Message> messages) {
     boolean hasResponses() {
@@ -21,29 +21,26 @@ public record MessageBatch(Sender from, long sentAtMillis, List<Message> message
         return false;
     }
 
-    /** A question or a response. */
     public sealed interface Message {
-        /** Told by the asking desk; the response names it again. */
+        /** The caller chooses this id, and the response repeats it. */
         long correlationId();
     }
 
-    /** @param remainingMillis milliseconds that were left at sending; means nothing for a question that does not expire */
+    /**
+     * @param remainingMillis the time left when the request was sent; ignored for requests that do not expire
+     */
     public record RequestMessage(long correlationId, long remainingMillis, RpcRequest request) implements Message {}
 
     public record ResponseMessage(long correlationId, RpcResponse response) implements Message {}
 
-    /**
-     * Whom a parcel came from.
-     *
-     * @param address to which answers go
-     */
+    /** The origin of a batch. Responses go to its address. */
     public record Sender(String address, SenderState state) {}
 
     /**
-     * What a process says of itself in each parcel.
+     * The state that a node includes in every batch.
      *
-     * @param lineage of its database, as far as it is durable; none but a worker has one
-     * @param mapVersion of the newest map that it has seen
+     * @param lineage the durable lineage of a worker's database; empty for a controller
+     * @param mapVersion the newest cluster map version that the node has seen
      */
     public record SenderState(Optional<DatabaseLineage> lineage, long mapVersion) {
         public static final SenderState NONE = new SenderState(Optional.empty(), 0);

@@ -13,8 +13,8 @@ import io.trivet.transport.rpc.MessageBatch.ResponseMessage;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * Parcels as bytes: the format, the header, and then the items, which are written one by one before anybody knows how
- * many they will be.
+ * Encodes a batch as a header followed by its messages. Messages are written one by one as they are queued. The header
+ * is added at the end, when their number is known.
  */
 final class MessageBatchCodec {
     private static final int FORMAT = 1;
@@ -26,7 +26,7 @@ final class MessageBatchCodec {
 
     private MessageBatchCodec() {}
 
-    /** Whether another release wrote it, as far as one can tell. */
+    /** Whether the batch appears to come from an incompatible release. */
     static boolean hasUnknownFormat(Buffer batch) {
         return batch.length() > 0 && batch.getByte(0) != FORMAT;
     }
@@ -47,9 +47,9 @@ final class MessageBatchCodec {
     }
 
     private static MessageBatch.Message readMessage(ByteReader in) {
-        boolean reply = in.readByte(RESPONSE) == RESPONSE;
+        boolean isResponse = in.readByte(RESPONSE) == RESPONSE;
         long correlationId = in.readVarint();
-        if (reply) {
+        if (isResponse) {
             return new ResponseMessage(correlationId, RpcCodec.readResponse(in));
         }
         RpcRequest request = RpcCodec.readRequest(in);
@@ -69,7 +69,7 @@ final class MessageBatchCodec {
                 .appendBytes(messages.backingArray(), start, length);
     }
 
-    /** @throws IllegalArgumentException for anything that a desk does not send */
+    /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     static MessageBatch decode(byte[] batch) {
         ByteReader in = new ByteReader(batch);
         require(in.readByte() == FORMAT, "unknown batch format");

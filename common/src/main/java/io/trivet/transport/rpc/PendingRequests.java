@@ -2,9 +2,11 @@ package io.trivet.transport.rpc;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,13 +16,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The questions of a desk that wait for their answers. One timer looks after the limits of all of them. */
+/** Matches responses to an endpoint's outstanding requests. A single timer checks all timeouts. */
 final class PendingRequests {
     private final Scheduler scheduler;
     private final long checkIntervalMillis;
     private final RpcMetrics metrics;
     private final Consumer<Runnable> guarded;
-    private final Map<Long, PendingRequest> byCorrelationId = new HashMap<>();
+    private final Map<Long, Entry> byCorrelationId = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
 
     PendingRequests(Scheduler scheduler, long checkIntervalMillis, RpcMetrics metrics, Consumer<Runnable> guarded) {
@@ -30,7 +32,7 @@ final class PendingRequests {
         this.guarded = guarded;
     }
 
-    Future<RpcResponse> add(PendingRequest pending) {
+    Future<RpcResponse> add(Entry pending) {
         byCorrelationId.put(pending.correlationId(), pending);
         if (timer.isEmpty()) {
             timer = Optional.of(scheduler.schedule(checkIntervalMillis, this::checkTimeouts));
@@ -42,13 +44,12 @@ final class PendingRequests {
         return byCorrelationId.size();
     }
 
-    /** Hands a response to whoever waits for it. */
     void complete(MessageBatch.Sender from, MessageBatch.ResponseMessage reply) {
         RpcResponse response = reply.response();
-        Optional<PendingRequest> match = Optional.ofNullable(byCorrelationId.get(reply.correlationId()))
+        Optional<Entry> match = Optional.ofNullable(byCorrelationId.get(reply.correlationId()))
                 .filter(pending -> pending.channel().acceptsResponseFrom(from.address()));
         if (match.isPresent() && response instanceof RpcResponse.Failed failed) {
-            fail(match.get(), new RpcException(failed.reason()));
+            fail(match.get(), new RpcException.RemoteFailure(failed.reason()));
         } else if (match.filter(pending -> pending.request().isAnsweredBy(response))
                 .isPresent()) {
             remove(match.get());
@@ -58,26 +59,25 @@ final class PendingRequests {
         }
     }
 
-    void failAsNotSent(Collection<PendingRequest> unsent, String reason) {
+    void failAsNotSent(Collection<Entry> unsent, String reason) {
         metrics.add(Count.NOT_SENT, unsent.size());
         unsent.forEach(pending -> fail(pending, new RpcException.NotSent(reason)));
     }
 
-    /** No answer will come to these. */
-    void failWithoutResponse(Predicate<PendingRequest> filter, String reason) {
-        List<PendingRequest> abandoned = new ArrayList<>();
+    void failWithoutResponse(Predicate<Entry> filter, String reason) {
+        List<Entry> abandoned = new ArrayList<>();
         byCorrelationId.values().stream().filter(filter).forEach(abandoned::add);
         metrics.add(Count.UNANSWERED, abandoned.size());
         abandoned.forEach(pending ->
                 fail(pending, new RpcException.NoResponse(pending.channel().address() + ": " + reason)));
     }
 
-    private void fail(PendingRequest pending, RuntimeException reason) {
+    private void fail(Entry pending, RpcException reason) {
         remove(pending);
         guarded.accept(() -> pending.promise().tryFail(reason));
     }
 
-    private void remove(PendingRequest pending) {
+    private void remove(Entry pending) {
         if (byCorrelationId.remove(pending.correlationId(), pending)) {
             pending.channel().release(pending);
         }
@@ -85,7 +85,7 @@ final class PendingRequests {
 
     private void checkTimeouts() {
         long now = scheduler.nowMillis();
-        failWithoutResponse(pending -> pending.deadlineMillis() <= now, "no answer in time");
+        failWithoutResponse(pending -> pending.deadlineMillis() <= now, "timed out waiting for the response");
         timer = byCorrelationId.isEmpty()
                 ? Optional.empty()
                 : Optional.of(scheduler.schedule(checkIntervalMillis, this::checkTimeouts));
@@ -93,6 +93,53 @@ final class PendingRequests {
 
     void close() {
         timer.ifPresent(Cancellable::cancel);
-        failWithoutResponse(pending -> true, "this desk is closed");
+        failWithoutResponse(pending -> true, "the local endpoint closed before the response arrived");
+    }
+
+    /** One request that waits for its response. */
+    static final class Entry {
+        private final long correlationId;
+        private final RpcChannel channel;
+        private final RpcRequest request;
+        private final long deadlineMillis;
+        private final Promise<RpcResponse> promise = Promise.promise();
+        private int bytes;
+
+        Entry(long correlationId, RpcChannel channel, RpcRequest request, long deadlineMillis) {
+            this.correlationId = correlationId;
+            this.channel = channel;
+            this.request = request;
+            this.deadlineMillis = deadlineMillis;
+        }
+
+        long correlationId() {
+            return correlationId;
+        }
+
+        RpcChannel channel() {
+            return channel;
+        }
+
+        RpcRequest request() {
+            return request;
+        }
+
+        /** The local time at which the caller stops waiting. */
+        long deadlineMillis() {
+            return deadlineMillis;
+        }
+
+        Promise<RpcResponse> promise() {
+            return promise;
+        }
+
+        /** The encoded size of the request. */
+        int bytes() {
+            return bytes;
+        }
+
+        void setBytes(int bytes) {
+            this.bytes = bytes;
+        }
     }
 }

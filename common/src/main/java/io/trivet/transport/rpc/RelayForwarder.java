@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Passes on the messages for which this node is the relay, within the memory budget. Others are dropped. */
+/** Forwards the messages for which this node is the relay. Drops those that exceed the memory budget. */
 final class RelayForwarder {
-    /** One receiver gets this part of the budget, so that a frozen node leaves room for the others. */
+    /** Limits each receiver to a fraction of the budget, so that a frozen node leaves room for the others. */
     private static final int BUDGET_DIVISOR = 8;
 
     private final ClusterTransport transport;

@@ -8,9 +8,9 @@ import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
-/** A message to the {@link RelayTransport} of another node. Nodes are named by the prefix of their session's addresses. */
+/** A message between the {@link RelayTransport}s of two nodes. Nodes are identified by their session prefix. */
 sealed interface RelayMessage {
-    /** Stands in the place of a relay if a message travels directly. */
+    /** The value of {@code via} for a message that needs no relay. */
     String DIRECT = "";
 
     int FORWARD = 0;
@@ -31,7 +31,7 @@ sealed interface RelayMessage {
     /** Proves that the route works in both directions. */
     record Echo(String from, String via, Buffer heartbeat) implements RelayMessage {}
 
-    /** Lists the nodes that the sender hears. */
+    /** Lists the nodes whose heartbeats reach the sender directly. */
     record KnownNodes(String from, List<String> nodes) implements RelayMessage {}
 
     default Buffer encode() {
@@ -58,7 +58,7 @@ sealed interface RelayMessage {
         return Buffer.buffer(out.toByteArray());
     }
 
-    /** @throws IllegalArgumentException for anything that {@link #encode} does not produce */
+    /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     static RelayMessage decode(Buffer bytes) {
         ByteReader in = new ByteReader(bytes.getBytes());
         RelayMessage message = switch (in.readByte()) {

@@ -34,16 +34,16 @@ public final class RelayTransport implements ClusterTransport {
     private static final long CHECK_INTERVAL_MILLIS = 500;
     private static final long MIN_PROBE_INTERVAL_MILLIS = 100;
 
-    /** A node that is silent for this many milliseconds has missed a heartbeat. */
+    /** A node that is silent for this long has missed a heartbeat. */
     private static final long OVERDUE_MILLIS = 750;
 
-    /** A route without an echo for this many milliseconds is forgotten. */
+    /** A route without an echo for this long is forgotten. */
     private static final long ROUTE_EXPIRY_MILLIS = 3_000;
 
     /** A busy node may be relayed for a moment. Only a longer time is worth a log line. */
     private static final long LOG_AFTER_MILLIS = 2_000;
 
-    /** After a repair, an old TCP connection may wait this many milliseconds before it tries again. */
+    /** After the network recovers, an old TCP connection may wait this long before it retransmits. */
     private static final long MAX_TCP_BACKOFF_MILLIS = 125_000;
 
     private static final int RELAYS_TRIED = 2;
@@ -56,7 +56,7 @@ public final class RelayTransport implements ClusterTransport {
     private final Map<String, Route> routes = new ConcurrentHashMap<>();
     private final Map<String, Long> lastRelayed = new HashMap<>();
     private int nextRelay;
-    private int nextListener;
+    private int nextGossipTarget;
 
     /** The nodes of the cluster, each named by {@link EventBusAddresses#sessionPrefix}. */
     public interface Nodes {
@@ -71,7 +71,7 @@ public final class RelayTransport implements ClusterTransport {
         void onHeartbeat(Buffer heartbeat);
     }
 
-    /** The way to a node whose direct connection is in doubt. */
+    /** The route to a node whose direct connection may be broken. */
     private final class Route {
         private final long since = scheduler.nowMillis();
         private volatile String via = DIRECT;
@@ -128,7 +128,7 @@ public final class RelayTransport implements ClusterTransport {
         return !via(address).equals(DIRECT);
     }
 
-    /** Whether other connections to that node may still suffer from a failure. */
+    /** Whether other TCP connections to this node may still be backing off after a network failure. */
     public boolean wasRecentlyRelayed(String address) {
         return lastRelayed.containsKey(EventBusAddresses.sessionPrefixOf(address));
     }
@@ -146,7 +146,7 @@ public final class RelayTransport implements ClusterTransport {
         }
     }
 
-    /** Also finds broken connections that no client request has met, and notices their repair. */
+    /** Starts a periodic check that finds broken connections even without client traffic, and notices their repair. */
     public void start() {
         scheduler.schedule(CHECK_INTERVAL_MILLIS, this::start);
         routes.values().removeIf(route -> scheduler.nowMillis() - route.echoAt > ROUTE_EXPIRY_MILLIS);
@@ -158,12 +158,12 @@ public final class RelayTransport implements ClusterTransport {
                 probe(node, !isRelayed(node));
             }
         });
-        // Two nodes that have never heard each other learn of each other from these lists.
+        // Two nodes that have never been connected learn of each other from these lists.
         List<String> reachable = directlyReachable(heartbeatAges);
         nodes.self()
                 .filter(self -> !reachable.isEmpty())
                 .ifPresent(self -> sendControl(
-                        reachable.get(Math.floorMod(nextListener++, reachable.size())),
+                        reachable.get(Math.floorMod(nextGossipTarget++, reachable.size())),
                         DIRECT,
                         new KnownNodes(self, reachable)));
     }
@@ -198,7 +198,7 @@ public final class RelayTransport implements ClusterTransport {
 
     // ---------------------------------------------------------------- receiving
 
-    /** Takes a message that arrived at {@link EventBusAddresses#RELAY_ENDPOINT}. */
+    /** Handles a message that arrived at {@link EventBusAddresses#RELAY_ENDPOINT}. */
     public void receive(Buffer bytes) {
         try {
             receive(RelayMessage.decode(bytes));
@@ -240,7 +240,7 @@ public final class RelayTransport implements ClusterTransport {
         } else if (route.awaitsEcho) {
             route.awaitsEcho = false;
             route.echoAt = scheduler.nowMillis();
-            // On a busy node the direct echo may only be late. It gets as long again as the relayed echo took.
+            // On a busy node the direct echo may just be late. Allow it twice the time that the relayed echo took.
             scheduler.schedule(route.isRelayed() ? 0 : scheduler.nowMillis() - route.since, () -> relay(route, echo));
         }
     }

@@ -13,7 +13,7 @@ import io.trivet.transport.rpc.RpcMetrics.Count;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 
-/** Takes up the questions that come to a desk, and sends their answers back. */
+/** Passes incoming requests to the endpoint's handler and sends the responses. Sheds expired and excess requests. */
 final class RequestDispatcher {
     private final RpcEndpoint endpoint;
     private final RpcHandler handler;
@@ -26,7 +26,9 @@ final class RequestDispatcher {
         this.metrics = endpoint.metrics();
     }
 
-    /** @param delayMillis milliseconds that it lay somewhere, which are taken off the time left */
+    /**
+     * @param delayMillis how long the request was stuck on its way; this reduces its remaining time
+     */
     void dispatch(MessageBatch.Sender from, RequestMessage call, long delayMillis) {
         long bytes = call.request().heapBytes();
         metrics.add(Count.QUESTIONS);
@@ -47,7 +49,9 @@ final class RequestDispatcher {
         }
     }
 
-    /** A leader's tiny questions pass a full budget. Otherwise a busy replica would look dead. */
+    /**
+     * Tiny requests from a leader are admitted even if the budget is full. Otherwise a busy replica would look dead.
+     */
     private boolean tryReserve(RpcRequest request, long bytes) {
         boolean fromLeader = request instanceof RpcRequest.ToReplica;
         if (fromLeader && bytes <= SendQueue.TINY_BYTES) {
@@ -85,7 +89,7 @@ final class RequestDispatcher {
     private void respond(MessageBatch.Sender from, RequestMessage call, AsyncResult<RpcResponse> result) {
         if (result.succeeded()) {
             boolean sent = endpoint.respond(from, new ResponseMessage(call.correlationId(), result.result()));
-            // Only a read may be refused afterwards: a write has taken effect.
+            // Only a read can still be rejected. A write has already taken effect.
             if (!sent && call.request().isRead()) {
                 rejectOverloaded(from, call);
             }
@@ -97,7 +101,10 @@ final class RequestDispatcher {
         }
     }
 
-    /** A gateway is told that nothing was done. A leader asks again by itself, and is told only to free its rows. */
+    /**
+     * A gateway learns that its operation was not executed. A leader retries by itself, so it gets a response only if
+     * that frees the memory of its rows.
+     */
     private void rejectOverloaded(MessageBatch.Sender from, RequestMessage call) {
         if (call.request() instanceof RpcRequest.Execute) {
             OperationResponse overloaded = new OperationResponse(Rejected.because(Reason.OVERLOADED), 0);

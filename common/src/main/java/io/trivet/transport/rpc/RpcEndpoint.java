@@ -16,11 +16,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One event loop's place in the conversation: a lane's, a gateway's, a controller's. All that it says to one address
- * within a turn of the event loop travels as one parcel. Everything but the counters is for its event loop only.
+ * Sends requests and answers those of other endpoints. Each lane has one endpoint, and so does each node's main event
+ * loop. Messages to the same address within one turn of the event loop travel as one batch.
+ *
+ * <p>Use an endpoint only on its event loop. Any thread may read its metrics.
  */
 public final class RpcEndpoint {
-    /** Times as much may be unanswered by a peer that answers: the bound is for those that are frozen. */
+    /** The byte limit protects against frozen nodes, so a responsive node gets a multiple of it. */
     private static final long RESPONSIVE_LIMIT_FACTOR = 4;
 
     private final RpcEndpointRegistry registry;
@@ -35,7 +37,7 @@ public final class RpcEndpoint {
     private final RequestDispatcher dispatcher;
     private final BatchFlusher flusher;
     private final ChunkAssembler chunks;
-    private long correlationId;
+    private long lastId;
     private boolean closed;
 
     RpcEndpoint(
@@ -59,18 +61,19 @@ public final class RpcEndpoint {
         this.flusher = new BatchFlusher(
                 this,
                 this::openChannel,
-                (channel, unsent) -> pending.failAsNotSent(unsent, channel.address() + ": there is no session"));
+                (channel, unsent) -> pending.failAsNotSent(
+                        unsent, channel.address() + ": not sent, because this node is not in the cluster"));
     }
 
-    // ---------------------------------------------------------------- asking
+    // ---------------------------------------------------------------- outgoing requests
 
     /**
-     * Asks once. Fails with {@link RpcException.NotSent} when the question has not left this process, with {@link RpcException.NoResponse} when no
-     * answer has come within the limit or can come any more, with {@link RpcException} when the other desk has none.
+     * Sends a request once. If there is no result, the future fails with an {@link RpcException}.
      *
-     * <p>Of an operation the deadline travels with it; the limit only says how long its answer is waited for. While a
-     * question waits it counts against the bounds of its address: one that carries rows should wait for seconds, even
-     * if whoever asked does not, or a peer that is frozen is sent too much.
+     * <p>A client operation carries its own deadline. Its timeout only limits the wait for the response.
+     *
+     * <p>A request counts against the limits of its address only while it is pending. So give requests with rows a
+     * timeout of several seconds. Otherwise too much data piles up for a frozen node.
      */
     public Future<RpcResponse> send(String address, RpcRequest request, long timeoutMillis) {
         metrics.add(Count.ASKED);
@@ -81,9 +84,10 @@ public final class RpcEndpoint {
         Optional<RpcChannel> channel = flusher.channel(address);
         Optional<String> rejection = findRejection(channel, request, remainingMillis);
         if (rejection.isEmpty()) {
-            PendingRequest pendingRequest = new PendingRequest(nextId(), channel.get(), request, now + timeoutMillis);
-            if (flusher.addRequest(pendingRequest, remainingMillis)) {
-                return pending.add(pendingRequest);
+            PendingRequests.Entry entry =
+                    new PendingRequests.Entry(nextId(), channel.get(), request, now + timeoutMillis);
+            if (flusher.addRequest(entry, remainingMillis)) {
+                return pending.add(entry);
             }
         }
         metrics.add(Count.NOT_SENT);
@@ -91,32 +95,33 @@ public final class RpcEndpoint {
                         known -> known.isResponsive(now) || known.pendingCount() == 0 && rejection.isEmpty())
                 .isPresent();
         return Future.failedFuture(new RpcException.NotSent(
-                address + ": " + rejection.orElse("the memory budget is used up"), responsive && remainingMillis > 0));
+                address + ": not sent, because " + rejection.orElse("the memory budget is full"),
+                responsive && remainingMillis > 0));
     }
 
     long nextId() {
-        return ++correlationId;
+        return ++lastId;
     }
 
     private Optional<String> findRejection(Optional<RpcChannel> channel, RpcRequest request, long remainingMillis) {
         if (closed) {
-            return Optional.of("this desk is closed");
+            return Optional.of("the local endpoint is closed");
         }
         if (remainingMillis <= 0) {
-            return Optional.of("no time is left");
+            return Optional.of("the deadline has passed");
         }
         if (channel.isEmpty()) {
-            return Optional.of("there is no such desk, or no room for another address");
+            return Optional.of("the endpoint does not exist or too many addresses are in use");
         }
         if (pending.size() >= limits().maxPending()) {
-            return Optional.of("too many questions are unanswered");
+            return Optional.of("too many requests are pending");
         }
         long rowLimit = (channel.get().isResponsive(scheduler.nowMillis()) ? RESPONSIVE_LIMIT_FACTOR : 1)
                 * limits().maxPendingBytes();
         long byteLimit = carriesRows(request) ? rowLimit : 2 * rowLimit;
         boolean full = channel.get().pendingCount() >= limits().maxPendingPerAddress()
                 || channel.get().pendingBytes() >= byteLimit;
-        return full ? Optional.of("too much is unanswered there") : Optional.empty();
+        return full ? Optional.of("the receiver has too many unanswered requests") : Optional.empty();
     }
 
     private static boolean carriesRows(RpcRequest request) {
@@ -129,12 +134,13 @@ public final class RpcEndpoint {
         transport().suspect(address);
     }
 
-    /** Nothing will come from there any more, because that session is over: who waits for it hears so now. */
+    /** Forgets an address whose session has ended, and fails its pending requests at once. */
     public void forget(String address) {
         delays.forget(address);
         flusher.remove(address).ifPresent(channel -> {
             channel.close();
-            pending.failWithoutResponse(pendingRequest -> pendingRequest.channel() == channel, "its session is over");
+            pending.failWithoutResponse(
+                    entry -> entry.channel() == channel, "the session ended before the response arrived");
         });
     }
 
@@ -149,7 +155,7 @@ public final class RpcEndpoint {
 
     // ---------------------------------------------------------------- receiving
 
-    /** A parcel from another process, or what pretends to be one. */
+    /** Handles untrusted bytes from the event bus. Malformed input is counted and dropped. */
     public void receive(Buffer bytes) {
         metrics.add(Count.PARCELS_RECEIVED);
         metrics.add(Count.BYTES_RECEIVED, bytes.length());
@@ -186,7 +192,7 @@ public final class RpcEndpoint {
         }
     }
 
-    /** A parcel of a desk of this process, whose clock is the same. */
+    /** Handles a batch from this node. Both endpoints share a clock, so the delay is exact. */
     void receiveLocal(MessageBatch batch) {
         if (!closed) {
             deliver(batch, scheduler.nowMillis() - batch.sentAtMillis());
@@ -194,16 +200,16 @@ public final class RpcEndpoint {
     }
 
     private void deliver(MessageBatch batch, long delayMillis) {
-        for (MessageBatch.Message item : batch.messages()) {
-            if (item instanceof MessageBatch.ResponseMessage reply) {
+        for (MessageBatch.Message message : batch.messages()) {
+            if (message instanceof MessageBatch.ResponseMessage reply) {
                 pending.complete(batch.from(), reply);
-            } else if (item instanceof MessageBatch.RequestMessage call) {
+            } else if (message instanceof MessageBatch.RequestMessage call) {
                 runGuarded(() -> dispatcher.dispatch(batch.from(), call, delayMillis));
             }
         }
     }
 
-    /** What others do with one answer, or one parcel, is not to harm the next. */
+    /** Keeps an exception in one callback from affecting other messages. */
     void runGuarded(Runnable task) {
         try {
             task.run();
@@ -212,7 +218,7 @@ public final class RpcEndpoint {
         }
     }
 
-    /** Thrown again in a turn of its own, where the event loop reports it. */
+    /** Rethrows the exception in a separate task, so that the event loop logs it. */
     void reportBug(RuntimeException bug) {
         metrics.add(Count.BROKEN);
         loop.execute(() -> {
@@ -220,7 +226,7 @@ public final class RpcEndpoint {
         });
     }
 
-    // ---------------------------------------------------------------- sending
+    // ---------------------------------------------------------------- responses and channels
 
     boolean respond(MessageBatch.Sender to, MessageBatch.ResponseMessage reply) {
         return !closed && flusher.addResponse(to, reply);
@@ -233,9 +239,9 @@ public final class RpcEndpoint {
                 : Optional.of(new RpcChannel(this, address, local));
     }
 
-    // ---------------------------------------------------------------- the desk itself
+    // ---------------------------------------------------------------- lifecycle and accessors
 
-    /** Takes and sends nothing more. Who waits for an answer hears that there is none. */
+    /** Stops sending and receiving, and fails all pending requests. */
     public void close() {
         closed = true;
         pending.close();
@@ -249,7 +255,6 @@ public final class RpcEndpoint {
         return metrics;
     }
 
-    /** How many questions wait for an answer now. */
     public int pendingCount() {
         return pending.size();
     }

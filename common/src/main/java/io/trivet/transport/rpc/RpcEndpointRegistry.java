@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The desks of one process, and the session through which they reach others. What one of them says to another never
- * becomes bytes, and needs no session. Any thread may call this.
+ * Holds all RPC endpoints of a node, and the session through which they reach other nodes. Messages within the node are
+ * never encoded and need no session. This class is thread-safe.
  */
 public final class RpcEndpointRegistry {
     private final ClusterTransport transport;
@@ -28,10 +28,11 @@ public final class RpcEndpointRegistry {
     }
 
     /**
-     * @param name opened once in the life of a process
-     * @param scheduler of the desk's event loop, by a clock that all desks of the process share
-     * @param loop runs tasks on that event loop
-     * @param senderState what to say of this process in each parcel, asked for on that event loop
+     * Opens an endpoint for one event loop.
+     *
+     * @param name can be used only once, even after the endpoint has closed
+     * @param scheduler the event loop's scheduler; all endpoints of a node must share one clock
+     * @param senderState supplies the state for each batch header; called on the event loop
      */
     public RpcEndpoint open(
             String name,
@@ -41,23 +42,23 @@ public final class RpcEndpointRegistry {
             RpcHandler handler) {
         RpcEndpoint endpoint = new RpcEndpoint(this, name, scheduler, loop, senderState, handler);
         if (endpoints.putIfAbsent(name, endpoint) != null) {
-            throw new IllegalStateException("there is a desk " + name + " already");
+            throw new IllegalStateException("The endpoint " + name + " already exists");
         }
         return endpoint;
     }
 
-    /** This process is in the cluster under this session, and its inboxes are there. */
+    /** Call this once the new session can receive messages. */
     public void onSessionStarted(String node, String newSession) {
         sessionPrefix = Optional.of(EventBusAddresses.sessionPrefix(node, newSession));
     }
 
-    /** The session is over: answers to what was sent from it cannot arrive. */
+    /** Fails all pending remote requests, because responses to the old session cannot arrive. */
     public void onSessionEnded() {
         sessionPrefix = Optional.empty();
         forgetAll(address -> true);
     }
 
-    /** Another process' session is over. */
+    /** Fails the pending requests to another node's session that has ended. */
     public void forgetSession(String node, String remoteSession) {
         String prefix = EventBusAddresses.sessionPrefix(node, remoteSession);
         forgetAll(address -> address.startsWith(prefix));
@@ -67,12 +68,11 @@ public final class RpcEndpointRegistry {
         endpoints.values().forEach(endpoint -> endpoint.loop().execute(() -> endpoint.forgetAll(addresses)));
     }
 
-    /** Under which address others reach a desk now. */
+    /** Returns the address at which other nodes reach an endpoint, or empty without a session. */
     public Optional<String> address(String endpoint) {
         return sessionPrefix.map(prefix -> prefix + endpoint);
     }
 
-    /** The desk with this address, if it is one of this process. */
     Optional<RpcEndpoint> findLocal(String address) {
         if (EventBusAddresses.isLocal(address)) {
             return Optional.ofNullable(endpoints.get(EventBusAddresses.localEndpointName(address)));

@@ -1,20 +1,28 @@
 package io.trivet.transport.rpc;
 
-/** The other desk took a question and says that it has no answer, and why. What became of it there is not known. */
-public final class RpcException extends RuntimeException {
-    public RpcException(String reason) {
+/** The failure of a request. Only {@link NotSent} guarantees that the request had no effect. */
+public abstract sealed class RpcException extends RuntimeException {
+    private RpcException(String reason) {
+        // These failures are routine, so they skip the cost of a stack trace.
         super(reason, null, false, false);
     }
 
-    /** A question was sent and nothing came back: it may have been taken, or may yet be. */
-    public static final class NoResponse extends RuntimeException {
-        public NoResponse(String reason) {
-            super(reason, null, false, false);
+    /** The receiver reported that it failed to handle the request. The effect of the request is unknown. */
+    public static final class RemoteFailure extends RpcException {
+        RemoteFailure(String reason) {
+            super(reason);
         }
     }
 
-    /** A question never left this process, for certain: nobody can take it. Anything less certain is another exception. */
-    public static final class NotSent extends RuntimeException {
+    /** The request was sent but not answered. The receiver may have handled it, or may still do so. */
+    public static final class NoResponse extends RpcException {
+        public NoResponse(String reason) {
+            super(reason);
+        }
+    }
+
+    /** The request has certainly not left this node, so it is safe to retry. */
+    public static final class NotSent extends RpcException {
         private final boolean backpressure;
 
         public NotSent(String reason) {
@@ -22,11 +30,11 @@ public final class RpcException extends RuntimeException {
         }
 
         NotSent(String reason, boolean backpressure) {
-            super(reason, null, false, false);
+            super(reason);
             this.backpressure = backpressure;
         }
 
-        /** Whether the other answers, but has not answered enough of what it was asked before. */
+        /** Whether the cause is a full queue or memory budget, and the receiver is not suspected to be down. */
         public boolean isBackpressure() {
             return backpressure;
         }

@@ -4,15 +4,15 @@ import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
 
-/** Whoever sits at a desk. Called on the desk's event loop, and completes what it returns there. */
+/** Answers the requests that arrive at an endpoint. It runs, and must complete its futures, on that event loop. */
 @FunctionalInterface
 public interface RpcHandler {
     /**
-     * Answers a question. A failure is told to whoever asked as {@link RpcResponse.Failed}; but to a leader's question
-     * of a member nothing is said then.
+     * A failed future reaches the caller as {@link RpcResponse.Failed}. The exception is {@link RpcRequest.ToReplica},
+     * which gets no response if it fails.
      */
     Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request);
 
-    /** A parcel with answers has come from another process; called before any of them is handed over. */
+    /** Called when a batch with responses arrives from another node, before any of them is delivered. */
     default void onResponseBatch(MessageBatch.Sender from) {}
 }

@@ -1,14 +1,14 @@
 package io.trivet.transport.rpc;
 
 /**
- * The bounds of a desk.
+ * The limits of one RPC endpoint.
  *
- * @param maxPending questions that wait for an answer, at the whole desk
+ * @param maxPending outgoing requests that wait for a response
  * @param maxPendingPerAddress the same, for one address
- * @param maxPendingBytes bytes of questions that were sent to one address and wait for an answer: over it nothing with rows
- *     is sent there, over twice as many nothing at all; a peer that answers has room for four times as much
- * @param maxAddresses that a desk keeps in mind at a time
- * @param maxActiveRequests questions of others that are being answered
+ * @param maxPendingBytes the bytes of pending requests to one address. Above this limit, no requests with rows are
+ *     sent. Above twice the limit, no requests are sent at all. A responsive node gets four times as much.
+ * @param maxAddresses the addresses that the endpoint tracks at a time
+ * @param maxActiveRequests incoming requests in progress
  */
 public record RpcLimits(
         int maxPending,
@@ -22,10 +22,8 @@ public record RpcLimits(
             new RpcLimits(100_000, 20_000, 4 << 20, 1_024, 50_000, new Intervals(1, 50));
 
     /**
-     * Milliseconds.
-     *
-     * @param lingerMillis for so long more is gathered for an address that owes an answer
-     * @param timeoutCheckMillis between two looks for questions whose limit has passed
+     * @param lingerMillis how long messages may wait for more while an earlier request is unanswered
+     * @param timeoutCheckMillis the time between two checks for requests that have timed out
      */
     public record Intervals(long lingerMillis, long timeoutCheckMillis) {}
 }

@@ -9,17 +9,17 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Holds the bytes that one desk has for one address, within the memory budget. Small parcels go to the event bus at
- * once. Large parcels wait here and go in {@link BatchChunk}s, as fast as the connection takes them.
+ * Holds one endpoint's encoded batches for one address, within the memory budget. Small batches go to the event bus at
+ * once. Large batches wait here and leave in {@link BatchChunk}s, as fast as the connection allows.
  */
 final class SendQueue {
-    /** A large parcel is dropped after this many milliseconds. By then its content has been sent again or given up. */
+    /** A large batch is dropped after this time. By then its requests have been retried or abandoned. */
     static final long LARGE_BATCH_TIMEOUT_MILLIS = 5_000;
 
-    /** Items up to this size pass a full budget: they are the acknowledgements and refusals that empty it. */
+    /** Messages up to this size ignore a full budget, because acknowledgements and rejections are what frees memory. */
     static final int TINY_BYTES = 1 << 10;
 
-    /** One address gets this part of the budget, so that a frozen node leaves room for the others. */
+    /** Limits each address to a fraction of the budget, so that a frozen node leaves room for the others. */
     private static final int BUDGET_DIVISOR = 6;
 
     private static final int MAX_CHUNKS_IN_FLIGHT = 16;
@@ -36,7 +36,7 @@ final class SendQueue {
         this.address = address;
     }
 
-    /** The item that crosses the limit of the address is still taken, so that no legal item is too large for ever. */
+    /** The message that crosses the limit is still admitted. Otherwise a large, legal message might never fit. */
     boolean tryReserve(long bytes) {
         MemoryBudget memory = endpoint.memory();
         long limit = memory.limit() / BUDGET_DIVISOR;
@@ -65,7 +65,7 @@ final class SendQueue {
         return reservedBytes == 0;
     }
 
-    /** Returns false if nothing has left this node, and nothing will. */
+    /** Returns false if the batch has not left this node and never will. */
     boolean send(String from, Buffer batch) {
         if (batch.length() <= BatchChunk.SIZE) {
             return write(batch, () -> {});
@@ -105,7 +105,7 @@ final class SendQueue {
         return sent;
     }
 
-    /** Releases everything now: the event bus of a session that is over may never report its writes. */
+    /** Releases all memory now, because the event bus of an ended session may never report its writes. */
     void close() {
         List.copyOf(waiting).forEach(LargeBatch::remove);
         release(reservedBytes);

@@ -1,6 +1,5 @@
 /**
- * Everything that processes say to one another: who is addressed how ({@link io.trivet.transport.message.EventBusAddresses}), what is asked and
- * answered ({@link io.trivet.transport.message.RpcRequest}, {@link io.trivet.transport.message.RpcResponse}), and how it travels
- * ({@link io.trivet.transport.rpc.RpcEndpoint}).
+ * Batched request-response messaging over the event bus. Start with {@code RpcEndpoint}. An outgoing message passes
+ * through {@code BatchFlusher}, {@code RpcChannel}, {@code BatchWriter}, {@code SendQueue} and {@code RelayTransport}.
  */
 package io.trivet.transport.rpc;

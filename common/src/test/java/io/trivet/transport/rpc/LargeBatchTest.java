@@ -21,7 +21,7 @@ class LargeBatchTest {
     private final RpcTestNode gateway = network.addNode("c1", RpcLimits.DEFAULT, BUDGET);
     private final RpcTestNode worker = network.addNode("w1", RpcLimits.DEFAULT, BUDGET);
     private final RpcResponse value = randomValue();
-    private final RpcTestEndpoint reader = gateway.openEndpoint("desk", RpcFixtures::respondAtOnce);
+    private final RpcTestEndpoint reader = gateway.openEndpoint("main", RpcFixtures::respondAtOnce);
     private final RpcTestEndpoint lane = worker.openEndpoint(
             "lane0",
             (from, request) -> Future.succeededFuture(request.isRead() ? value : RpcFixtures.responseTo(request)));
@@ -33,17 +33,17 @@ class LargeBatchTest {
     }
 
     private List<Future<RpcResponse>> read(int times) {
-        List<Future<RpcResponse>> answers = IntStream.range(0, times)
+        List<Future<RpcResponse>> responses = IntStream.range(0, times)
                 .mapToObj(i -> reader.send(lane, RpcFixtures.stored("key")))
                 .toList();
         network.advance(200);
-        return answers;
+        return responses;
     }
 
     @Test
-    void largeValuesArriveWholeFromPiecesInAnyOrder() {
+    void reassemblesChunksInAnyOrder() {
         network.withFaults(0, 20);
-        read(3).forEach(answer -> assertEquals(value, answer.result()));
+        read(3).forEach(response -> assertEquals(value, response.result()));
         assertTrue(network.batches.stream().allMatch(message -> message.length() < 64 << 10));
         assertEquals(0, gateway.memory.used());
         assertEquals(0, worker.memory.used());
@@ -51,17 +51,17 @@ class LargeBatchTest {
 
     @Test
     void readsAboveTheLimitOfAnAddressAreRefusedAtOnce() {
-        List<Future<RpcResponse>> answers = read(150);
-        assertEquals(8, answers.stream().filter(Future::succeeded).count());
+        List<Future<RpcResponse>> responses = read(150);
+        assertEquals(8, responses.stream().filter(Future::succeeded).count());
         assertEquals(
                 142,
-                answers.stream()
-                        .filter(answer -> answer.cause() instanceof RpcException)
+                responses.stream()
+                        .filter(response -> response.cause() instanceof RpcException.RemoteFailure)
                         .count());
     }
 
     @Test
-    void aFrozenReceiverCostsLittleAndNotForLong() {
+    void aFrozenReceiverHoldsLimitedMemoryForALimitedTime() {
         worker.blocked = true;
         read(150);
         read(150);
@@ -73,7 +73,7 @@ class LargeBatchTest {
     }
 
     @Test
-    void aParcelThatLacksAPieceIsForgotten() {
+    void dropsABatchWithAMissingChunk() {
         reader.endpoint()
                 .receive(BatchChunk.of(lane.address(), 1, Buffer.buffer(new byte[MIB]), 3)
                         .encode());
@@ -83,7 +83,7 @@ class LargeBatchTest {
     }
 
     @Test
-    void forgedPiecesTakeNoMoreThanTheBudget() {
+    void forgedChunksStayWithinTheBudget() {
         for (int i = 0; i < 2_000; i++) {
             reader.endpoint()
                     .receive(new BatchChunk("forged", i, 100 * BatchChunk.SIZE + 1, 100, new byte[1]).encode());
@@ -104,11 +104,11 @@ class LargeBatchTest {
     }
 
     @Test
-    void aSmallAnswerOvertakesLargeOnes() {
+    void aSmallResponseOvertakesLargeOnes() {
         IntStream.range(0, 3).forEach(i -> reader.send(lane, RpcFixtures.stored("key")));
         Future<RpcResponse> small = reader.send(lane, RpcFixtures.confirm());
         Future<RpcResponse> large = reader.send(lane, RpcFixtures.stored("key"));
-        Future<Integer> stillWaiting = small.map(answer -> reader.endpoint().pendingCount());
+        Future<Integer> stillWaiting = small.map(response -> reader.endpoint().pendingCount());
         network.advance(100);
         assertEquals(4, stillWaiting.result());
         assertTrue(large.succeeded());

@@ -15,90 +15,90 @@ import org.junit.jupiter.api.Test;
 
 class LocalDeliveryTest {
     private final RpcTestNetwork network = new RpcTestNetwork(1);
-    private final RpcTestNode house = network.addNode("w1");
-    private final ManualHandler patient = new ManualHandler();
-    private final RpcTestEndpoint asker = house.openEndpoint("desk", RpcFixtures::respondAtOnce);
-    private final RpcTestEndpoint lane = house.openEndpoint("lane0", patient);
+    private final RpcTestNode node = network.addNode("w1");
+    private final ManualHandler handler = new ManualHandler();
+    private final RpcTestEndpoint caller = node.openEndpoint("main", RpcFixtures::respondAtOnce);
+    private final RpcTestEndpoint lane = node.openEndpoint("lane0", handler);
 
     @Test
-    void aDeskOfTheSameProcessGetsTheVeryObjects() {
+    void passesObjectsWithoutEncoding() {
         RpcRequest request = RpcFixtures.accept(10);
-        Future<RpcResponse> answer = asker.send(EventBusAddresses.local("lane0"), request);
+        Future<RpcResponse> result = caller.send(EventBusAddresses.local("lane0"), request);
         network.advance(1);
         RpcResponse response = RpcFixtures.responseTo(request);
-        patient.responses.get(0).complete(response);
+        handler.responses.get(0).complete(response);
         network.advance(1);
 
-        assertSame(request, patient.requests.get(0));
-        assertSame(response, answer.result());
+        assertSame(request, handler.requests.get(0));
+        assertSame(response, result.result());
         assertEquals(0, network.batches.size());
     }
 
     @Test
-    void itsAddressOnTheEventBusLeadsThereToo() {
-        Future<RpcResponse> answer = asker.send(lane, new RpcRequest.Ping());
+    void deliversLocallyToItsOwnEventBusAddress() {
+        Future<RpcResponse> result = caller.send(lane, new RpcRequest.Ping());
         network.advance(1);
-        patient.responses.get(0).complete(new RpcResponse.Ok());
+        handler.responses.get(0).complete(new RpcResponse.Ok());
         network.advance(1);
 
-        assertTrue(answer.succeeded());
+        assertTrue(result.succeeded());
         assertEquals(0, network.batches.size());
     }
 
     @Test
     void noSessionIsNeeded() {
-        house.leave();
+        node.leave();
         network.advance(1);
-        Future<RpcResponse> answer = asker.send(EventBusAddresses.local("desk"), new RpcRequest.Ping());
+        Future<RpcResponse> result = caller.send(EventBusAddresses.local("main"), new RpcRequest.Ping());
         network.advance(1);
 
-        assertTrue(answer.succeeded());
+        assertTrue(result.succeeded());
     }
 
     @Test
-    void aDeskThatAsksItselfIsAnsweredAtTheEndOfTheTurn() {
-        Future<RpcResponse> answer = asker.send(EventBusAddresses.local("desk"), RpcFixtures.stored("key"));
-        assertEquals(0, asker.count(Count.QUESTIONS));
+    void aRequestToItselfIsAnsweredAtTheEndOfTheTurn() {
+        Future<RpcResponse> result = caller.send(EventBusAddresses.local("main"), RpcFixtures.stored("key"));
+        assertEquals(0, caller.count(Count.QUESTIONS));
         network.advance(0);
 
-        assertEquals(RpcFixtures.found("key"), answer.result());
+        assertEquals(RpcFixtures.found("key"), result.result());
     }
 
     @Test
-    void aDeskThatIsNotThereIsNotSentTo() {
-        Future<RpcResponse> answer = asker.send(EventBusAddresses.local("lane7"), new RpcRequest.Ping());
+    void aRequestToAnUnknownEndpointIsNotSent() {
+        Future<RpcResponse> result = caller.send(EventBusAddresses.local("lane7"), new RpcRequest.Ping());
 
-        assertInstanceOf(RpcException.NotSent.class, answer.cause());
+        assertInstanceOf(RpcException.NotSent.class, result.cause());
     }
 
     @Test
-    void theDeadlineOfAnOperationStays() {
-        RpcRequest.Execute put = RpcFixtures.put(asker.time.nowMillis() + 300);
-        asker.send(EventBusAddresses.local("lane0"), put);
+    void keepsTheDeadlineOfAnOperation() {
+        RpcRequest.Execute put = RpcFixtures.put(caller.time.nowMillis() + 300);
+        caller.send(EventBusAddresses.local("lane0"), put);
         network.advance(1);
 
-        assertEquals(put, patient.requests.get(0));
+        assertEquals(put, handler.requests.get(0));
     }
 
     @Test
-    void whatALaneTookUpTooLateIsDropped() {
+    void dropsExpiredOperations() {
         lane.time.pause(network.time.now() + 500);
-        asker.send(EventBusAddresses.local("lane0"), RpcFixtures.put(asker.time.nowMillis() + 300));
-        asker.send(EventBusAddresses.local("lane0"), RpcFixtures.confirm());
+        caller.send(EventBusAddresses.local("lane0"), RpcFixtures.put(caller.time.nowMillis() + 300));
+        caller.send(EventBusAddresses.local("lane0"), RpcFixtures.confirm());
         network.advance(600);
 
-        assertEquals(1, patient.requests.size());
+        assertEquals(1, handler.requests.size());
         assertEquals(1, lane.count(Count.LATE));
     }
 
     @Test
-    void aLifeIsOnlyHeardOfInOtherProcesses() {
+    void reportsTheSenderStateOnlyForRemoteResponses() {
         ManualHandler listener = new ManualHandler();
-        RpcTestEndpoint gateway = house.openEndpoint("lane1", listener);
-        Future<RpcResponse> answer = gateway.send(EventBusAddresses.local("desk"), new RpcRequest.Ping());
+        RpcTestEndpoint gateway = node.openEndpoint("lane1", listener);
+        Future<RpcResponse> result = gateway.send(EventBusAddresses.local("main"), new RpcRequest.Ping());
         network.advance(1);
 
-        assertTrue(answer.succeeded());
+        assertTrue(result.succeeded());
         assertTrue(listener.responders.isEmpty());
     }
 }

@@ -23,12 +23,12 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Whatever comes in is counted, and nothing comes out of it: no exception, and no answer to what was not asked. */
+/** Tests that malformed input is counted, throws no exception, and never completes a pending request. */
 class MalformedBatchTest {
     private static final int MANY = 10_000;
 
     private final RpcTestNetwork network = new RpcTestNetwork(1);
-    private final RpcTestEndpoint endpoint = network.addNode("w1").openEndpoint("lane0", RpcFixtures::respondAtOnce);
+    private final RpcTestEndpoint receiver = network.addNode("w1").openEndpoint("lane0", RpcFixtures::respondAtOnce);
     private final Random random = new Random(2);
 
     @Test
@@ -39,48 +39,48 @@ class MalformedBatchTest {
             if (bytes.length > 0 && i % 2 == 0) {
                 bytes[0] = 1;
             }
-            endpoint.endpoint().receive(Buffer.buffer(bytes));
+            receiver.endpoint().receive(Buffer.buffer(bytes));
         }
-        assertEquals(MANY, endpoint.count(Count.PARCELS_RECEIVED));
-        assertEquals(MANY, endpoint.count(Count.FOREIGN) + endpoint.count(Count.MALFORMED));
-        assertTrue(endpoint.count(Count.FOREIGN) > 0 && endpoint.count(Count.MALFORMED) > 0);
+        assertEquals(MANY, receiver.count(Count.PARCELS_RECEIVED));
+        assertEquals(MANY, receiver.count(Count.FOREIGN) + receiver.count(Count.MALFORMED));
+        assertTrue(receiver.count(Count.FOREIGN) > 0 && receiver.count(Count.MALFORMED) > 0);
     }
 
     @Test
-    void mutatedParcelsAreCountedOrTakenForOthersAndTheDeskGoesOn() {
+    void theEndpointKeepsWorkingAfterCorruptBatches() {
         MessageBatchSamples samples = new MessageBatchSamples(3);
-        RpcTestEndpoint friend = network.addNode("w2").openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        Future<RpcResponse> pending = endpoint.send("trivet.w9.s9.lane0", new RpcRequest.Ping());
+        RpcTestEndpoint other = network.addNode("w2").openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        Future<RpcResponse> pending = receiver.send("trivet.w9.s9.lane0", new RpcRequest.Ping());
         for (int i = 0; i < MANY; i++) {
             byte[] bytes = MessageBatchCodecTest.encode(samples.batch(4)).getBytes();
-            endpoint.endpoint().receive(Buffer.buffer(CodecFuzzing.mutate(bytes, random)));
+            receiver.endpoint().receive(Buffer.buffer(CodecFuzzing.mutate(bytes, random)));
         }
-        assertEquals(MANY, endpoint.count(Count.PARCELS_RECEIVED));
-        assertTrue(endpoint.count(Count.MALFORMED) > MANY / 10, "malformed: " + endpoint.count(Count.MALFORMED));
-        assertTrue(endpoint.count(Count.STRAY) > 0 && endpoint.count(Count.QUESTIONS) > 0, "some were still readable");
-        assertFalse(pending.isComplete(), "nobody who was asked has answered");
+        assertEquals(MANY, receiver.count(Count.PARCELS_RECEIVED));
+        assertTrue(receiver.count(Count.MALFORMED) > MANY / 10, "malformed: " + receiver.count(Count.MALFORMED));
+        assertTrue(receiver.count(Count.STRAY) > 0 && receiver.count(Count.QUESTIONS) > 0, "some were still readable");
+        assertFalse(pending.isComplete(), "the real receiver has not responded");
 
-        Future<RpcResponse> answer = friend.send(endpoint, RpcFixtures.stored("key"));
+        Future<RpcResponse> response = other.send(receiver, RpcFixtures.stored("key"));
         network.advance(10);
-        assertEquals(RpcFixtures.found("key"), answer.result());
+        assertEquals(RpcFixtures.found("key"), response.result());
         assertTrue(network.bugs.isEmpty(), () -> "thrown: " + network.bugs);
     }
 
     @Test
-    void aParcelOfWhichThePartIsMalformedIsDroppedWhole() {
+    void oneMalformedMessageDropsTheWholeBatch() {
         MessageBatchSamples samples = new MessageBatchSamples(4);
         MessageBatch.Message good = new MessageBatch.RequestMessage(1, 100, new RpcRequest.Ping());
         MessageBatch batch = new MessageBatch(samples.batch(0).from(), 1, List.of(good, good));
         byte[] bytes = MessageBatchCodecTest.encode(batch).getBytes();
         bytes[bytes.length - 2] = (byte) 0xFF;
-        endpoint.endpoint().receive(Buffer.buffer(bytes));
+        receiver.endpoint().receive(Buffer.buffer(bytes));
 
-        assertEquals(1, endpoint.count(Count.MALFORMED));
-        assertEquals(0, endpoint.count(Count.QUESTIONS));
+        assertEquals(1, receiver.count(Count.MALFORMED));
+        assertEquals(0, receiver.count(Count.QUESTIONS));
     }
 
     @Test
-    void falseLengthsInEveryKindOfQuestionAndResponseAllocateLittle() {
+    void falseLengthsInRequestsAndResponsesAllocateLittle() {
         for (int seed = 0; seed < 2; seed++) {
             new MessageBatchSamples(seed)
                     .oneOfEachType()
@@ -105,7 +105,7 @@ class MalformedBatchTest {
     }
 
     @Test
-    void falseLengthsInPiecesAndRelayMessagesAllocateLittle() {
+    void falseLengthsInChunksAndRelayMessagesAllocateLittle() {
         String node = EventBusAddresses.sessionPrefix("w1", "s1");
         Buffer body = Buffer.buffer("body");
         CodecFuzzing.assertFalseLengthsAllocateLittle(

@@ -105,7 +105,7 @@ class MessageBatchCodecTest {
     @Test
     void rejectsALocalReturnAddress() {
         MessageBatch batch = new MessageBatch(
-                new MessageBatch.Sender(EventBusAddresses.local("desk"), MessageBatch.SenderState.NONE), 1, List.of());
+                new MessageBatch.Sender(EventBusAddresses.local("main"), MessageBatch.SenderState.NONE), 1, List.of());
 
         assertThrows(
                 IllegalArgumentException.class,

@@ -35,18 +35,18 @@ class RelayTransportTest {
         private final MemoryBudget memory = new MemoryBudget(1 << 20);
         private final RelayTransport relays =
                 new RelayTransport(this, this, new SimScheduler(time, 0, SimWallClock.exact()), memory);
-        private final Map<String, Long> heardAt = new TreeMap<>();
+        private final Map<String, Long> lastHeartbeatAt = new TreeMap<>();
         private int received;
 
         TestNode(String name) {
             prefix = EventBusAddresses.sessionPrefix(name, "s1");
             nodes.put(prefix, this);
-            time.schedule(1, this::beat);
+            time.schedule(1, this::sendHeartbeats);
             time.schedule(100, relays::start);
         }
 
-        private void beat() {
-            time.schedule(500, this::beat);
+        private void sendHeartbeats() {
+            time.schedule(500, this::sendHeartbeats);
             nodes.keySet().forEach(node -> send(node + EventBusAddresses.HEARTBEAT_ENDPOINT, Buffer.buffer(prefix)));
             heartbeatAges()
                     .keySet()
@@ -89,19 +89,19 @@ class RelayTransportTest {
 
         @Override
         public Map<String, Long> heartbeatAges() {
-            Map<String, Long> silences = new TreeMap<>(heardAt);
-            silences.replaceAll((node, at) -> time.now() - at);
-            silences.values().removeIf(silence -> silence > 2_000);
-            return silences;
+            Map<String, Long> ages = new TreeMap<>(lastHeartbeatAt);
+            ages.replaceAll((node, at) -> time.now() - at);
+            ages.values().removeIf(age -> age > 2_000);
+            return ages;
         }
 
         @Override
         public void onHeartbeat(Buffer heartbeat) {
-            heardAt.put(heartbeat.toString(), time.now());
+            lastHeartbeatAt.put(heartbeat.toString(), time.now());
         }
     }
 
-    private void pass(long millis) {
+    private void advance(long millis) {
         time.runUntil(time.now() + millis);
     }
 
@@ -113,9 +113,9 @@ class RelayTransportTest {
     private void assertEachMessageArrivesOnce() {
         w1.received = 0;
         w2.received = 0;
-        w1.relays.send(w2.prefix + EventBusAddresses.MAIN_ENDPOINT, Buffer.buffer("question"));
+        w1.relays.send(w2.prefix + EventBusAddresses.MAIN_ENDPOINT, Buffer.buffer("request"));
         w2.relays.send(w1.prefix + EventBusAddresses.MAIN_ENDPOINT, Buffer.buffer("answer"));
-        pass(10);
+        advance(10);
         assertEquals(List.of(1, 1), List.of(w1.received, w2.received));
         assertEquals(0, w3.memory.used() + w4.memory.used());
     }
@@ -123,7 +123,7 @@ class RelayTransportTest {
     @ParameterizedTest
     @ValueSource(strings = {"out", "back", "out and back"})
     void relaysRightAfterTheFirstFailure(String broken) {
-        pass(2_000);
+        advance(2_000);
         if (broken.contains("out")) {
             cuts.add(List.of(w1, w2));
         }
@@ -131,25 +131,25 @@ class RelayTransportTest {
             cuts.add(List.of(w2, w1));
         }
         w1.relays.suspect(w2.prefix + EventBusAddresses.MAIN_ENDPOINT);
-        pass(15);
+        advance(15);
         assertEachMessageArrivesOnce();
     }
 
     @Test
-    void anIdleNodeNeverTakesTheOtherForDown() {
-        pass(2_000);
+    void heartbeatsAreRelayedWithoutClientTraffic() {
+        advance(2_000);
         cut(w1, w2);
         for (int i = 0; i < 200; i++) {
-            pass(50);
+            advance(50);
             assertTrue(w1.heartbeatAges().containsKey(w2.prefix));
         }
         assertEachMessageArrivesOnce();
     }
 
     @Test
-    void nodesThatNeverHeardEachOtherFindEachOther() {
+    void nodesThatWereNeverConnectedFindEachOther() {
         cut(w1, w2);
-        pass(3_000);
+        advance(3_000);
         assertEachMessageArrivesOnce();
     }
 
@@ -157,32 +157,32 @@ class RelayTransportTest {
     void takesAnotherRelayWhenTheFirstFails() {
         cut(w1, w2);
         cut(w1, w4);
-        pass(4_000);
+        advance(4_000);
         cuts.clear();
         cut(w1, w2);
         cut(w1, w3);
-        pass(2_000);
+        advance(2_000);
         assertEachMessageArrivesOnce();
     }
 
     @Test
     void sendsDirectlyAgainAfterTheRepair() {
         cut(w1, w2);
-        pass(3_000);
+        advance(3_000);
         assertEquals(1, w1.relays.relayedNodes());
         cuts.clear();
-        pass(1_000);
+        advance(1_000);
         assertEquals(0, w1.relays.relayedNodes() + w2.relays.relayedNodes());
         assertTrue(w1.relays.wasRecentlyRelayed(w2.prefix));
-        pass(130_000);
+        advance(130_000);
         assertFalse(w1.relays.wasRecentlyRelayed(w2.prefix));
     }
 
     @Test
     void aDeadNodeIsNotRelayed() {
-        pass(2_000);
+        advance(2_000);
         nodes.values().forEach(node -> cut(node, w2));
-        pass(3_000);
+        advance(3_000);
         assertEquals(0, w1.relays.relayedNodes());
         assertFalse(w1.heartbeatAges().containsKey(w2.prefix));
     }

@@ -23,24 +23,24 @@ import org.junit.jupiter.api.Test;
 
 class RpcEndpointTest {
     private final RpcTestNetwork network = new RpcTestNetwork(1);
-    private final RpcTestNode here = network.addNode("w1");
-    private final RpcTestNode there = network.addNode("w2");
-    private final ManualHandler patient = new ManualHandler();
-    private final RpcTestEndpoint asker = here.openEndpoint("lane0", patient);
+    private final RpcTestNode localNode = network.addNode("w1");
+    private final RpcTestNode remoteNode = network.addNode("w2");
+    private final ManualHandler handler = new ManualHandler();
+    private final RpcTestEndpoint caller = localNode.openEndpoint("lane0", handler);
 
-    // ---------------------------------------------------------------- parcels
+    // ---------------------------------------------------------------- batches
 
     @Test
-    void allThatIsSaidInOneTurnTravelsAsOneParcelEachWay() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        List<Future<RpcResponse>> answers = new ArrayList<>();
+    void theMessagesOfOneTurnShareABatch() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        List<Future<RpcResponse>> responses = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            answers.add(asker.send(other, RpcFixtures.stored("key" + i)));
+            responses.add(caller.send(other, RpcFixtures.stored("key" + i)));
         }
         network.advance(10);
 
         for (int i = 0; i < 100; i++) {
-            assertEquals(RpcFixtures.found("key" + i), answers.get(i).result());
+            assertEquals(RpcFixtures.found("key" + i), responses.get(i).result());
         }
         assertEquals(2, network.batches.size());
         assertEquals(1, other.count(Count.PARCELS_RECEIVED));
@@ -48,15 +48,15 @@ class RpcEndpointTest {
     }
 
     @Test
-    void aTurnOfManyBytesMakesSeveralParcels() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        List<Future<RpcResponse>> answers = new ArrayList<>();
+    void largeMessagesGetTheirOwnBatches() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        List<Future<RpcResponse>> responses = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            answers.add(asker.send(other, RpcFixtures.accept(100_000)));
+            responses.add(caller.send(other, RpcFixtures.accept(100_000)));
         }
         network.advance(10);
 
-        assertTrue(answers.stream().allMatch(Future::succeeded));
+        assertTrue(responses.stream().allMatch(Future::succeeded));
         assertEquals(
                 30,
                 network.batches.stream()
@@ -67,144 +67,144 @@ class RpcEndpointTest {
     }
 
     @Test
-    void eachParcelSaysHowItsSenderStands() {
-        DatabaseLineage life = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
-        MessageBatch.SenderState standing = new MessageBatch.SenderState(Optional.of(life), 7);
-        asker.senderState = () -> standing;
-        there.openEndpoint("lane0", patient);
-        asker.send(there.address("lane0"), new RpcRequest.Ping());
+    void eachBatchCarriesTheSenderState() {
+        DatabaseLineage lineage = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
+        MessageBatch.SenderState state = new MessageBatch.SenderState(Optional.of(lineage), 7);
+        caller.senderState = () -> state;
+        remoteNode.openEndpoint("lane0", handler);
+        caller.send(remoteNode.address("lane0"), new RpcRequest.Ping());
         network.advance(10);
 
-        assertEquals(List.of(new MessageBatch.Sender(asker.address(), standing)), patient.senders);
+        assertEquals(List.of(new MessageBatch.Sender(caller.address(), state)), handler.senders);
     }
 
     @Test
-    void whoAnswersIsHeardBeforeItsAnswers() {
-        DatabaseLineage life = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        MessageBatch.SenderState standing = new MessageBatch.SenderState(Optional.of(life), 7);
-        other.senderState = () -> standing;
+    void reportsTheSenderStateBeforeTheResponses() {
+        DatabaseLineage lineage = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        MessageBatch.SenderState state = new MessageBatch.SenderState(Optional.of(lineage), 7);
+        other.senderState = () -> state;
         List<Integer> heard = new ArrayList<>();
-        asker.send(other, new RpcRequest.Ping()).onSuccess(ok -> heard.add(patient.responders.size()));
-        other.send(asker, new RpcRequest.Ping());
+        caller.send(other, new RpcRequest.Ping()).onSuccess(ok -> heard.add(handler.responders.size()));
+        other.send(caller, new RpcRequest.Ping());
         network.advance(10);
 
         assertEquals(List.of(1), heard);
-        assertEquals(List.of(new MessageBatch.Sender(other.address(), standing)), patient.responders);
+        assertEquals(List.of(new MessageBatch.Sender(other.address(), state)), handler.responders);
     }
 
-    // ---------------------------------------------------------------- answers that do not come
+    // ---------------------------------------------------------------- missing responses
 
     @Test
-    void aQuestionThatIsNotAnsweredFailsAtItsLimitAndAnAnswerAfterThatIsStray() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        Future<RpcResponse> answer = asker.send(other, new RpcRequest.Ping());
+    void aRequestTimesOutAndItsLateResponseIsDropped() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        Future<RpcResponse> response = caller.send(other, new RpcRequest.Ping());
         network.advance(RpcTestEndpoint.TIMEOUT_MILLIS - 1);
-        assertFalse(answer.isComplete());
+        assertFalse(response.isComplete());
         network.advance(RpcLimits.DEFAULT.intervals().timeoutCheckMillis() + 1);
-        assertInstanceOf(RpcException.NoResponse.class, answer.cause());
+        assertInstanceOf(RpcException.NoResponse.class, response.cause());
 
-        patient.responses.get(0).complete(new RpcResponse.Ok());
+        handler.responses.get(0).complete(new RpcResponse.Ok());
         network.advance(10);
 
-        assertEquals(1, asker.count(Count.STRAY));
-        assertEquals(1, asker.count(Count.UNANSWERED));
+        assertEquals(1, caller.count(Count.STRAY));
+        assertEquals(1, caller.count(Count.UNANSWERED));
     }
 
     @Test
-    void noTimerRunsWhileNothingIsAsked() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        asker.send(other, new RpcRequest.Ping());
+    void noTimerRunsWithoutPendingRequests() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        caller.send(other, new RpcRequest.Ping());
         network.advance(RpcTestEndpoint.TIMEOUT_MILLIS);
 
         assertEquals(0, network.time.waiting());
     }
 
     @Test
-    void aDeskThatHasNoAnswerSaysWhy() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::alwaysFail);
-        Future<RpcResponse> answer = asker.send(other, new RpcRequest.GetMap());
+    void aHandlerFailureReachesTheCaller() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::alwaysFail);
+        Future<RpcResponse> response = caller.send(other, new RpcRequest.GetMap());
         network.advance(10);
 
-        assertInstanceOf(RpcException.class, answer.cause());
-        assertEquals("the store is away", answer.cause().getMessage());
+        assertInstanceOf(RpcException.RemoteFailure.class, response.cause());
+        assertEquals("the store is unavailable", response.cause().getMessage());
     }
 
-    /** It may not be the member that was asked any more: no answer is the only thing that is always true. */
+    /** The receiver may no longer be the replica that the leader addressed. Only silence is always correct. */
     @Test
-    void aMemberThatHasNoAnswerSaysNothing() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::alwaysFail);
-        Future<RpcResponse> answer = asker.send(other, RpcFixtures.confirm());
+    void aFailedReplicaRequestGetsNoResponse() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::alwaysFail);
+        Future<RpcResponse> response = caller.send(other, RpcFixtures.confirm());
         network.advance(10);
 
-        assertFalse(answer.isComplete());
+        assertFalse(response.isComplete());
         assertEquals(1, other.count(Count.FAILED));
         assertEquals(1, network.batches.size());
     }
 
     @Test
-    void anAnswerToAnotherQuestionIsStray() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        Future<RpcResponse> map = asker.send(other, new RpcRequest.GetMap());
-        Future<RpcResponse> accepted = asker.send(other, RpcFixtures.accept(1));
+    void dropsAResponseThatDoesNotMatchItsRequest() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        Future<RpcResponse> map = caller.send(other, new RpcRequest.GetMap());
+        Future<RpcResponse> accepted = caller.send(other, RpcFixtures.accept(1));
         network.advance(10);
-        patient.responses.get(0).complete(new RpcResponse.Ok());
-        patient.responses.get(1).complete(new RpcResponse.FromReplica(new ReplicaResponse.Accepted(List.of())));
+        handler.responses.get(0).complete(new RpcResponse.Ok());
+        handler.responses.get(1).complete(new RpcResponse.FromReplica(new ReplicaResponse.Accepted(List.of())));
         network.advance(10);
 
         assertFalse(map.isComplete() || accepted.isComplete());
-        assertEquals(2, asker.count(Count.STRAY));
+        assertEquals(2, caller.count(Count.STRAY));
     }
 
     @Test
-    void anAnswerFromElsewhereIsStray() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::neverRespond);
-        Future<RpcResponse> answer = asker.send(other, new RpcRequest.Ping());
+    void dropsAResponseFromAnotherAddress() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::neverRespond);
+        Future<RpcResponse> response = caller.send(other, new RpcRequest.Ping());
         MessageBatch.Sender stranger =
                 new MessageBatch.Sender(EventBusAddresses.remote("w3", "s1", "lane0"), MessageBatch.SenderState.NONE);
         MessageBatch forged =
                 new MessageBatch(stranger, 1, List.of(new MessageBatch.ResponseMessage(1, new RpcResponse.Ok())));
-        asker.endpoint().receive(MessageBatchCodecTest.encode(forged));
+        caller.endpoint().receive(MessageBatchCodecTest.encode(forged));
 
-        assertFalse(answer.isComplete());
-        assertEquals(1, asker.count(Count.STRAY));
+        assertFalse(response.isComplete());
+        assertEquals(1, caller.count(Count.STRAY));
     }
 
     // ---------------------------------------------------------------- deadlines
 
     @Test
-    void anOperationArrivesWithTheTimeThatIsLeftOnTheClockOfWhoeverGetsIt() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        asker.send(other, RpcFixtures.put(asker.time.nowMillis() + 300));
+    void convertsTheDeadlineToTheReceiversClock() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        caller.send(other, RpcFixtures.put(caller.time.nowMillis() + 300));
         network.advance(1);
 
-        RpcRequest.Execute arrived = (RpcRequest.Execute) patient.requests.get(0);
+        RpcRequest.Execute arrived = (RpcRequest.Execute) handler.requests.get(0);
         assertEquals(other.time.nowMillis() + 300, arrived.request().deadlineMillis());
         assertEquals(RpcFixtures.put(arrived.request().deadlineMillis()), arrived);
     }
 
     @Test
-    void anOperationWithoutTimeIsNotSent() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        Future<RpcResponse> answer = asker.send(other, RpcFixtures.put(asker.time.nowMillis()));
+    void anExpiredOperationIsNotSent() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        Future<RpcResponse> response = caller.send(other, RpcFixtures.put(caller.time.nowMillis()));
         network.advance(10);
 
-        assertInstanceOf(RpcException.NotSent.class, answer.cause());
+        assertInstanceOf(RpcException.NotSent.class, response.cause());
         assertEquals(0, network.batches.size());
     }
 
-    // ---------------------------------------------------------------- bugs elsewhere
+    // ---------------------------------------------------------------- exceptions in callbacks
 
     @Test
-    void whoeverThrowsWhenAskedKeepsNobodyElseFromBeingAsked() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", (from, request) -> {
+    void aThrowingHandlerDoesNotAffectOtherRequests() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", (from, request) -> {
             if (request instanceof RpcRequest.Ping) {
                 throw new IllegalStateException("a bug");
             }
             return RpcFixtures.respondAtOnce(from, request);
         });
-        Future<RpcResponse> broken = asker.send(other, new RpcRequest.Ping());
-        Future<RpcResponse> fine = asker.send(other, RpcFixtures.stored("key"));
+        Future<RpcResponse> broken = caller.send(other, new RpcRequest.Ping());
+        Future<RpcResponse> fine = caller.send(other, RpcFixtures.stored("key"));
         network.advance(10);
 
         assertEquals("a bug", broken.cause().getMessage());
@@ -214,13 +214,13 @@ class RpcEndpointTest {
     }
 
     @Test
-    void whoeverThrowsAtAnAnswerKeepsTheNextFromNobody() {
+    void aThrowingCallbackDoesNotAffectOtherResponses() {
         FutureBase.exceptionHandler(Thread.currentThread(), bug -> network.bugs.add((Exception) bug));
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        asker.send(other, new RpcRequest.Ping()).onComplete(answer -> {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        caller.send(other, new RpcRequest.Ping()).onComplete(response -> {
             throw new IllegalStateException("a bug");
         });
-        Future<RpcResponse> fine = asker.send(other, RpcFixtures.stored("key"));
+        Future<RpcResponse> fine = caller.send(other, RpcFixtures.stored("key"));
         network.advance(10);
 
         assertTrue(fine.succeeded());
@@ -228,50 +228,50 @@ class RpcEndpointTest {
     }
 
     @Test
-    void whatCannotBeWrittenHarmsNothingElseInTheParcel() {
+    void anEncodingFailureDoesNotAffectTheRestOfTheBatch() {
         FutureBase.exceptionHandler(Thread.currentThread(), bug -> network.bugs.add((Exception) bug));
-        RpcTestEndpoint other = there.openEndpoint(
+        RpcTestEndpoint other = remoteNode.openEndpoint(
                 "lane0",
                 (from, request) -> request instanceof RpcRequest.GetMap
                         ? Future.succeededFuture(new RpcResponse.NewestMap(null))
                         : RpcFixtures.respondAtOnce(from, request));
-        Future<RpcResponse> before = asker.send(other, RpcFixtures.stored("a"));
-        assertThrows(NullPointerException.class, () -> asker.send(other, new RpcRequest.GetLineage(null)));
-        asker.send(other, new RpcRequest.GetMap());
-        Future<RpcResponse> after = asker.send(other, RpcFixtures.stored("b"));
+        Future<RpcResponse> before = caller.send(other, RpcFixtures.stored("a"));
+        assertThrows(NullPointerException.class, () -> caller.send(other, new RpcRequest.GetLineage(null)));
+        caller.send(other, new RpcRequest.GetMap());
+        Future<RpcResponse> after = caller.send(other, RpcFixtures.stored("b"));
         network.advance(10);
 
         assertEquals(RpcFixtures.found("a"), before.result());
         assertEquals(RpcFixtures.found("b"), after.result());
         assertEquals(1, network.bugs.size());
-        assertEquals(1, asker.endpoint().pendingCount());
+        assertEquals(1, caller.endpoint().pendingCount());
     }
 
     @Test
-    void whoCannotSayHowItStandsHarmsNoOtherParcelOfTheTurn() {
-        here.openEndpoint("lane1", patient);
-        asker.senderState = () -> {
+    void aThrowingStateSupplierDoesNotAffectOtherBatches() {
+        localNode.openEndpoint("lane1", handler);
+        caller.senderState = () -> {
             throw new IllegalStateException("a bug");
         };
-        asker.send(there.address("lane0"), new RpcRequest.Ping());
-        asker.send(EventBusAddresses.local("lane1"), new RpcRequest.Ping());
+        caller.send(remoteNode.address("lane0"), new RpcRequest.Ping());
+        caller.send(EventBusAddresses.local("lane1"), new RpcRequest.Ping());
         network.advance(10);
 
-        assertEquals(1, patient.requests.size());
+        assertEquals(1, handler.requests.size());
         assertEquals(1, network.bugs.size());
     }
 
-    // ---------------------------------------------------------------- the desk itself
+    // ---------------------------------------------------------------- lifecycle
 
     @Test
-    void aClosedDeskTakesAndSendsNothing() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        Future<RpcResponse> waiting = asker.send(other, new RpcRequest.Ping());
-        other.send(asker, new RpcRequest.Ping());
+    void aClosedEndpointNeitherSendsNorReceives() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        Future<RpcResponse> waiting = caller.send(other, new RpcRequest.Ping());
+        other.send(caller, new RpcRequest.Ping());
         network.advance(10);
-        asker.endpoint().close();
-        Future<RpcResponse> after = asker.send(other, new RpcRequest.Ping());
-        patient.responses.forEach(answer -> answer.complete(new RpcResponse.Ok()));
+        caller.endpoint().close();
+        Future<RpcResponse> after = caller.send(other, new RpcRequest.Ping());
+        handler.responses.forEach(response -> response.complete(new RpcResponse.Ok()));
         network.advance(10);
 
         assertInstanceOf(RpcException.NoResponse.class, waiting.cause());
@@ -280,7 +280,7 @@ class RpcEndpointTest {
     }
 
     @Test
-    void noTwoDesksHaveOneName() {
-        assertThrows(IllegalStateException.class, () -> here.openEndpoint("lane0", patient));
+    void endpointNamesAreUnique() {
+        assertThrows(IllegalStateException.class, () -> localNode.openEndpoint("lane0", handler));
     }
 }

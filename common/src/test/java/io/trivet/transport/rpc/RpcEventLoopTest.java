@@ -20,14 +20,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** On real event loops, each desk is only ever touched by its own. */
+/** Tests on real event loops that each endpoint runs callbacks only on its own loop. */
 class RpcEventLoopTest {
     private static final int LOOPS = 3;
-    private static final int QUESTIONS = 1_000;
+    private static final int REQUESTS = 1_000;
 
     private final Vertx vertx = Vertx.vertx();
     private final RpcEndpointRegistry registry =
-            new RpcEndpointRegistry(new Nowhere(), RpcLimits.DEFAULT, MemoryBudget.ofHeap());
+            new RpcEndpointRegistry(new DisconnectedTransport(), RpcLimits.DEFAULT, MemoryBudget.ofHeap());
 
     @AfterEach
     void close() throws Exception {
@@ -35,15 +35,16 @@ class RpcEventLoopTest {
     }
 
     @Test
-    void everyQuestionIsPutAndEveryAnswerHandedOverOnTheEventLoopOfItsDesk() throws Exception {
+    void handlersAndCallbacksRunOnTheEndpointsEventLoop() throws Exception {
         List<Loop> loops = IntStream.range(0, LOOPS).mapToObj(Loop::new).toList();
-        Future<?> talk = Future.all(loops.stream().map(vertx::deployVerticle).toList())
-                .compose(deployed -> Future.all(loops.stream().map(Loop::askAll).toList()));
+        Future<?> done = Future.all(loops.stream().map(vertx::deployVerticle).toList())
+                .compose(
+                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList()));
 
-        talk.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        done.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
-    /** A desk, its event loop, and somebody there who insists on it. */
+    /** An endpoint whose callbacks assert that they run on its event loop. */
     private final class Loop extends VerticleBase {
         private final int number;
         private RpcEndpoint endpoint;
@@ -56,7 +57,7 @@ class RpcEventLoopTest {
         public Future<?> start() {
             endpoint = registry.open(
                     EventBusAddresses.laneEndpoint(number),
-                    new LoopTiming(vertx, context),
+                    new LoopScheduler(vertx, context),
                     task -> context.runOnContext(turn -> task.run()),
                     () -> MessageBatch.SenderState.NONE,
                     this::answer);
@@ -68,19 +69,19 @@ class RpcEventLoopTest {
             return RpcFixtures.respondAtOnce(from, request);
         }
 
-        Future<Void> askAll() {
+        Future<Void> sendAll() {
             Promise<Void> done = Promise.promise();
             context.runOnContext(turn -> {
-                List<Future<Void>> answers = IntStream.range(0, QUESTIONS)
-                        .mapToObj(
-                                i -> ask(EventBusAddresses.local(EventBusAddresses.laneEndpoint(i % LOOPS)), "key" + i))
+                List<Future<Void>> responses = IntStream.range(0, REQUESTS)
+                        .mapToObj(i ->
+                                send(EventBusAddresses.local(EventBusAddresses.laneEndpoint(i % LOOPS)), "key" + i))
                         .toList();
-                Future.all(answers).<Void>mapEmpty().onComplete(done);
+                Future.all(responses).<Void>mapEmpty().onComplete(done);
             });
             return done.future();
         }
 
-        private Future<Void> ask(String address, String key) {
+        private Future<Void> send(String address, String key) {
             return endpoint.send(address, RpcFixtures.stored(key), 20_000).map(found -> {
                 assertSame(context, Vertx.currentContext());
                 assertEquals(RpcFixtures.found(key), found);
@@ -89,7 +90,7 @@ class RpcEventLoopTest {
         }
     }
 
-    private record LoopTiming(Vertx vertx, Context context) implements Scheduler {
+    private record LoopScheduler(Vertx vertx, Context context) implements Scheduler {
         @Override
         public long nowMillis() {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -112,7 +113,7 @@ class RpcEventLoopTest {
         }
     }
 
-    private static final class Nowhere implements ClusterTransport {
+    private static final class DisconnectedTransport implements ClusterTransport {
         @Override
         public boolean send(String address, Buffer batch) {
             return false;

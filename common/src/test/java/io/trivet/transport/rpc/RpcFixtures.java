@@ -23,11 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Those who sit at desks in tests, and what they are asked. */
+/** Sample requests and handlers for RPC tests. */
 final class RpcFixtures {
     private RpcFixtures() {}
 
-    /** Answers at once, in such a way that the answer tells which question it is to. */
+    /** The response is derived from the request, so that tests can detect a mix-up. */
     static Future<RpcResponse> respondAtOnce(MessageBatch.Sender from, RpcRequest request) {
         return Future.succeededFuture(responseTo(request));
     }
@@ -36,8 +36,8 @@ final class RpcFixtures {
         if (request instanceof RpcRequest.GetStoredRow stored) {
             return new RpcResponse.StoredRow(Optional.of(row(stored.key().length(), stored.key())));
         }
-        if (request instanceof RpcRequest.ToReplica member
-                && member.request() instanceof ReplicaRequest.Accept accept) {
+        if (request instanceof RpcRequest.ToReplica toReplica
+                && toReplica.request() instanceof ReplicaRequest.Accept accept) {
             return new RpcResponse.FromReplica(new ReplicaResponse.Accepted(
                     accept.entries().stream().map(entry -> true).toList()));
         }
@@ -55,7 +55,7 @@ final class RpcFixtures {
     }
 
     static Future<RpcResponse> alwaysFail(MessageBatch.Sender from, RpcRequest request) {
-        return Future.failedFuture("the store is away");
+        return Future.failedFuture("the store is unavailable");
     }
 
     static RpcRequest stored(String key) {
@@ -93,7 +93,7 @@ final class RpcFixtures {
                 new KeyState(content, stamp, 1, KeyState.NEVER, 1_700_000_000_000L, clock, RecentOperations.NONE));
     }
 
-    /** Keeps all that it is asked and told, and answers when the test says so. */
+    /** Records all requests and lets the test complete their responses. */
     static final class ManualHandler implements RpcHandler {
         final List<RpcRequest> requests = new ArrayList<>();
         final List<MessageBatch.Sender> senders = new ArrayList<>();

@@ -17,95 +17,95 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RpcLimitsTest {
-    /** Six questions, four to one address; 10 kB unanswered; three addresses; four under way. */
+    /** Six pending requests, four of them and 10 kB per address, three addresses, four active requests. */
     private static final RpcLimits SMALL = new RpcLimits(6, 4, 10_000, 3, 4, new RpcLimits.Intervals(2, 50));
 
     private final RpcTestNetwork network = new RpcTestNetwork(1);
-    private final ManualHandler patient = new ManualHandler();
-    private final RpcTestEndpoint asker =
+    private final ManualHandler handler = new ManualHandler();
+    private final RpcTestEndpoint caller =
             network.addNode("w1", SMALL).openEndpoint("lane0", RpcFixtures::respondAtOnce);
-    private final RpcTestNode there = network.addNode("w2");
+    private final RpcTestNode remoteNode = network.addNode("w2");
 
     @Test
-    void questionsToOneAddressAreBounded() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        List<Future<RpcResponse>> answers = ask(6, other, new RpcRequest.Ping());
+    void limitsPendingRequestsPerAddress() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        List<Future<RpcResponse>> responses = send(6, other, new RpcRequest.Ping());
 
-        assertEquals(2, notSent(answers));
+        assertEquals(2, notSent(responses));
         network.advance(10);
-        patient.responses.get(0).complete(new RpcResponse.Ok());
+        handler.responses.get(0).complete(new RpcResponse.Ok());
         network.advance(10);
-        assertFalse(asker.send(other, new RpcRequest.Ping()).failed(), "an answer makes room");
+        assertFalse(caller.send(other, new RpcRequest.Ping()).failed(), "an answer makes room");
     }
 
     @Test
-    void questionsOfADeskAreBounded() {
-        List<Future<RpcResponse>> answers = ask(3, there.openEndpoint("lane0", patient), new RpcRequest.Ping());
-        answers.addAll(ask(4, there.openEndpoint("lane1", patient), new RpcRequest.Ping()));
+    void limitsPendingRequestsPerEndpoint() {
+        List<Future<RpcResponse>> responses = send(3, remoteNode.openEndpoint("lane0", handler), new RpcRequest.Ping());
+        responses.addAll(send(4, remoteNode.openEndpoint("lane1", handler), new RpcRequest.Ping()));
 
-        assertEquals(1, notSent(answers));
-        assertEquals(6, asker.endpoint().pendingCount());
+        assertEquals(1, notSent(responses));
+        assertEquals(6, caller.endpoint().pendingCount());
     }
 
     @Test
-    void rowsThatAreUnansweredAreBoundedAndLeaveRoomForQuestionsWithoutRows() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        ask(3, other, RpcFixtures.accept(3_600));
+    void theLimitForRowsLeavesRoomForOtherRequests() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        send(3, other, RpcFixtures.accept(3_600));
 
-        assertEquals(1, notSent(ask(1, other, RpcFixtures.accept(1))));
-        assertEquals(0, notSent(ask(1, other, RpcFixtures.confirm())));
+        assertEquals(1, notSent(send(1, other, RpcFixtures.accept(1))));
+        assertEquals(0, notSent(send(1, other, RpcFixtures.confirm())));
     }
 
     @Test
-    void whoAnswersHasRoomForMore() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        ask(1, other, RpcFixtures.confirm());
+    void aResponsiveReceiverHasAHigherLimit() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        send(1, other, RpcFixtures.confirm());
         network.advance(10);
-        patient.responses.get(0).complete(RpcFixtures.responseTo(RpcFixtures.confirm()));
+        handler.responses.get(0).complete(RpcFixtures.responseTo(RpcFixtures.confirm()));
         network.advance(10);
-        assertEquals(0, notSent(ask(3, other, RpcFixtures.accept(9_000))));
-        ask(1, other, RpcFixtures.accept(25_000));
-        Future<RpcResponse> one = ask(1, other, RpcFixtures.accept(1)).get(0);
+        assertEquals(0, notSent(send(3, other, RpcFixtures.accept(9_000))));
+        send(1, other, RpcFixtures.accept(25_000));
+        Future<RpcResponse> one = send(1, other, RpcFixtures.accept(1)).get(0);
         assertTrue(((RpcException.NotSent) one.cause()).isBackpressure());
-        RpcTestEndpoint silent = there.openEndpoint("lane1", patient);
-        ask(1, silent, RpcFixtures.accept(25_000));
+        RpcTestEndpoint silent = remoteNode.openEndpoint("lane1", handler);
+        send(1, silent, RpcFixtures.accept(25_000));
         assertFalse(((RpcException.NotSent)
-                        ask(1, silent, RpcFixtures.accept(1)).get(0).cause())
+                        send(1, silent, RpcFixtures.accept(1)).get(0).cause())
                 .isBackpressure());
     }
 
     @Test
-    void overTwiceAsManyBytesNothingIsSent() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        ask(1, other, RpcFixtures.accept(25_000));
+    void sendsNothingAboveTwiceTheByteLimit() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        send(1, other, RpcFixtures.accept(25_000));
 
-        assertEquals(1, notSent(ask(1, other, RpcFixtures.confirm())));
+        assertEquals(1, notSent(send(1, other, RpcFixtures.confirm())));
     }
 
     @Test
-    void anAnswerOrTheEndOfTheSessionMakesRoomForRows() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        ask(1, other, RpcFixtures.accept(25_000));
+    void aResponseOrTheEndOfTheSessionMakesRoomForRows() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        send(1, other, RpcFixtures.accept(25_000));
         network.advance(10);
-        patient.responses.get(0).complete(RpcFixtures.responseTo(RpcFixtures.accept(1)));
+        handler.responses.get(0).complete(RpcFixtures.responseTo(RpcFixtures.accept(1)));
         network.advance(10);
-        assertEquals(0, notSent(ask(1, other, RpcFixtures.accept(25_000))));
+        assertEquals(0, notSent(send(1, other, RpcFixtures.accept(25_000))));
 
-        asker.endpoint().forget(other.address());
-        assertEquals(0, notSent(ask(1, other, RpcFixtures.accept(25_000))));
+        caller.endpoint().forget(other.address());
+        assertEquals(0, notSent(send(1, other, RpcFixtures.accept(25_000))));
     }
 
     @Test
-    void aPeerThatIsFrozenCostsNoMoreThanItsBound() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        ask(1, other, RpcFixtures.confirm());
+    void limitsTheBytesSentToAFrozenNode() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        send(1, other, RpcFixtures.confirm());
         network.advance(10);
-        patient.responses.get(0).complete(RpcFixtures.responseTo(RpcFixtures.confirm()));
+        handler.responses.get(0).complete(RpcFixtures.responseTo(RpcFixtures.confirm()));
         network.advance(10);
-        assertEquals(0, notSent(ask(1, other, RpcFixtures.confirm())), "it has been heard");
+        assertEquals(0, notSent(send(1, other, RpcFixtures.confirm())), "the receiver is responsive");
         other.time.pause(Long.MAX_VALUE / 2);
         for (int i = 0; i < 1_000; i++) {
-            asker.endpoint().send(other.address(), RpcFixtures.accept(500), 10_000);
+            caller.endpoint().send(other.address(), RpcFixtures.accept(500), 10_000);
             network.advance(1);
         }
         long bytes = network.batches.stream().mapToLong(batch -> batch.length()).sum();
@@ -113,72 +113,73 @@ class RpcLimitsTest {
         assertTrue(bytes < 4 * SMALL.maxPendingBytes() + 1_000, "bytes sent: " + bytes);
         assertEquals(
                 0,
-                notSent(ask(1, there.openEndpoint("lane1", patient), RpcFixtures.accept(500))),
-                "others are not concerned");
+                notSent(send(1, remoteNode.openEndpoint("lane1", handler), RpcFixtures.accept(500))),
+                "other addresses are not affected");
     }
 
     @Test
-    void addressesAreBoundedAndIdleOnesMakeRoom() {
+    void limitsAddressesAndEvictsIdleOnes() {
         for (int i = 0; i < 10; i++) {
-            Future<RpcResponse> answer =
-                    asker.send(there.openEndpoint("lane" + i, RpcFixtures::respondAtOnce), new RpcRequest.Ping());
+            Future<RpcResponse> response =
+                    caller.send(remoteNode.openEndpoint("lane" + i, RpcFixtures::respondAtOnce), new RpcRequest.Ping());
             network.advance(10);
-            assertTrue(answer.succeeded());
+            assertTrue(response.succeeded());
         }
-        List<Future<RpcResponse>> answers = new ArrayList<>();
+        List<Future<RpcResponse>> responses = new ArrayList<>();
         for (int i = 10; i < 14; i++) {
-            answers.addAll(ask(1, there.openEndpoint("lane" + i, RpcFixtures::neverRespond), new RpcRequest.Ping()));
+            responses.addAll(
+                    send(1, remoteNode.openEndpoint("lane" + i, RpcFixtures::neverRespond), new RpcRequest.Ping()));
         }
-        assertEquals(1, notSent(answers));
+        assertEquals(1, notSent(responses));
     }
 
     @Test
-    void questionsThatAreBeingAnsweredAreBoundedAndTheRestIsTurnedAwayAsItsKindAllows() {
-        RpcTestEndpoint busy = network.addNode("w3", SMALL).openEndpoint("lane0", patient);
-        RpcTestEndpoint gateway = there.openEndpoint("desk", RpcFixtures::respondAtOnce);
+    void rejectsExcessRequestsAccordingToTheirType() {
+        RpcTestEndpoint busy = network.addNode("w3", SMALL).openEndpoint("lane0", handler);
+        RpcTestEndpoint gateway = remoteNode.openEndpoint("main", RpcFixtures::respondAtOnce);
         for (int i = 0; i < 4; i++) {
             gateway.send(busy, new RpcRequest.Ping());
         }
         Future<RpcResponse> operation = gateway.send(busy, RpcFixtures.put(gateway.time.nowMillis() + 500));
-        Future<RpcResponse> member = gateway.send(busy, RpcFixtures.confirm());
+        Future<RpcResponse> toReplica = gateway.send(busy, RpcFixtures.confirm());
         Future<RpcResponse> other = gateway.send(busy, new RpcRequest.GetMap());
         network.advance(10);
 
-        RpcResponse.Executed operated = (RpcResponse.Executed) operation.result();
-        assertEquals(Rejected.because(Reason.OVERLOADED), operated.outcome().outcome());
-        assertFalse(member.isComplete());
-        assertInstanceOf(RpcException.class, other.cause());
+        RpcResponse.Executed executed = (RpcResponse.Executed) operation.result();
+        assertEquals(Rejected.because(Reason.OVERLOADED), executed.outcome().outcome());
+        assertFalse(toReplica.isComplete());
+        assertInstanceOf(RpcException.RemoteFailure.class, other.cause());
         assertEquals(3, busy.count(Count.OVERLOADED));
-        assertEquals(4, patient.requests.size());
+        assertEquals(4, handler.requests.size());
     }
 
     @Test
-    void bytesThatAreBeingAnsweredAreBounded() {
-        RpcTestEndpoint busy = network.addNode("w3", SMALL, 24_000).openEndpoint("lane0", patient);
-        RpcTestEndpoint leader = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+    void limitsTheMemoryOfActiveRequests() {
+        RpcTestEndpoint busy = network.addNode("w3", SMALL, 24_000).openEndpoint("lane0", handler);
+        RpcTestEndpoint leader = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
         for (int i = 0; i < 3; i++) {
             leader.send(busy, RpcFixtures.accept(9_000));
             network.advance(10);
         }
-        assertEquals(2, patient.requests.size());
+        assertEquals(2, handler.requests.size());
 
-        patient.responses.forEach(answer -> answer.complete(RpcFixtures.responseTo(RpcFixtures.accept(1))));
+        handler.responses.forEach(response -> response.complete(RpcFixtures.responseTo(RpcFixtures.accept(1))));
         leader.send(busy, RpcFixtures.accept(9_000));
         network.advance(10);
-        assertEquals(3, patient.requests.size());
+        assertEquals(3, handler.requests.size());
     }
 
-    private List<Future<RpcResponse>> ask(int times, RpcTestEndpoint other, RpcRequest request) {
-        List<Future<RpcResponse>> answers = new ArrayList<>();
+    private List<Future<RpcResponse>> send(int times, RpcTestEndpoint other, RpcRequest request) {
+        List<Future<RpcResponse>> responses = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            answers.add(asker.send(other, request));
+            responses.add(caller.send(other, request));
         }
-        return answers;
+        return responses;
     }
 
-    private static long notSent(List<Future<RpcResponse>> answers) {
-        return answers.stream()
-                .filter(answer -> answer.cause() instanceof RpcException.NotSent)
+    private static long notSent(List<Future<RpcResponse>> responses) {
+        return responses.stream()
+                .filter(response -> response.cause() instanceof RpcException.NotSent)
                 .count();
     }
 }

@@ -17,76 +17,78 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Desks that talk to one another at random, each asking and answering. */
+/** Tests endpoints that send each other random requests. */
 class RpcRandomTrafficTest {
     private static final int TURNS = 200;
 
-    private final List<Talk> talks = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
 
-    private record Talk(String key, Future<RpcResponse> answer) {}
+    private record Call(String key, Future<RpcResponse> response) {}
 
     @Test
-    void twoDesksAnswerEverythingWhenNothingIsLost() {
-        talk(new RpcTestNetwork(1), 2, new Random(1));
+    void allRequestsSucceedOnAReliableNetwork() {
+        runTraffic(new RpcTestNetwork(1), 2, new Random(1));
 
-        talks.forEach(this::assertAnswered);
+        calls.forEach(this::assertAnswered);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {2, 3, 4})
-    void threeDesksAnswerEverythingInWhateverOrderItArrives(long seed) {
-        talk(new RpcTestNetwork(seed).withFaults(0, 100), 3, new Random(seed));
+    void allRequestsSucceedDespiteReordering(long seed) {
+        runTraffic(new RpcTestNetwork(seed).withFaults(0, 100), 3, new Random(seed));
 
-        talks.forEach(this::assertAnswered);
+        calls.forEach(this::assertAnswered);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {5, 6, 7})
-    void whatIsLostFailsAndAllElseIsAnswered(long seed) {
-        List<RpcTestEndpoint> seats = talk(new RpcTestNetwork(seed).withFaults(0.2, 100), 3, new Random(seed));
+    void lostRequestsFailAndAllOthersSucceed(long seed) {
+        List<RpcTestEndpoint> endpoints =
+                runTraffic(new RpcTestNetwork(seed).withFaults(0.2, 100), 3, new Random(seed));
 
-        long unanswered =
-                seats.stream().mapToLong(seat -> seat.count(Count.UNANSWERED)).sum();
-        talks.stream().filter(talk -> talk.answer().failed()).forEach(talk -> {
-            assertInstanceOf(RpcException.NoResponse.class, talk.answer().cause());
+        long unanswered = endpoints.stream()
+                .mapToLong(endpoint -> endpoint.count(Count.UNANSWERED))
+                .sum();
+        calls.stream().filter(call -> call.response().failed()).forEach(call -> {
+            assertInstanceOf(RpcException.NoResponse.class, call.response().cause());
         });
-        talks.stream().filter(talk -> talk.answer().succeeded()).forEach(this::assertAnswered);
+        calls.stream().filter(call -> call.response().succeeded()).forEach(this::assertAnswered);
         assertEquals(
                 unanswered,
-                talks.stream().filter(talk -> talk.answer().failed()).count());
-        assertTrue(unanswered > 0 && unanswered < talks.size() / 2, "unanswered: " + unanswered);
+                calls.stream().filter(call -> call.response().failed()).count());
+        assertTrue(unanswered > 0 && unanswered < calls.size() / 2, "unanswered: " + unanswered);
     }
 
-    /** Several turns are under way at once, so a parcel carries questions and answers. */
-    private List<RpcTestEndpoint> talk(RpcTestNetwork network, int registry, Random random) {
-        List<RpcTestEndpoint> seats = IntStream.range(0, registry)
+    /** The requests of several turns overlap, so batches carry both requests and responses. */
+    private List<RpcTestEndpoint> runTraffic(RpcTestNetwork network, int nodeCount, Random random) {
+        List<RpcTestEndpoint> endpoints = IntStream.range(0, nodeCount)
                 .mapToObj(i -> network.addNode("w" + i))
-                .map(house -> house.openEndpoint("lane0", (from, request) -> slowly(network, random, request)))
+                .map(node -> node.openEndpoint("lane0", (from, request) -> respondLater(network, random, request)))
                 .toList();
         for (int turn = 0; turn < TURNS; turn++) {
-            RpcTestEndpoint asker = seats.get(random.nextInt(registry));
-            int many = random.nextInt(20);
-            for (int i = 0; i < many; i++) {
-                RpcTestEndpoint call = seats.get(random.nextInt(registry));
+            RpcTestEndpoint caller = endpoints.get(random.nextInt(nodeCount));
+            int requestCount = random.nextInt(20);
+            for (int i = 0; i < requestCount; i++) {
+                RpcTestEndpoint receiver = endpoints.get(random.nextInt(nodeCount));
                 String key = turn + "/" + i;
-                talks.add(new Talk(key, asker.send(call, RpcFixtures.stored(key))));
+                calls.add(new Call(key, caller.send(receiver, RpcFixtures.stored(key))));
             }
             network.advance(random.nextInt(3));
         }
         network.advance(2 * RpcTestEndpoint.TIMEOUT_MILLIS);
-        seats.forEach(seat -> assertEquals(0, seat.endpoint().pendingCount()));
+        endpoints.forEach(endpoint -> assertEquals(0, endpoint.endpoint().pendingCount()));
         assertEquals(0, network.time.waiting());
-        assertTrue(network.batches.size() < 2 * talks.size(), "parcels: " + network.batches.size());
-        return seats;
+        assertTrue(network.batches.size() < 2 * calls.size(), "batches: " + network.batches.size());
+        return endpoints;
     }
 
-    private static Future<RpcResponse> slowly(RpcTestNetwork network, Random random, RpcRequest request) {
-        Promise<RpcResponse> answer = Promise.promise();
-        network.time.schedule(random.nextInt(5), () -> answer.complete(RpcFixtures.responseTo(request)));
-        return answer.future();
+    private static Future<RpcResponse> respondLater(RpcTestNetwork network, Random random, RpcRequest request) {
+        Promise<RpcResponse> response = Promise.promise();
+        network.time.schedule(random.nextInt(5), () -> response.complete(RpcFixtures.responseTo(request)));
+        return response.future();
     }
 
-    private void assertAnswered(Talk talk) {
-        assertEquals(RpcFixtures.found(talk.key()), talk.answer().result());
+    private void assertAnswered(Call call) {
+        assertEquals(RpcFixtures.found(call.key()), call.response().result());
     }
 }

@@ -13,51 +13,51 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What comes and goes while desks talk: sessions, their own and others'. */
+/** Tests requests while the session of the caller or the receiver changes. */
 class RpcSessionChangeTest {
     private final RpcTestNetwork network = new RpcTestNetwork(1);
-    private final RpcTestNode here = network.addNode("w1");
-    private final RpcTestNode there = network.addNode("w2");
-    private final ManualHandler patient = new ManualHandler();
-    private final RpcTestEndpoint asker = here.openEndpoint("lane0", patient);
+    private final RpcTestNode localNode = network.addNode("w1");
+    private final RpcTestNode remoteNode = network.addNode("w2");
+    private final ManualHandler handler = new ManualHandler();
+    private final RpcTestEndpoint caller = localNode.openEndpoint("lane0", handler);
 
     @Test
-    void withoutASessionAQuestionIsNotSent() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", RpcFixtures::respondAtOnce);
-        here.disconnect();
-        Future<RpcResponse> answer = asker.send(other, new RpcRequest.Ping());
+    void aRequestIsNotSentWithoutASession() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
+        localNode.disconnect();
+        Future<RpcResponse> response = caller.send(other, new RpcRequest.Ping());
         network.advance(10);
 
-        assertInstanceOf(RpcException.NotSent.class, answer.cause());
+        assertInstanceOf(RpcException.NotSent.class, response.cause());
         assertEquals(0, network.batches.size());
-        assertEquals(0, asker.endpoint().pendingCount());
+        assertEquals(0, caller.endpoint().pendingCount());
     }
 
     @Test
-    void whoWaitsForASessionThatIsOverHearsSoAtOnce() {
+    void requestsFailAtOnceWhenTheReceiversSessionEnds() {
         RpcTestNode third = network.addNode("w3");
         Future<RpcResponse> gone =
-                asker.send(there.openEndpoint("lane0", RpcFixtures::neverRespond), new RpcRequest.Ping());
+                caller.send(remoteNode.openEndpoint("lane0", RpcFixtures::neverRespond), new RpcRequest.Ping());
         Future<RpcResponse> other =
-                asker.send(third.openEndpoint("lane0", RpcFixtures::neverRespond), new RpcRequest.Ping());
+                caller.send(third.openEndpoint("lane0", RpcFixtures::neverRespond), new RpcRequest.Ping());
         network.advance(10);
-        here.registry.forgetSession("w2", there.session());
+        localNode.registry.forgetSession("w2", remoteNode.session());
         network.advance(1);
 
         assertInstanceOf(RpcException.NoResponse.class, gone.cause());
         assertFalse(other.isComplete());
-        assertEquals(1, asker.endpoint().pendingCount());
+        assertEquals(1, caller.endpoint().pendingCount());
     }
 
     @Test
-    void whenTheOwnSessionIsOverOnlyDesksOfThisProcessCanStillAnswer() {
+    void onlyLocalRequestsSurviveTheEndOfTheCallersSession() {
         ManualHandler neighbour = new ManualHandler();
-        here.openEndpoint("lane1", neighbour);
+        localNode.openEndpoint("lane1", neighbour);
         Future<RpcResponse> far =
-                asker.send(there.openEndpoint("lane0", RpcFixtures::neverRespond), new RpcRequest.Ping());
-        Future<RpcResponse> near = asker.send(EventBusAddresses.local("lane1"), new RpcRequest.Ping());
+                caller.send(remoteNode.openEndpoint("lane0", RpcFixtures::neverRespond), new RpcRequest.Ping());
+        Future<RpcResponse> near = caller.send(EventBusAddresses.local("lane1"), new RpcRequest.Ping());
         network.advance(10);
-        here.leave();
+        localNode.leave();
         network.advance(1);
         neighbour.responses.get(0).complete(new RpcResponse.Ok());
         network.advance(1);
@@ -67,29 +67,29 @@ class RpcSessionChangeTest {
     }
 
     @Test
-    void anAnswerGoesToTheSessionThatAsked() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        asker.send(other, new RpcRequest.Ping());
+    void aResponseGoesToTheSessionThatSentTheRequest() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        caller.send(other, new RpcRequest.Ping());
         network.advance(10);
-        here.leave();
-        here.join("s2");
-        patient.responses.get(0).complete(new RpcResponse.Ok());
+        localNode.leave();
+        localNode.join("s2");
+        handler.responses.get(0).complete(new RpcResponse.Ok());
         network.advance(10);
 
         assertEquals(List.of(other.address(), EventBusAddresses.remote("w1", "s1", "lane0")), network.addresses);
-        assertEquals(EventBusAddresses.remote("w1", "s2", "lane0"), asker.address());
+        assertEquals(EventBusAddresses.remote("w1", "s2", "lane0"), caller.address());
     }
 
     @Test
-    void inANewSessionQuestionsAreAskedAnew() {
-        RpcTestEndpoint other = there.openEndpoint("lane0", patient);
-        here.leave();
-        here.join("s2");
-        asker.send(other, new RpcRequest.Ping());
+    void requestsCarryTheAddressOfTheNewSession() {
+        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
+        localNode.leave();
+        localNode.join("s2");
+        caller.send(other, new RpcRequest.Ping());
         network.advance(10);
 
         assertEquals(
                 EventBusAddresses.remote("w1", "s2", "lane0"),
-                patient.senders.get(0).address());
+                handler.senders.get(0).address());
     }
 }

@@ -7,7 +7,7 @@ import io.trivet.transport.rpc.RpcMetrics.Count;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
-/** A desk with its event loop, and whoever sits there. */
+/** An RPC endpoint on a simulated event loop. */
 final class RpcTestEndpoint {
     static final long TIMEOUT_MILLIS = 1_000;
 
@@ -25,7 +25,7 @@ final class RpcTestEndpoint {
                 name, time, task -> time.deliver(() -> run(network, task)), () -> senderState.get(), handler);
     }
 
-    /** As an event loop does: what a task throws is reported, and harms no other task. */
+    /** Reports an exception without affecting other tasks, as a real event loop does. */
     private static void run(RpcTestNetwork network, Runnable task) {
         try {
             task.run();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Several processes and the event bus between them, in one virtual time. It loses and reorders if told to. */
+/** Simulates several nodes and their event bus in virtual time. It can lose and reorder batches. */
 final class RpcTestNetwork {
     final VirtualTime time = new VirtualTime();
     final List<Buffer> batches = new ArrayList<>();
@@ -24,7 +24,7 @@ final class RpcTestNetwork {
         random = new Random(seed);
     }
 
-    /** From now on that share of the parcels is lost, and each takes up to so many milliseconds more than one. */
+    /** Loses this fraction of all batches, and delays the others by up to this many extra milliseconds. */
     RpcTestNetwork withFaults(double lost, int delay) {
         loss = lost;
         jitterMillis = delay;

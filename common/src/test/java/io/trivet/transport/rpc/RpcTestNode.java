@@ -6,12 +6,12 @@ import io.trivet.simulation.world.SimWallClock;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 
-/** One process of a town: its session and its desks, each on an event loop of its own. */
+/** One node of an {@link RpcTestNetwork}, with its session and endpoints. */
 final class RpcTestNode implements ClusterTransport {
     final RpcEndpointRegistry registry;
     final MemoryBudget memory;
 
-    /** While this is set, the connections take nothing. */
+    /** While this is set, writes never complete. */
     boolean blocked;
 
     private final RpcTestNetwork network;
@@ -40,7 +40,7 @@ final class RpcTestNode implements ClusterTransport {
         registry.onSessionEnded();
     }
 
-    /** The process has not noticed yet that there is no session. */
+    /** Loses the session without notifying the endpoints. */
     void disconnect() {
         connected = false;
     }
