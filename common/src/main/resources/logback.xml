@@ -9,11 +9,11 @@
     </encoder>
   </appender>
 
-  <!-- It tells of every connection and every member; io.trivet.node.cluster tells what of it matters. -->
+  <!-- Hazelcast logs every connection and membership change. Trivet logs the relevant events itself. -->
   <logger name="com.hazelcast" level="ERROR"/>
-  <!-- What it says here it throws as well. -->
+  <!-- These errors are also thrown as exceptions. -->
   <logger name="com.hazelcast.instance.AddressPicker" level="OFF"/>
-  <!-- A peer that went away. Whoever waited for it learns so from its own limit. -->
+  <!-- These warnings are about nodes that went away. The affected requests report their own timeouts. -->
   <logger name="io.vertx.core.eventbus.impl.clustered" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
 

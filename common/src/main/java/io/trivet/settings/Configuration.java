@@ -3,31 +3,36 @@ package io.trivet.settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** All settings of a process, read and checked once. Whoever has one knows that every value in it is good. */
+/** The validated settings of a node, read once from JSON and the environment. */
 public final class Configuration {
     static final String PREFIX = "TRIVET_";
     private static final String HIDDEN = "(hidden)";
 
+    private static final int MAX_TYPOS = 3;
+
     private final Map<String, String> values;
 
-    Configuration(Map<String, String> values) {
+    private Configuration(Map<String, String> values) {
         this.values = new TreeMap<>(values);
     }
 
     /**
-     * Reads them; what stands in the environment wins.
+     * Reads and validates all settings. Environment variables override JSON.
      *
-     * @param groups all settings that this process knows: any other that is given is a mistake
-     * @throws InvalidSettingsException with everything that is wrong
+     * @param groups all settings of this node; any other name is an error
+     * @throws InvalidSettingsException with all problems that were found
      */
     public static Configuration read(JsonObject json, Map<String, String> environment, List<SettingGroup> groups) {
         return new Reader(groups).read(json, environment);
@@ -37,10 +42,12 @@ public final class Configuration {
         if (values.containsKey(setting.name())) {
             return setting.type().parse(values.get(setting.name()));
         }
-        return setting.defaultValue().orElseThrow(() -> new IllegalStateException("of no group: " + setting.name()));
+        return setting.defaultValue()
+                .orElseThrow(
+                        () -> new IllegalStateException("required setting is not in any group: " + setting.name()));
     }
 
-    /** What was set, for the log: secrets are left out. */
+    /** Returns the explicitly set values for logging, with secrets masked. */
     public Map<String, String> explicitValues(List<SettingGroup> groups) {
         Map<String, String> shown = new TreeMap<>(values);
         groups.stream()
@@ -50,8 +57,32 @@ public final class Configuration {
         return shown;
     }
 
+    private static Optional<String> nearest(String written, Collection<String> known) {
+        return known.stream()
+                .min(Comparator.comparingInt(name -> editDistance(written, name)))
+                .filter(name -> editDistance(written, name) <= Math.min(MAX_TYPOS, name.length() / 2));
+    }
+
+    /** Returns the Levenshtein distance. */
+    private static int editDistance(String a, String b) {
+        int[] row = new int[b.length() + 1];
+        for (int j = 0; j <= b.length(); j++) {
+            row[j] = j;
+        }
+        for (int i = 1; i <= a.length(); i++) {
+            int diagonal = row[0];
+            row[0] = i;
+            for (int j = 1; j <= b.length(); j++) {
+                int changed = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
+            }
+        }
+        return row[b.length()];
+    }
+
     /** Reads settings and collects all their problems, so that an operator can fix them in one go. */
-    static final class Reader {
+    private static final class Reader {
         private static final Map<String, String> RENAMED = Map.ofEntries(
                 Map.entry("CONSOLE_SWITCHBOARD", "CONSOLE_FAULT_SERVER"),
                 Map.entry("CONSOLE_SWITCHBOARD_KEY", "CONSOLE_FAULT_SERVER_KEY"),
@@ -124,7 +155,7 @@ public final class Configuration {
             }
         }
 
-        /** Empty counts as not set: that is what a variable without a value becomes in a compose file. */
+        /** A blank value counts as unset, because Docker Compose passes unset variables as empty strings. */
         private void put(String name, String text) {
             if (!text.isBlank()) {
                 values.put(name, text);
@@ -136,7 +167,7 @@ public final class Configuration {
                 problems.add(written + " was renamed. Use " + written.replace(name, RENAMED.get(name)) + " instead.");
                 return;
             }
-            String hint = Spelling.nearest(name, known.keySet())
+            String hint = nearest(name, known.keySet())
                     .map(near -> " Did you mean " + near + "?")
                     .orElse("");
             problems.add("Unknown setting " + written + "." + hint);

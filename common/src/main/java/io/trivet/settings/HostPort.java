@@ -1,6 +1,6 @@
 package io.trivet.settings;
 
-/** Where something listens. */
+/** A network address, written as {@code host:port}. */
 public record HostPort(String host, int port) {
     static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');

@@ -2,7 +2,7 @@ package io.trivet.settings;
 
 import java.util.List;
 
-/** Nothing has been started: these sentences say why. */
+/** Prevents a node from starting, and lists every problem with its settings. */
 public final class InvalidSettingsException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -3,12 +3,13 @@ package io.trivet.settings;
 import java.util.Optional;
 
 /**
- * Something that can be set: by its name in JSON, by {@code TRIVET_} and its name in the environment.
+ * The definition of one setting. Users set it by its name in JSON, or with the prefix {@code TRIVET_} in the
+ * environment.
  *
- * @param defaultText what holds when it is not set, written as one would set it; empty if there is nothing of the kind
- * @param defaultValue the value then; empty if it has to be set
- * @param secret is never logged
- * @param description one line for those who run the thing
+ * @param defaultText the default as a user would write it, if there is a default
+ * @param defaultValue the value when the setting is omitted; empty for a required setting
+ * @param secret whether the value must be kept out of logs and error messages
+ * @param description the text for the settings reference
  */
 public record Setting<T>(
         String name,
@@ -18,18 +19,15 @@ public record Setting<T>(
         boolean secret,
         String description) {
 
-    /** One that has a default. */
     public static <T> Setting<T> of(String name, SettingType<T> type, String defaultText, String description) {
         return new Setting<>(
                 name, type, Optional.of(defaultText), Optional.of(type.parse(defaultText)), false, description);
     }
 
-    /** One without which nothing can start. */
     public static <T> Setting<T> required(String name, SettingType<T> type, String description) {
         return new Setting<>(name, type, Optional.empty(), Optional.empty(), false, description);
     }
 
-    /** One that may be left out, and then there is none. */
     public static <T> Setting<Optional<T>> optional(String name, SettingType<T> type, String description) {
         SettingType<Optional<T>> maybe = new SettingType<>(type.allowedValues(), text -> Optional.of(type.parse(text)));
         return new Setting<>(name, maybe, Optional.empty(), Optional.of(Optional.empty()), false, description);
@@ -43,7 +41,6 @@ public record Setting<T>(
         return defaultValue.isEmpty();
     }
 
-    /** Its name in the environment. */
     public String environmentVariable() {
         return Configuration.PREFIX + name;
     }

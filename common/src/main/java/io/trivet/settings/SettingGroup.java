@@ -3,7 +3,7 @@ package io.trivet.settings;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The settings of one part of a process, in the order in which people read of them. */
+/** Related settings, in the order of the settings reference, and the rules between them. */
 public record SettingGroup(String title, List<Setting<?>> settings, List<Rule> rules) {
     public SettingGroup {
         settings = List.copyOf(settings);
@@ -11,10 +11,10 @@ public record SettingGroup(String title, List<Setting<?>> settings, List<Rule> r
     }
 
     /**
-     * What must hold between settings.
+     * A condition that the values of some settings must meet.
      *
-     * @param about the settings it looks at: it is not asked when one of them is already wrong by itself
-     * @param otherwise the sentence for whoever broke it
+     * @param settings the settings that the condition reads; the rule is skipped if any of them is invalid
+     * @param message the error message if the condition is false
      */
     public record Rule(List<Setting<?>> settings, Predicate<Configuration> condition, String message) {
         public Rule {

@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What values a setting takes.
+ * Parses and describes the values of a setting, such as durations, sizes or ports.
  *
- * @param allowedValues how to write one, for people: follows "is not" in a complaint
- * @param parser throws {@link IllegalArgumentException} for what is not one
+ * @param allowedValues a noun phrase for the settings reference; error messages put "is not" before it
+ * @param parser throws {@link IllegalArgumentException} for an invalid value
  */
 public record SettingType<T>(String allowedValues, Function<String, T> parser) {
     public static final SettingType<String> TEXT = new SettingType<>("a string", SettingType::requireNonEmpty);
 
-    /** What may stand in addresses, file names and metric labels without a thought. */
+    /** Safe to use without escaping in addresses, file names and metric labels. */
     public static final SettingType<String> NAME = TEXT.where(
             text -> text.matches("[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"),
             "a name of up to 63 letters, digits, - and _ that starts and ends with a letter or digit");
@@ -59,7 +59,7 @@ public record SettingType<T>(String allowedValues, Function<String, T> parser) {
         return new SettingType<>(names, text -> Enum.valueOf(type, text.toUpperCase(Locale.ROOT)));
     }
 
-    /** In the environment, separated by commas; in JSON, an array or the same text. */
+    /** In JSON, the list may also be an array. */
     public static <T> SettingType<List<T>> listOf(SettingType<T> element) {
         return new SettingType<>(
                 "a comma-separated list, each item " + element.allowedValues(),
@@ -70,7 +70,9 @@ public record SettingType<T>(String allowedValues, Function<String, T> parser) {
                         .toList());
     }
 
-    /** Throws {@link IllegalArgumentException} with the rest of a sentence that begins with the setting's name. */
+    /**
+     * @throws IllegalArgumentException with a message that is meant to follow the setting's name
+     */
     public T parse(String text) {
         try {
             return parser.apply(text.trim());
@@ -79,7 +81,7 @@ public record SettingType<T>(String allowedValues, Function<String, T> parser) {
         }
     }
 
-    /** The same, but only some of its values. */
+    /** Restricts this type. The description replaces {@link #allowedValues}. */
     public SettingType<T> where(Predicate<T> allowed, String description) {
         return new SettingType<>(description, text -> {
             T value = parser.apply(text);

@@ -1,2 +1,2 @@
-/** Settings: what each is called, what it may be, and how they are read, all at once, before anything starts. */
+/** Defines, reads and validates settings. Start reading at {@link io.trivet.settings.Configuration}. */
 package io.trivet.settings;

@@ -7,30 +7,34 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
 /**
- * Whether this process is well, and why not. Live means that a restart would not help; ready means that requests sent
- * here are answered. A check looks at what is in memory and returns at once: any thread asks, and often.
+ * The liveness and readiness checks of a node. Checks run often and on any thread, so they must only read memory and
+ * return immediately.
  */
 public final class HealthChecks {
     private final Map<String, Supplier<Optional<String>>> liveness = new ConcurrentSkipListMap<>();
     private final Map<String, Supplier<Optional<String>>> readiness = new ConcurrentSkipListMap<>();
 
-    /** One look at one thing. */
+    /** The result of one check. */
     public record Check(String name, Optional<String> problem) {}
 
-    /** All looks at one time. */
+    /** The results of all liveness checks or of all readiness checks. */
     public record Report(List<Check> checks) {
         public boolean isHealthy() {
             return checks.stream().allMatch(check -> check.problem().isEmpty());
         }
     }
 
-    /** @param problem one sentence when something is wrong that only a restart mends */
+    /**
+     * @param problem describes a problem that only a restart can fix, or returns empty
+     */
     public HealthChecks addLivenessCheck(String name, Supplier<Optional<String>> problem) {
         liveness.put(name, problem);
         return this;
     }
 
-    /** @param problem one sentence when requests had better go elsewhere */
+    /**
+     * @param problem describes why clients should use another node, or returns empty
+     */
     public HealthChecks addReadinessCheck(String name, Supplier<Optional<String>> problem) {
         readiness.put(name, problem);
         return this;
@@ -50,7 +54,7 @@ public final class HealthChecks {
                 .toList());
     }
 
-    /** A check that breaks is trouble too, and must not take the report with it. */
+    /** A check that throws counts as failed, and does not break the report. */
     private static Optional<String> problem(Supplier<Optional<String>> check) {
         try {
             return check.get();

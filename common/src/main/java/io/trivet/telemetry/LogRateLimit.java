@@ -17,7 +17,7 @@ import org.slf4j.event.KeyValuePair;
  * {@code suppressed}.
  */
 public final class LogRateLimit extends Filter<ILoggingEvent> {
-    private static final List<String> LIMITED_LOGGERS = List.of(
+    static final List<String> LIMITED_LOGGERS = List.of(
             "com.hazelcast.",
             "io.netty.",
             "io.vertx.",

@@ -11,13 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** The log of the process. It begins as text for people, as logback.xml says, until the settings have been read. */
+/** Sets the log format. Until the settings are read, the text format of {@code logback.xml} applies. */
 public final class Logging {
     private Logging() {}
 
-    /** Has everything that is logged written in this form from now on. */
     public static void setFormat(Format format) {
-        // Whoever brings another logging library says there how it writes.
+        // Logging backends other than Logback keep their own configuration.
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             setFormat(format, context);
         }
@@ -41,8 +40,8 @@ public final class Logging {
         return encoder;
     }
 
-    /** Writes an event as one JSON object a line; what was said as key and value stands beside the message. */
-    static final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
+    /** Writes each event as one line of JSON. Key-value pairs become top-level fields. */
+    private static final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
         private static final byte[] NOTHING = new byte[0];
 
         private final ThrowableProxyConverter stackTrace = new ThrowableProxyConverter();
@@ -79,11 +78,11 @@ public final class Logging {
         }
     }
 
-    /** How log lines are written. */
+    /** The formats that a user can choose. */
     public enum Format {
-        /** For people. */
+        /** Human-readable lines. */
         TEXT,
-        /** One JSON object a line. */
+        /** One JSON object per line. */
         JSON
     }
 }

@@ -12,13 +12,15 @@ import java.time.Duration;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The figures of one process, for Prometheus. Asked twice for the same name and labels it gives the same thing. Labels
- * are name and value in turn; their values come from short lists, never from what users send.
+ * The Prometheus metrics of one node. Registering the same name and labels twice yields the same metric.
+ *
+ * <p>Labels are passed as alternating names and values. The values must come from a small fixed set, never from user
+ * input.
  */
 public final class Metrics {
     private static final String PREFIX = "trivet.";
 
-    /** So that quantiles can be had over all processes together: 99th percentiles cannot be added up. */
+    /** Timers use fixed buckets, because percentiles cannot be aggregated across nodes. */
     private static final Duration[] BUCKETS = {
         Duration.ofNanos(500_000),
         Duration.ofMillis(1),
@@ -37,19 +39,20 @@ public final class Metrics {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-    /** @param node stands on every figure as a label, so that those of several processes can be told apart */
+    /**
+     * @param node the value of the {@code node} label on every metric
+     */
     public Metrics(String node) {
         registry.config().commonTags("node", node);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
     }
 
-    /** Counts what happens. */
     public Counter counter(String name, String help, String... labels) {
         return Counter.builder(PREFIX + name).description(help).tags(labels).register(registry);
     }
 
-    /** Counts what somebody else counts already; that one has to live as long as the process. */
+    /** Exports an existing counter. The registry holds the source weakly, so the caller must keep it alive. */
     public <T> void functionCounter(String name, String help, T source, ToDoubleFunction<T> count, String... labels) {
         FunctionCounter.builder(PREFIX + name, source, count)
                 .description(help)
@@ -57,7 +60,7 @@ public final class Metrics {
                 .register(registry);
     }
 
-    /** Shows how much there is just now. Read on the thread that answers a scrape, so it must be safe to read there. */
+    /** The value must be safe to read on the thread that handles a scrape. */
     public <T> void gauge(String name, String help, T source, ToDoubleFunction<T> value, String... labels) {
         Gauge.builder(PREFIX + name, source, value)
                 .description(help)
@@ -66,7 +69,6 @@ public final class Metrics {
                 .register(registry);
     }
 
-    /** Measures how long things take. */
     public Timer timer(String name, String help, String... labels) {
         return Timer.builder(PREFIX + name)
                 .description(help)
@@ -75,7 +77,7 @@ public final class Metrics {
                 .register(registry);
     }
 
-    /** Everything, as Prometheus reads it. */
+    /** Returns all metrics in Prometheus' text format. */
     public String scrape() {
         return registry.scrape();
     }

@@ -1,2 +1,2 @@
-/** What a process tells those who run it: its log, its figures, and whether it is well. */
+/** A node's health checks, metrics and logging. The classes are independent of each other. */
 package io.trivet.telemetry;

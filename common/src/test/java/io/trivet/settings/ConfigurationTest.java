@@ -14,22 +14,23 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ConfigurationTest {
-    private static final Setting<String> NAME = Setting.required("NAME", SettingType.NAME, "What it is called.");
-    private static final Setting<Integer> REPLICAS = Setting.of("REPLICAS", SettingType.integer(1, 7), "3", "Copies.");
+    private static final Setting<String> NAME = Setting.required("NAME", SettingType.NAME, "The node's name.");
+    private static final Setting<Integer> REPLICAS =
+            Setting.of("REPLICAS", SettingType.integer(1, 7), "3", "Replicas.");
     private static final Setting<Integer> QUORUM = Setting.of("WRITE_QUORUM", SettingType.integer(1, 7), "2", "Votes.");
-    private static final Setting<Duration> PATIENCE = Setting.of("PATIENCE", SettingType.DURATION, "6s", "How long.");
+    private static final Setting<Duration> PAUSE = Setting.of("PAUSE", SettingType.DURATION, "6s", "How long.");
     private static final Setting<List<HostPort>> SEED_NODES =
-            Setting.of("SEED_NODES", SettingType.listOf(SettingType.HOST_PORT), "a:1", "Who.");
+            Setting.of("SEED_NODES", SettingType.listOf(SettingType.HOST_PORT), "a:1", "Addresses.");
     private static final Setting<Optional<String>> TOKEN =
             Setting.optional("TOKEN", SettingType.TEXT, "A secret.").asSecret();
 
     private static final SettingGroup.Rule MAJORITY = new SettingGroup.Rule(
             List.of(REPLICAS, QUORUM),
             settings -> 2 * settings.get(QUORUM) > settings.get(REPLICAS),
-            "WRITE_QUORUM is no majority of REPLICAS: two writes could miss each other.");
+            "WRITE_QUORUM is not a majority of REPLICAS: two writes could miss each other.");
 
     private static final List<SettingGroup> GROUPS = List.of(
-            new SettingGroup("All", List.of(NAME, REPLICAS, QUORUM, PATIENCE, SEED_NODES, TOKEN), List.of(MAJORITY)));
+            new SettingGroup("All", List.of(NAME, REPLICAS, QUORUM, PAUSE, SEED_NODES, TOKEN), List.of(MAJORITY)));
 
     private static Configuration read(JsonObject json, Map<String, String> environment) {
         return Configuration.read(json, environment, GROUPS);
@@ -41,11 +42,11 @@ final class ConfigurationTest {
     }
 
     @Test
-    void whatIsNotSetIsItsDefault() {
+    void usesDefaultsForOmittedSettings() {
         Configuration configuration = read(new JsonObject().put("NAME", "w1"), Map.of());
         assertEquals("w1", configuration.get(NAME));
         assertEquals(3, configuration.get(REPLICAS));
-        assertEquals(Duration.ofSeconds(6), configuration.get(PATIENCE));
+        assertEquals(Duration.ofSeconds(6), configuration.get(PAUSE));
         assertEquals(List.of(new HostPort("a", 1)), configuration.get(SEED_NODES));
         assertEquals(Optional.empty(), configuration.get(TOKEN));
     }
@@ -73,39 +74,39 @@ final class ConfigurationTest {
     }
 
     @Test
-    void everythingThatIsWrongIsToldAtOnce() {
-        JsonObject json = new JsonObject().put("PATIENCE", 6).put("COLOUR", "red");
+    void reportsAllProblemsTogether() {
+        JsonObject json = new JsonObject().put("PAUSE", 6).put("COLOUR", "red");
         List<String> problems = problems(json, Map.of("TRIVET_REPLICAS", "nine", "TRIVET_SEED_NODES", "a:1,b"));
         assertEquals(
                 List.of(
                         "Unknown setting COLOUR.",
-                        "NAME is required: What it is called.",
-                        "PATIENCE=6 is not a duration such as 300ms, 6s or 1m.",
+                        "NAME is required: The node's name.",
+                        "PAUSE=6 is not a duration such as 300ms, 6s or 1m.",
                         "REPLICAS=nine is not a number from 1 to 7.",
                         "SEED_NODES=a:1,b is not a comma-separated list, each item a host:port address."),
                 problems);
     }
 
     @Test
-    void aNameThatIsSpelledWrongIsGuessed() {
+    void suggestsTheNameForATypo() {
         List<String> problems = problems(new JsonObject().put("NAME", "w1"), Map.of("TRIVET_REPLICA", "3"));
         assertEquals(List.of("Unknown setting TRIVET_REPLICA. Did you mean REPLICAS?"), problems);
     }
 
     @Test
-    void settingsThatContradictEachOtherAreRefusedWithTheReason() {
+    void reportsAViolatedRule() {
         List<String> problems = problems(new JsonObject().put("NAME", "w1").put("WRITE_QUORUM", 1), Map.of());
         assertEquals(List.of(MAJORITY.message()), problems);
     }
 
     @Test
-    void aRuleIsNotAskedAboutWhatCannotBeRead() {
+    void skipsRulesAboutInvalidSettings() {
         List<String> problems = problems(new JsonObject().put("NAME", "w1").put("WRITE_QUORUM", "x"), Map.of());
         assertEquals(List.of("WRITE_QUORUM=x is not a number from 1 to 7."), problems);
     }
 
     @Test
-    void secretsAreShownNeitherInTheLogNorInComplaints() {
+    void hidesSecretsInLogsAndErrors() {
         Configuration configuration = read(new JsonObject().put("NAME", "w1").put("TOKEN", "abc"), Map.of());
         assertEquals(Map.of("NAME", "w1", "TOKEN", "(hidden)"), configuration.explicitValues(GROUPS));
         Setting<Integer> pin = Setting.of("PIN", SettingType.integer(0, 9), "0", "A secret number.")
@@ -123,12 +124,12 @@ final class ConfigurationTest {
     void theTableNamesEverySettingWithItsDefault() {
         String table = SettingsTable.markdown(GROUPS);
         assertTrue(table.contains("| `NAME` | **required** | "), table);
-        assertTrue(table.contains("| `REPLICAS` | `3` | a number from 1 to 7 | Copies. |"), table);
+        assertTrue(table.contains("| `REPLICAS` | `3` | a number from 1 to 7 | Replicas. |"), table);
         assertTrue(table.contains("| `TOKEN` | none | a string | A secret. |"), table);
     }
 
     @Test
-    void anOldNameIsAnsweredWithTheNewOne() {
+    void reportsTheNewNameOfARenamedSetting() {
         JsonObject json = new JsonObject().put("NAME", "w1").put("ELECTORS", "w1");
         assertEquals(
                 List.of(

@@ -31,30 +31,30 @@ final class SettingTypeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "6", "s", "-6s", "6.5s", "6S", "6d", "99999999999999999999s", "999999999999999999h"})
-    void refusesWhatIsNoDuration(String text) {
+    void rejectsInvalidDurations(String text) {
         assertThrows(IllegalArgumentException.class, () -> SettingType.DURATION.parse(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "1KB", "1kib", "-1B", "999999999999999999GiB"})
-    void refusesWhatIsNoSize(String text) {
+    void rejectsInvalidSizes(String text) {
         assertThrows(IllegalArgumentException.class, () -> SettingType.SIZE.parse(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", ":1", "a:", "a:0", "a:65536", "a:b"})
-    void refusesWhatIsNoEndpoint(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThrows(IllegalArgumentException.class, () -> SettingType.HOST_PORT.parse(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-a", "a-", "a.b", "a b", "ä", "a/b"})
-    void refusesNamesThatWouldNeedCare(String text) {
+    void rejectsInvalidNames(String text) {
         assertThrows(IllegalArgumentException.class, () -> SettingType.NAME.parse(text));
     }
 
     @Test
-    void readsTheRest() {
+    void readsOtherTypes() {
         assertEquals("w1", SettingType.NAME.parse(" w1 "));
         assertEquals(new HostPort("::1", 5701), SettingType.HOST_PORT.parse("::1:5701"));
         assertEquals(URI.create("http://a:1/x"), SettingType.URL.parse("http://a:1/x"));
@@ -64,7 +64,7 @@ final class SettingTypeTest {
     }
 
     @Test
-    void saysHowItShouldHaveBeenWritten() {
+    void errorsNameTheAllowedValues() {
         IllegalArgumentException refused = assertThrows(
                 IllegalArgumentException.class,
                 () -> SettingType.oneOf(Colour.class).parse("blue"));

@@ -3,7 +3,7 @@ package io.trivet.settings;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** All settings as tables in Markdown, for the manual. */
+/** Renders settings as the Markdown tables of the settings reference. */
 public final class SettingsTable {
     private SettingsTable() {}
 

@@ -14,7 +14,7 @@ final class HealthChecksTest {
     private Optional<String> problem = Optional.empty();
 
     @Test
-    void tellsWhatIsWrongAndWhatIsNot() {
+    void reportsEveryCheck() {
         health.addReadinessCheck("store", () -> problem).addReadinessCheck("cluster", Optional::empty);
         assertTrue(health.readiness().isHealthy());
         problem = Optional.of("PostgreSQL does not answer");
@@ -25,7 +25,7 @@ final class HealthChecksTest {
     }
 
     @Test
-    void oneCanBeLiveWithoutBeingReady() {
+    void aNodeCanBeLiveButNotReady() {
         health.addLivenessCheck("loop", Optional::empty)
                 .addReadinessCheck("map", () -> Optional.of("there is none yet"));
         assertTrue(health.liveness().isHealthy());
@@ -33,7 +33,7 @@ final class HealthChecksTest {
     }
 
     @Test
-    void aCheckThatBreaksIsTroubleToo() {
+    void aCheckThatThrowsCountsAsFailed() {
         health.addLivenessCheck("broken", () -> {
             throw new IllegalStateException("oops");
         });

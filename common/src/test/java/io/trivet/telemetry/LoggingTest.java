@@ -38,7 +38,7 @@ final class LoggingTest {
     }
 
     @Test
-    void whatIsSaidByKeyAndValueStandsBesideTheMessage() {
+    void keyValuePairsBecomeFields() {
         log.atInfo()
                 .addKeyValue("operation", "17-4")
                 .addKeyValue("partition", 12)
@@ -52,7 +52,7 @@ final class LoggingTest {
     }
 
     @Test
-    void aFailureIsToldWithItsStack() {
+    void includesTheStackTrace() {
         log.atError().setCause(new IllegalStateException("broken")).log("It failed");
         assertTrue(line().getString("failure").contains("IllegalStateException: broken"));
     }

@@ -26,7 +26,7 @@ final class MetricsTest {
     }
 
     @Test
-    void readsWhatOthersCount() {
+    void exportsExistingCounters() {
         AtomicLong source = new AtomicLong(7);
         metrics.functionCounter("takeovers", "Takeovers.", source, AtomicLong::get);
         metrics.gauge("led", "Partitions led.", source, AtomicLong::get, "lane", "0");
@@ -38,7 +38,7 @@ final class MetricsTest {
     }
 
     @Test
-    void timesGoIntoSteps() {
+    void timersUseFixedBuckets() {
         metrics.timer("commit", "Commits.").record(Duration.ofMillis(3));
         assertScraped("trivet_commit_seconds_bucket{node=\"w1\",le=\"0.002\"} 0");
         assertScraped("trivet_commit_seconds_bucket{node=\"w1\",le=\"0.005\"} 1");
@@ -46,7 +46,7 @@ final class MetricsTest {
     }
 
     @Test
-    void tellsOfTheJavaProcessToo() {
+    void includesJvmMetrics() {
         assertTrue(metrics.scrape().contains("jvm_memory_used_bytes"));
     }
 }
