@@ -11,11 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A worker is asked to make ready for its end. It says so, hears who else does, and then hands over what it leads; or
- * it stays, if something would not be served without it.
+ * Prepares a worker for shutdown, or refuses while a quorum needs the worker.
+ *
+ * <p>The worker announces that it is leaving, and waits to learn which other workers are leaving too. Then it either
+ * transfers its leaderships or withdraws the announcement.
  */
 final class GracefulShutdown {
-    /** Three heartbeats: by then this worker and all others that leave at the same time have heard of one another. */
+    /** Three heartbeats: long enough for workers that leave at the same time to notice each other. */
     static final long ANNOUNCE_MILLIS = 1_500;
 
     private final Scheduler scheduler;
@@ -24,7 +26,6 @@ final class GracefulShutdown {
     private final Supplier<Future<Void>> transferLeaderships;
     private Optional<Future<Void>> inProgress = Optional.empty();
 
-    /** @param announceLeaving tells the others so, or that it stays after all */
     GracefulShutdown(
             Scheduler scheduler,
             QuorumGuard quorumGuard,
@@ -36,7 +37,7 @@ final class GracefulShutdown {
         this.transferLeaderships = transferLeaderships;
     }
 
-    /** Completes when nothing rests on this worker any more; fails when it stays. */
+    /** Succeeds when the worker can be stopped safely. Fails if the worker has to keep running. */
     Future<Void> prepare(int self, Supplier<ClusterMap> newestMap) {
         if (inProgress.isEmpty()) {
             WorkerSet healthy = quorumGuard.healthyOthers(self, newestMap.get());
@@ -64,7 +65,7 @@ final class GracefulShutdown {
         return reject(objection.get());
     }
 
-    private static Future<Void> reject(String why) {
-        return Future.failedFuture(new AdminCommand.RefusedException(why));
+    private static Future<Void> reject(String reason) {
+        return Future.failedFuture(new AdminCommand.RefusedException(reason));
     }
 }

@@ -19,22 +19,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One lane of a worker: a fenced connection to its database, and the replica over it, on one event loop. When the store
- * is lost both are thrown away and made anew, so nothing that was held in memory outlives the connection it rests on.
+ * Serves some of a worker's partitions on one event loop, over its own fenced PostgreSQL connections.
+ *
+ * <p>If the store fails, the lane discards the store and its in-memory replicas, then reconnects. In-memory state
+ * therefore never outlives the connection that it was read from.
  */
 final class Lane {
+    static final String AWAITING_LINEAGE_CHECK = "waiting for other workers to verify this worker's database";
+
     private static final Set<StoreException.Kind> FATAL =
             Set.of(StoreException.Kind.NOT_OURS, StoreException.Kind.DAMAGED);
-    /** Not to serve. */
     private static final int NOT_SERVING = -1;
 
     private final LaneEnvironment environment;
     private final LaneReplicaClient replicaClient;
-    private final DiskErrors readErrors;
+    private final DiskErrors diskErrors;
     private final SecureRandom random = new SecureRandom();
     private Optional<Connection> connection = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
-    private String problem = "it waits for others to vouch for its database";
+    private String problem = AWAITING_LINEAGE_CHECK;
     private int workerNumber = NOT_SERVING;
     private boolean connecting;
     private boolean stopped;
@@ -42,31 +45,31 @@ final class Lane {
     Lane(LaneEnvironment environment, LaneReplicaClient replicaClient) {
         this.environment = environment;
         this.replicaClient = replicaClient;
-        this.readErrors = new DiskErrors(environment.storeContext().scheduler());
+        this.diskErrors = new DiskErrors(environment.storeContext().scheduler());
     }
 
-    /** Serves as this worker, and goes on connecting until it is paused or stopped. */
+    /** Starts serving under this worker number. The lane keeps reconnecting until it is paused or stopped. */
     void serve(int worker) {
-        disconnect("it serves as another");
-        problem = "it has not connected to its PostgreSQL yet";
+        disconnect("the worker number has changed");
+        problem = "connecting to PostgreSQL";
         workerNumber = worker;
         if (!connecting) {
             connect();
         }
     }
 
-    /** Answers nothing more until it is told as whom to serve. */
-    void pause(String why) {
-        disconnect(why);
-        problem = why;
+    /** Stops serving until the next call of {@link #serve}. */
+    void pause(String reason) {
+        disconnect(reason);
+        problem = reason;
         workerNumber = NOT_SERVING;
     }
 
-    /** The connection goes, too: over the same one the next replica would not know of a promise that is under way. */
-    private Future<Void> disconnect(String why) {
+    /** Closes the replicas and the store. New replicas on the same store could miss a promise that is in flight. */
+    private Future<Void> disconnect(String reason) {
         Optional<Connection> last = connection;
         connection = Optional.empty();
-        last.ifPresent(current -> current.close(why));
+        last.ifPresent(current -> current.close(reason));
         return last.map(current -> current.store.close()).orElse(Future.succeededFuture());
     }
 
@@ -97,7 +100,7 @@ final class Lane {
 
     private void openReplicas(Connection current) {
         int worker = workerNumber;
-        // Giving up leaderships does not help while the other replicas are just as slow.
+        // The stall limit grows with the load: resigning does not help while the other replicas are just as slow.
         MonitoredStorage monitor = new MonitoredStorage(
                 current.store,
                 environment.storeContext().scheduler(),
@@ -131,15 +134,15 @@ final class Lane {
         return connection.filter(current -> current == candidate).isPresent();
     }
 
-    private void lost(Connection candidate, Throwable cause) {
+    private void onStoreLost(Connection candidate, Throwable cause) {
         if (isCurrent(candidate)) {
-            disconnect("the store is lost");
-            onFailure(readErrors.escalate(cause));
+            disconnect("the connection to PostgreSQL was lost");
+            onFailure(diskErrors.escalate(cause));
         }
     }
 
     private void onFailure(Throwable cause) {
-        problem = Optional.ofNullable(cause.getMessage()).orElseGet(cause::toString);
+        problem = WorkerExit.messageOf(cause);
         if (cause instanceof StoreException failure && FATAL.contains(failure.kind())) {
             stopped = true;
             environment.events().onFatalError(failure);
@@ -150,9 +153,7 @@ final class Lane {
         }
     }
 
-    // ---------------------------------------------------------------- for those who ask
-
-    /** The replica, while it can answer. */
+    /** Empty while the lane is not connected. */
     Optional<LaneReplicas> replicas() {
         return connection.flatMap(current -> current.replicas);
     }
@@ -172,13 +173,13 @@ final class Lane {
                 .isPresent();
     }
 
-    /** Why it is not well, or nothing. */
+    /** Returns the reason why the lane is unhealthy, or an empty string. */
     String problem() {
-        return status() == Status.SLOW ? stalled() : problem;
+        return status() == Status.SLOW ? stallMessage() : problem;
     }
 
-    private String stalled() {
-        return "its PostgreSQL has not answered for " + environment.tuning().stallMillis() + " ms";
+    private String stallMessage() {
+        return "PostgreSQL has not answered for " + environment.tuning().stallMillis() + " ms";
     }
 
     Optional<ClusterMap> map() {
@@ -193,38 +194,34 @@ final class Lane {
         return environment.owns(partition);
     }
 
-    // ---------------------------------------------------------------- what the process tells it
-
-    /** A chosen map. */
     void updateMap(ClusterMap newest) {
         map = Optional.of(newest);
         replicas().ifPresent(replicas -> replicas.applyMap(newest));
     }
 
-    /** Writes down, by the fenced connection, what the process has seen. */
     void saveLastSeen(Optional<ClusterMap> newest, Collection<DatabaseLineage> seen) {
         connection.ifPresent(
-                current -> current.store.saveLastSeen(newest, seen).onFailure(cause -> lost(current, cause)));
+                current -> current.store.saveLastSeen(newest, seen).onFailure(cause -> onStoreLost(current, cause)));
     }
 
-    /** Asks its database something: one that is not used fails nobody, and would seem well for ever. */
+    /** Runs a trivial query. Without it, an idle lane would not notice that its database is gone. */
     void probe() {
         connection.filter(current -> !current.probing).ifPresent(current -> {
             current.probing = true;
             current.store
                     .checkFence()
-                    .onFailure(cause -> lost(current, cause))
+                    .onFailure(cause -> onStoreLost(current, cause))
                     .onComplete(answer -> current.probing = false);
         });
     }
 
-    /** Gives up what it leads and takes no more; completes when the connection is closed. */
+    /** Ends all leaderships. Completes when the store is closed. */
     Future<Void> stop() {
         stopped = true;
-        return disconnect("this worker stops");
+        return disconnect("the worker is stopping");
     }
 
-    /** What there is while the database can be used. */
+    /** A store, and the in-memory state that must be discarded with it. */
     private final class Connection implements MonitoredStorage.Listener {
         private final PostgresStore store;
         private Optional<MonitoredStorage> monitor = Optional.empty();
@@ -235,20 +232,20 @@ final class Lane {
             this.store = store;
         }
 
-        void close(String why) {
-            replicas.ifPresent(open -> open.close(why));
+        void close(String reason) {
+            replicas.ifPresent(open -> open.close(reason));
             replicas = Optional.empty();
         }
 
         @Override
         public void onLost(Throwable cause) {
-            Lane.this.lost(this, cause);
+            Lane.this.onStoreLost(this, cause);
         }
 
         @Override
         public void onStalled() {
             if (isCurrent(this)) {
-                environment.events().onStalled(environment.index(), Lane.this.stalled());
+                environment.events().onStalled(environment.index(), Lane.this.stallMessage());
                 replicas.ifPresent(open -> open.resign("the database does not answer"));
             }
         }
@@ -262,8 +259,8 @@ final class Lane {
     }
 
     /**
-     * Tells a disk that is away for a moment from one that has lost what lies there: after each new connection that one
-     * fails again where it is read, and a lane would be given back its partitions for a second or two, for ever.
+     * Distinguishes a transient disk error from permanent damage. On a damaged disk, the lane would reconnect, regain
+     * its partitions and fail again in an endless loop.
      */
     static final class DiskErrors {
         static final int LIMIT = 10;
@@ -276,7 +273,7 @@ final class Lane {
             this.scheduler = scheduler;
         }
 
-        /** @param cause why a lane that had served was lost */
+        /** Returns the cause unchanged, or a fatal error if disk errors have become too frequent. */
         Throwable escalate(Throwable cause) {
             if (!(cause instanceof StoreException failure) || failure.kind() != Kind.DISK_ERROR) {
                 return cause;
@@ -286,7 +283,7 @@ final class Lane {
             return errorTimes.size() < LIMIT
                     ? cause
                     : new StoreException(
-                            Kind.DAMAGED, "its database cannot be read any more: " + cause.getMessage(), cause);
+                            Kind.DAMAGED, "the database's disk keeps failing: " + cause.getMessage(), cause);
         }
     }
 }

@@ -6,10 +6,10 @@ import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.worker.store.StoreContext;
 
 /**
- * What a lane is handed by its process.
+ * The dependencies and settings that a worker passes to one of its lanes.
  *
- * @param session of the process, so that a ballot has one owner
- * @param lanes how many there are: partition {@code p} is of lane {@code p mod lanes}, the map's own of lane 0
+ * @param lanes the number of lanes; partition {@code p} belongs to lane {@code p mod lanes}, the cluster map to lane 0
+ * @param session identifies this run of the worker, so that two runs never own the same ballot
  */
 record LaneEnvironment(
         int index,
@@ -22,11 +22,11 @@ record LaneEnvironment(
         LaneEvents events) {
 
     /**
-     * Milliseconds, and what the protocol lets one tune.
+     * The timeouts and consensus settings of a lane.
      *
-     * @param stallMillis without an answer to a commit after which the lane leads no more
-     * @param reconnectMillis between two attempts
-     * @param responseTimeoutMillis how long another worker's answer is waited for
+     * @param stallMillis the lane gives up its leaderships if a commit takes longer than this
+     * @param reconnectMillis the pause between attempts to connect to PostgreSQL
+     * @param responseTimeoutMillis the time to wait for another worker's response
      */
     record Tuning(long stallMillis, long reconnectMillis, long responseTimeoutMillis, ConsensusSettings consensus) {}
 

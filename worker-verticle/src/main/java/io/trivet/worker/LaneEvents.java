@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes down what happens in a lane: in the log what people want to read, in figures what machines do. */
+/** Logs and counts the events of a lane, and forwards chosen rows to its {@link ChangeFeed}. */
 final class LaneEvents implements ConsensusListener {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
@@ -30,60 +30,53 @@ final class LaneEvents implements ConsensusListener {
         this.fatalErrorHandler = fatalErrorHandler;
     }
 
-    /** Those who watch are told by it. */
     ChangeFeed changeFeed() {
         return changeFeed;
     }
 
-    Map<Integer, Integer> synced() {
+    Map<Integer, Integer> syncedEpochs() {
         return Map.copyOf(syncedEpochs);
     }
 
-    // ---------------------------------------------------------------- the database
-
-    /** Its database can be used from now on. */
     void onConnected(int lane) {
-        LOG.info("lane {} has its PostgreSQL", lane);
+        LOG.info("Storage thread {} is connected to PostgreSQL", lane);
         lastProblem = "";
     }
 
-    /** Said once, not at every attempt. */
-    void onDisconnected(int lane, String why) {
-        if (!why.equals(lastProblem)) {
-            LOG.warn("lane {} has lost its PostgreSQL and serves nothing until it is back: {}", lane, why);
-            lastProblem = why;
+    /** Logs each problem once, however many reconnects fail with it. */
+    void onDisconnected(int lane, String reason) {
+        if (!reason.equals(lastProblem)) {
+            LOG.warn(
+                    "Storage thread {} cannot use PostgreSQL and serves nothing until it reconnects: {}", lane, reason);
+            lastProblem = reason;
         }
     }
 
-    /** A commit has had no answer for too long. */
-    void onStalled(int lane, String why) {
-        LOG.warn("lane {} leads nothing for the moment: {}", lane, why);
+    void onStalled(int lane, String reason) {
+        LOG.warn("Storage thread {} gives up its leaderships: {}. If this repeats, raise STALL_LIMIT.", lane, reason);
     }
 
-    /** That is over. */
     void onStallEnded(int lane) {
-        LOG.info("lane {} may lead again: its PostgreSQL answers", lane);
+        LOG.info("Storage thread {} can lead again: PostgreSQL is answering", lane);
     }
 
-    /** This process must not go on: its database is another's now, or damaged. */
-    void onFatalError(StoreException why) {
-        fatalErrorHandler.accept(why);
+    /** Reports that the worker must exit, because its database is damaged or belongs to another process. */
+    void onFatalError(StoreException failure) {
+        fatalErrorHandler.accept(failure);
     }
-
-    // ---------------------------------------------------------------- leaderships
 
     @Override
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         counters.leadershipsStarted().increment();
-        LOG.debug("leads partition {} by ballot {}", partition, ballot);
+        LOG.debug("Leading partition {} with ballot {}", partition, ballot);
     }
 
     @Override
-    public void onLeadershipEnded(int partition, Ballot ballot, String why) {
+    public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
         counters.leadershipsEnded().increment();
         syncedEpochs.remove(partition);
         changeFeed.onLeadershipEnded(partition);
-        LOG.debug("leads partition {} no more: {}", partition, why);
+        LOG.debug("Stopped leading partition {}: {}", partition, reason);
     }
 
     @Override
@@ -116,22 +109,22 @@ final class LaneEvents implements ConsensusListener {
     public void onConflictingRows(int partition) {
         counters.rowConflicts().increment();
         LOG.error(
-                "partition {} has two rows with one stamp: it answers nothing here but prepares. "
-                        + "Replace this worker, and tell the authors.",
+                "Partition {} has two different rows with the same stamp, so this worker has stopped serving it. "
+                        + "Replace this worker and report a bug.",
                 partition);
     }
 
     @Override
     public void onInternalError(int partition, Throwable bug) {
-        LOG.error("partition {}: a mistake in this program. Tell the authors.", partition, bug);
+        LOG.error("Internal error in partition {}. Please report this as a bug.", partition, bug);
     }
 
     @Override
     public void onRoundsExhausted(int partition) {
-        LOG.warn("partition {} has used all rounds of its epoch: it needs a new one", partition);
+        LOG.warn("Partition {} has run out of ballots. It cannot elect a leader until it gets a new epoch.", partition);
     }
 
-    /** What became of a lane's leaderships. Written on its event loop, read from anywhere. */
+    /** Written on the lane's event loop, read from any thread. */
     record Counters(
             LongAdder leadershipsStarted,
             LongAdder leadershipsEnded,

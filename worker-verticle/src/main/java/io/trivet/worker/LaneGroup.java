@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The lanes of one worker, from its main event loop: each has a loop of its own, and is told what to do there. */
+/** Deploys the lanes of a worker and passes tasks to their event loops. Use it only on the main event loop. */
 final class LaneGroup {
     private final WorkerSettings settings;
     private final ClusterMembership membership;
@@ -25,7 +25,6 @@ final class LaneGroup {
     private final Consumer<StoreException> fatalErrorHandler;
     private final List<LaneVerticle> verticles = new ArrayList<>();
 
-    /** @param fatalErrorHandler is told why this process must not go on with its database */
     LaneGroup(
             WorkerSettings settings,
             ClusterMembership membership,
@@ -39,7 +38,9 @@ final class LaneGroup {
         this.fatalErrorHandler = fatalErrorHandler;
     }
 
-    /** @param beforeStop what has to be done before any of them ends */
+    /**
+     * @param beforeStop must complete before any lane stops
+     */
     Future<Void> deploy(Vertx vertx, WorkerState state, Supplier<Future<Void>> beforeStop) {
         List<Future<String>> deployed = new ArrayList<>();
         for (int index = 0; index < settings.lanes(); index++) {
@@ -68,7 +69,7 @@ final class LaneGroup {
                         new LaneEvents(
                                 counters,
                                 new ChangeFeed(laneScheduler, settings.watchLimits()),
-                                why -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(why)))),
+                                failure -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(failure)))),
                 status -> gateway.runOnMainLoop(() -> state.updateLane(index, status)),
                 beforeStop);
     }
@@ -81,13 +82,12 @@ final class LaneGroup {
         verticles.stream().skip(1).forEach(lane -> lane.execute(task));
     }
 
-    /** The one that the map's own partition belongs to. */
+    /** The first lane also holds the partition of the cluster map. */
     void runOnFirst(Consumer<Lane> task) {
         verticles.get(0).execute(task);
     }
 
-    /** Makes this worker lead a partition. */
-    void lead(int partition) {
+    void tryToLead(int partition) {
         verticles
                 .get(EventBusAddresses.laneOf(partition, verticles.size()))
                 .execute(lane -> lane.replicas().ifPresent(replicas -> replicas.tryToLead(partition)));

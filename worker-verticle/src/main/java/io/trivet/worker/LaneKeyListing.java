@@ -1,8 +1,15 @@
 package io.trivet.worker;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
@@ -24,22 +31,25 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Lists what a lane has. Once a partition is verified its leader's own database holds every key, but for those in
- * memory that are not written there yet. Each key is then read as any client would read it: each is linearizable by
- * itself, and so is the absence of others, because the leadership is confirmed after the database was asked.
+ * Lists the keys of the partitions that a lane leads. It also shows the raw contents of the lane's store.
+ *
+ * <p>A verified leader has every key either in its database or, not yet written, in its cache. The listing collects
+ * these keys and reads each like a client's GET, so each item is linearizable. The absence of other keys is
+ * linearizable too, because the leadership is confirmed after the database query.
  */
 final class LaneKeyListing {
-    private final Lane lane;
-    private final LaneReads reads;
+    private static final long READ_TIMEOUT_MILLIS = 5_000;
+    private static final int NO_GATEWAY = 0;
 
-    LaneKeyListing(Lane lane, LaneReads reads) {
+    private final Lane lane;
+    private final Scheduler scheduler;
+
+    LaneKeyListing(Lane lane, Scheduler scheduler) {
         this.lane = lane;
-        this.reads = reads;
+        this.scheduler = scheduler;
     }
 
-    // ---------------------------------------------------------------- what the leaders here know
-
-    /** Of those partitions that this lane leads and has verified; the others are named. */
+    /** Lists the requested partitions that have a verified leader in this lane. The response names the others. */
     Future<KeyPage> list(RpcRequest.ListKeys request) {
         Map<Integer, Leader> leaders = new TreeMap<>();
         List<Integer> skippedPartitions = new ArrayList<>();
@@ -56,8 +66,8 @@ final class LaneKeyListing {
 
     private Future<KeyPage> list(
             PostgresStore store, PageBuilder page, Map<Integer, Leader> leaders, RpcRequest.ListKeys request) {
-        // Noted before the database is asked and after: what is written meanwhile would be found in neither, and what
-        // is deleted meanwhile may come back.
+        // Collect unwritten keys both before and after the query. A key that is written during the query would
+        // otherwise be missed in both places, and a deleted key may be recreated.
         SortedMap<Bytes, Leader> unwritten = unwrittenKeys(leaders, request);
         return store.list(List.copyOf(leaders.keySet()), request.prefix(), request.after(), request.limit())
                 .compose(stored -> confirmLeaderships(leaders.values()).map(stored))
@@ -73,12 +83,12 @@ final class LaneKeyListing {
                                 : Future.succeededFuture(listed)));
     }
 
-    /** That nobody else led while the database was asked, and might have written there. */
+    /** Confirms that no other leader can have written to these partitions during the query. */
     private static Future<Void> confirmLeaderships(Collection<Leader> leaders) {
         return Future.all(leaders.stream().map(Leader::confirmLeadership).toList())
                 .compose(confirmed -> leaders.stream().allMatch(LaneKeyListing::isVerified)
                         ? Future.succeededFuture()
-                        : Future.failedFuture("a leadership ended meanwhile"));
+                        : Future.failedFuture("the leader changed during the listing"));
     }
 
     private static Bytes lastKey(PostgresStore.ListPage stored) {
@@ -105,7 +115,7 @@ final class LaneKeyListing {
         return keys;
     }
 
-    /** What the database has, and what is in memory only; up to where the database was read. */
+    /** Merges stored and unwritten keys, up to the last key that the query covered. */
     private SortedMap<Bytes, Leader> candidateKeys(
             PostgresStore.ListPage stored, SortedMap<Bytes, Leader> unwritten, Map<Integer, Leader> leaders) {
         SortedMap<Bytes, Leader> keys = new TreeMap<>(unwritten);
@@ -134,7 +144,7 @@ final class LaneKeyListing {
         return sizes;
     }
 
-    /** A few keys at a time, and few bytes: whole rows are read, whether or not their values are wanted. */
+    /** Reads the keys in small batches, because a read loads the value even if the listing omits it. */
     private Future<KeyPage> fill(
             PageBuilder page, SortedMap<Bytes, Leader> keys, Map<Bytes, Integer> sizes, boolean more) {
         if (keys.isEmpty() || page.isFull()) {
@@ -144,21 +154,45 @@ final class LaneKeyListing {
         SortedMap<Bytes, Leader> batch = new TreeMap<>();
         SortedMap<Bytes, Leader> rest = new TreeMap<>();
         keys.forEach((key, leader) -> (batch.size() < count ? batch : rest).put(key, leader));
-        return reads.readAll(batch).compose(rows -> {
+        return readAll(batch).compose(rows -> {
             page.add(rows);
             return fill(page, rest, sizes, more);
         });
     }
 
-    // ---------------------------------------------------------------- whatever is stored
+    /** Reads the keys through their leaders. Fails if any read fails, because a listing must not have gaps. */
+    private Future<SortedMap<Bytes, Optional<Row>>> readAll(SortedMap<Bytes, Leader> keys) {
+        SortedMap<Bytes, Optional<Row>> rows = new TreeMap<>();
+        List<Future<Void>> reads = new ArrayList<>();
+        for (Map.Entry<Bytes, Leader> key : keys.entrySet()) {
+            reads.add(key.getValue()
+                    .execute(readRequest(key.getKey()))
+                    .compose(LaneKeyListing::rowOf)
+                    .onSuccess(row -> rows.put(key.getKey(), row))
+                    .mapEmpty());
+        }
+        return Future.all(reads).map(all -> rows);
+    }
 
-    /** Chosen or not. */
+    private OperationRequest readRequest(Bytes key) {
+        Operation read = new Operation(
+                OperationId.NONE, key, new Operation.Action.Get(), Precondition.NONE, 0, NO_GATEWAY, OperationId.NONE);
+        return new OperationRequest(0, read, false, false, scheduler.nowMillis() + READ_TIMEOUT_MILLIS, 0);
+    }
+
+    private static Future<Optional<Row>> rowOf(OperationResponse response) {
+        return response.outcome() instanceof OperationOutcome.Found found
+                ? Future.succeededFuture(found.row())
+                : Future.failedFuture("a key could not be read: " + response.outcome());
+    }
+
+    /** Reads this worker's own row, which may be stale or not chosen. */
     Future<Optional<Row>> readStored(RpcRequest.GetStoredRow request) {
         return store().compose(store -> store.read(request.partition(), List.of(request.key())))
                 .map(rows -> rows.get(0));
     }
 
-    /** Of all partitions that this worker has in this lane by its map. */
+    /** Lists this worker's own rows in all partitions that the cluster map assigns to this lane. */
     Future<KeyPage> listStored(RpcRequest.ListStoredKeys request) {
         return store().compose(store ->
                         store.listUnexpired(partitions(), request.after(), request.limit(), request.includeValues()))
@@ -182,13 +216,12 @@ final class LaneKeyListing {
     }
 
     /**
-     * A page that is being filled, in key order. It may end with some items more than were asked for, not with a hole;
-     * where values are long, one of them may be too much, and no more than that.
+     * Collects one page in key order, without gaps. The page may exceed the item limit by a few items, and the byte
+     * limit by one value.
      */
     static final class PageBuilder {
-        /** Keys looked at in one go, if their values are short. */
         private static final int MAX_BATCH_KEYS = 32;
-        /** No more is read from here on, so that an answer stays a message of ordinary size. */
+        /** Keeps the response small enough for an ordinary RPC message. */
         private static final int MAX_BYTES = 512 << 10;
 
         private final int limit;
@@ -205,9 +238,9 @@ final class LaneKeyListing {
         }
 
         /**
-         * How many of these keys to look at in one go: at least one, and a message of ordinary size at most.
+         * Returns how many of the keys to read together, at least one.
          *
-         * @param sizes of their values, as far as the database knows
+         * @param sizes the sizes of the values that are in the database
          */
         static int batchSize(Collection<Bytes> keys, Map<Bytes, Integer> sizes) {
             int count = 0;
@@ -222,7 +255,7 @@ final class LaneKeyListing {
             return count;
         }
 
-        /** Adds what holds a value. */
+        /** Skips tombstones and absent keys. */
         void add(SortedMap<Bytes, Optional<Row>> rows) {
             rows.forEach((key, row) -> row.ifPresent(present -> add(key, present)));
         }

@@ -17,15 +17,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The way from a lane to the members of its partitions: over the bus, and straight to its own replica. */
+/** Sends a lane's requests to replicas: by RPC to other workers, and directly to the lane's own replicas. */
 final class LaneReplicaClient implements ReplicaClient {
-    /** A request that may move a large value is not sent to the same worker again within this many milliseconds. */
+    /** The minimum time before a request that may carry a large value is resent to the same worker. */
     private static final long LARGE_RESEND_MILLIS = 1_000;
 
-    /** A large row holds memory until it is answered, or for this many milliseconds if it is lost. */
+    /** Limits how long a lost request with a large row occupies memory. */
     private static final long LARGE_TIMEOUT_MILLIS = 5_000;
 
-    /** Half of the time that a leader has to prove itself. */
+    /** Half of the time that a leader has to answer a probe. */
     private static final long PROBE_RESEND_MILLIS = 50;
 
     private final WorkerDirectory directory;
@@ -37,7 +37,7 @@ final class LaneReplicaClient implements ReplicaClient {
     private Optional<LaneReplicas> localReplicas = Optional.empty();
     private int self;
 
-    /** Compares requests by identity: an equal request of a later poll needs an answer of its own. */
+    /** Compares requests by identity: a later, equal request needs its own response. */
     private record Sent(int worker, ReplicaRequest request) {
         @Override
         public boolean equals(Object other) {
@@ -56,7 +56,7 @@ final class LaneReplicaClient implements ReplicaClient {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** The desk answers for the lane, and the lane asks by the desk: one of the two has to come first. */
+    /** Breaks a construction cycle: the endpoint delivers requests to the lane, and the lane sends through it. */
     void setEndpoint(RpcEndpoint laneEndpoint) {
         endpoint = Optional.of(laneEndpoint);
     }
@@ -66,7 +66,7 @@ final class LaneReplicaClient implements ReplicaClient {
         localReplicas = Optional.of(replicas);
     }
 
-    /** The partitions that one lane leads are all of that lane, here; elsewhere there may be more lanes, or fewer. */
+    /** Other workers may have a different number of lanes, so the result depends on the partition. */
     @Override
     public String laneOf(int worker, int partition) {
         return worker == self ? "" : directory.laneAddress(worker, partition).orElse("");
@@ -87,7 +87,7 @@ final class LaneReplicaClient implements ReplicaClient {
         long resendMillis = Math.max(adaptiveTimeoutMillis(), mayBeLarge ? LARGE_RESEND_MILLIS : 0);
         return resendMillis > ConsensusSettings.Times.DEFAULT.resendMillis()
                 ? sendUnlessPending(worker, call, resendMillis)
-                : send(worker, call);
+                : sendOnce(worker, call);
     }
 
     @Override
@@ -95,30 +95,30 @@ final class LaneReplicaClient implements ReplicaClient {
         return latency.expectedMillis(scheduler.nowMillis());
     }
 
-    /** The first question may be lost on a connection that has just broken. The second takes the relay found since. */
+    /** The first probe may be lost on a connection that has just broken. The second can use a newly found relay. */
     private Future<ReplicaResponse> sendTwice(int worker, RpcRequest.ToReplica call) {
         Promise<ReplicaResponse> answer = Promise.promise();
-        send(worker, call).onSuccess(answer::tryComplete);
+        sendOnce(worker, call).onSuccess(answer::tryComplete);
         scheduler.schedule(Math.max(PROBE_RESEND_MILLIS, adaptiveTimeoutMillis() / 2), () -> {
             if (!answer.future().isComplete()) {
-                send(worker, call).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+                sendOnce(worker, call).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
             }
         });
         return answer.future();
     }
 
-    /** Leaders repeat requests quickly. Under load, or with large values, that would slow a replica further. */
+    /** Leaders resend requests quickly. Under load, or with large values, that would slow a replica further. */
     private Future<ReplicaResponse> sendUnlessPending(int worker, RpcRequest.ToReplica call, long resendMillis) {
         Sent sent = new Sent(worker, call.request());
         Long since = unanswered.get(sent);
         if (since != null && (worker == self || scheduler.nowMillis() - since < resendMillis)) {
-            return Future.failedFuture("the same request is still under way");
+            return Future.failedFuture("the same request is still in flight");
         }
         unanswered.put(sent, scheduler.nowMillis());
-        return send(worker, call).andThen(answered -> unanswered.remove(sent));
+        return sendOnce(worker, call).andThen(answered -> unanswered.remove(sent));
     }
 
-    private Future<ReplicaResponse> send(int worker, RpcRequest.ToReplica call) {
+    private Future<ReplicaResponse> sendOnce(int worker, RpcRequest.ToReplica call) {
         ReplicaRequest request = call.request();
         if (worker == self && localReplicas.isPresent()) {
             return localReplicas.get().handle(request);
@@ -130,7 +130,7 @@ final class LaneReplicaClient implements ReplicaClient {
         return directory
                 .laneAddress(worker, request.partition())
                 .flatMap(address -> endpoint.map(from -> from.send(address, call, timeLimit)))
-                .orElseGet(() -> Future.failedFuture("w" + worker + " was not heard of lately"))
+                .orElseGet(() -> Future.failedFuture("worker " + worker + " is not reachable"))
                 .map(response -> {
                     if (!(request instanceof ReplicaRequest.Digest || request instanceof ReplicaRequest.ListKeys)) {
                         latency.record(sentAt, scheduler.nowMillis());

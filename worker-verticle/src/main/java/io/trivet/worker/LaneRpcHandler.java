@@ -22,7 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** What a lane is asked over the bus. */
+/** Handles the RPC requests that are addressed to a lane. */
 final class LaneRpcHandler implements RpcHandler {
     private final Lane lane;
     private final LaneKeyListing keyListing;
@@ -40,8 +40,8 @@ final class LaneRpcHandler implements RpcHandler {
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
         if (request instanceof RpcRequest.ToReplica replicaCall) {
             return handleReplicaRequest(replicaCall.request()).map(RpcResponse.FromReplica::new);
-        } else if (request instanceof RpcRequest.Execute operate) {
-            return execute(operate.request()).map(RpcResponse.Executed::new);
+        } else if (request instanceof RpcRequest.Execute execution) {
+            return execute(execution.request()).map(RpcResponse.Executed::new);
         } else if (request instanceof RpcRequest.ListKeys listing) {
             return keyListing.list(listing).map(listed -> listed);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
@@ -50,14 +50,14 @@ final class LaneRpcHandler implements RpcHandler {
             return keyListing.listStored(page).map(listed -> listed);
         } else if (request instanceof RpcRequest.TakeLeadership lead) {
             return lead(lead.partition());
-        } else if (request instanceof RpcRequest.TransferLeadership yielding) {
-            return transferLeadership(yielding.partition(), yielding.targetWorker());
+        } else if (request instanceof RpcRequest.TransferLeadership transfer) {
+            return transferLeadership(transfer.partition(), transfer.targetWorker());
         } else if (request instanceof RpcRequest.PollChanges watch) {
             return changeFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
         } else if (request instanceof RpcRequest.Ping) {
             return Future.succeededFuture(new RpcResponse.Ok());
         }
-        return Future.failedFuture("a lane cannot answer this");
+        return Future.failedFuture("unsupported request for a lane");
     }
 
     @Override
@@ -67,14 +67,14 @@ final class LaneRpcHandler implements RpcHandler {
                 .ifPresent(lineage -> seenLineages.merge(lineage.identity(), lineage, DatabaseLineage::merge));
     }
 
-    /** What was heard of other workers' databases since this was asked last. */
+    /** Returns the lineages that other workers have reported since the last call. */
     Map<UUID, DatabaseLineage> drainSeenLineages() {
         Map<UUID, DatabaseLineage> taken = Map.copyOf(seenLineages);
         seenLineages.clear();
         return taken;
     }
 
-    /** Nothing is answered for a database that is away: whoever asks must not take silence for a refusal. */
+    /** Fails while the database is unavailable. The leader must not mistake that for a refusal by the acceptor. */
     private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest request) {
         if (request instanceof ReplicaRequest.Accept accept) {
             accept.entries()
@@ -128,13 +128,13 @@ final class LaneRpcHandler implements RpcHandler {
         return lane.replicas()
                 .filter(replicas -> replicas.activeLeader(partition).isPresent())
                 .map(replicas -> replicas.transferLeadership(partition, to))
-                .orElseGet(() -> Future.failedFuture("it does not lead partition " + partition))
-                .map(yielded -> new RpcResponse.Ok());
+                .orElseGet(() -> Future.failedFuture("this worker does not lead partition " + partition))
+                .map(done -> new RpcResponse.Ok());
     }
 
     /**
-     * Remembers the sizes of large values, so that a leader can tell a size without loading the value from PostgreSQL. A
-     * size is only a hint. If it is wrong or forgotten, a read takes longer and is still correct.
+     * Remembers the sizes of large values, so that a leader can report a size without loading the value. A size is only
+     * a hint. If it is wrong or missing, a read takes longer but is still correct.
      */
     static final class LargeValueSizes {
         private static final int SLOTS = 1 << 16;

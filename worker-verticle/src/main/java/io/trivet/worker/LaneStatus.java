@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * How a lane is, as it tells its process several times a second.
+ * The snapshot that a lane sends to the worker's main event loop several times a second.
  *
- * @param problem a sentence when it is not well, else empty
- * @param syncedEpochs partition to epoch
- * @param verifiedPartitions how many of the partitions led are verified
- * @param missedKeys how many keys are noted as missing at some member
- * @param seenLineages what was heard of other workers' databases since the last report
+ * @param problem the reason why the lane is unhealthy, or an empty string
+ * @param syncedEpochs for each partition, the epoch in which its joining replicas were synced
+ * @param verifiedPartitions the number of leaders that have verified their own rows
+ * @param missedKeys the number of keys that some replica is known to have missed
+ * @param seenLineages the lineages that other workers have reported since the last snapshot
  */
 record LaneStatus(
         Status storeStatus,
@@ -27,5 +27,5 @@ record LaneStatus(
         Optional<PostgresStore.Stats> storeStats,
         Map<UUID, DatabaseLineage> seenLineages) {
     static final LaneStatus NOT_STARTED = new LaneStatus(
-            Status.UNAVAILABLE, "it has not started yet", Map.of(), Map.of(), 0, 0, Optional.empty(), Map.of());
+            Status.UNAVAILABLE, "the worker is starting", Map.of(), Map.of(), 0, 0, Optional.empty(), Map.of());
 }

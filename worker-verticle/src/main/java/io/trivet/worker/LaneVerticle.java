@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Gives a lane its event loop and its desk. Nothing in here is shared with another lane. */
+/** Runs a {@link Lane} on its own event loop, with its own RPC endpoint. */
 final class LaneVerticle extends VerticleBase {
     private static final long REPORT_INTERVAL_MILLIS = 200;
     private static final long PROBE_INTERVAL_MILLIS = 1_000;
@@ -35,7 +35,6 @@ final class LaneVerticle extends VerticleBase {
     private Lane lane;
     private LaneRpcHandler handler;
 
-    /** @param beforeStop what has to be done before any lane of the worker ends */
     LaneVerticle(
             int index,
             ClusterMembership membership,
@@ -59,9 +58,7 @@ final class LaneVerticle extends VerticleBase {
                 environment.directory(), scheduler, environment.tuning().responseTimeoutMillis());
         lane = new Lane(environment, replicaClient);
         handler = new LaneRpcHandler(
-                lane,
-                new LaneKeyListing(lane, new LaneReads(scheduler)),
-                environment.events().changeFeed());
+                lane, new LaneKeyListing(lane, scheduler), environment.events().changeFeed());
         environment.events().changeFeed().attach(lane::replicas);
         RpcEndpoint endpoint = membership.openEndpoint(
                 EventBusAddresses.laneEndpoint(index), context, scheduler, this::senderState, handler);
@@ -72,15 +69,15 @@ final class LaneVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    /** The farewell ends on another event loop, and whoever still asks the lane is answered on its own. */
+    /** {@code beforeStop} completes on another event loop. Pending requests must be answered on the lane's loop. */
     @Override
     public Future<?> stop() {
         Promise<Void> stopped = Promise.promise();
-        beforeStop.get().onComplete(done -> run(() -> lane.stop().onComplete(stopped)));
+        beforeStop.get().onComplete(done -> execute(running -> running.stop().onComplete(stopped)));
         return stopped.future();
     }
 
-    /** Only what is durable is told of the database. */
+    /** Reports only durable commits. A higher count would make the database look restored after a crash. */
     private MessageBatch.SenderState senderState() {
         lane.store().ifPresent(store -> environment.commitCounter().update(index, store.commitCount()));
         return new MessageBatch.SenderState(
@@ -98,21 +95,15 @@ final class LaneVerticle extends VerticleBase {
                 lane.status(),
                 lane.problem(),
                 leaderships,
-                environment.events().synced(),
+                environment.events().syncedEpochs(),
                 (int) leaders.stream().filter(Leader::isVerified).count(),
                 leaders.stream().mapToInt(Leader::missedKeyCount).sum(),
                 lane.store().map(store -> store.stats()),
                 handler.drainSeenLineages());
     }
 
-    // ---------------------------------------------------------------- from any thread
-
-    /** Runs on the lane's event loop. */
-    void run(Runnable task) {
-        context.runOnContext(turn -> task.run());
-    }
-
+    /** Runs the task on the lane's event loop. Any thread may call this. */
     void execute(Consumer<Lane> task) {
-        run(() -> task.accept(lane));
+        context.runOnContext(turn -> task.accept(lane));
     }
 }

@@ -14,17 +14,19 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds partitions that nobody leads, which this worker should take. Requests alone would see to it, but a partition
- * that nobody asks for has to be led, too: to be listed, repaired, and rid of what has expired. Heartbeats may be wrong
- * or late; taking a partition over from a leader that was not heard of does no harm but an interruption. That is not to
- * happen whenever this process was cut off or frozen: so a vacancy counts only while a quorum is heard.
+ * Finds partitions without a leader that this worker should lead.
+ *
+ * <p>A client request also triggers an election, but idle partitions need a leader too: for listing, repair and expiry.
+ * Late heartbeats can make this worker replace a live leader, which is safe but delays requests. A worker that was
+ * isolated or frozen would always do so. A partition therefore counts as leaderless only while a quorum of its replicas
+ * is reachable.
  */
 final class LeaderlessPartitions {
-    /** A vacancy has to be seen for so long: a new leader's first heartbeat may be under way. */
+    /** Allows the first heartbeat of a new leader to arrive. */
     private static final long GRACE_MILLIS = 1_500;
-    /** Whoever is to take it gets so long, then the next: one whose rows of it cannot be trusted never will. */
+    /** Each candidate gets this long before the next tries. A candidate with conflicting rows never succeeds. */
     private static final long TURN_MILLIS = 30_000;
-    /** Partitions taken at a time, so that a worker that is alone at first does not take all in one go. */
+    /** Keeps the first worker that is up from taking all partitions at once. */
     private static final int MAX_PER_ROUND = 32;
 
     private final NodeList nodes;
@@ -34,7 +36,9 @@ final class LeaderlessPartitions {
         this.nodes = nodes;
     }
 
-    /** @param led by this worker itself */
+    /**
+     * @param led the partitions that this worker already leads
+     */
     List<Integer> dueFor(int self, ClusterMap map, Set<Integer> led, long now) {
         Set<Integer> withLeader = new HashSet<>(led);
         nodes.liveNodes()
@@ -67,7 +71,7 @@ final class LeaderlessPartitions {
         return Quorum.of(config).isReachedBy(WorkerSet.of(reachable));
     }
 
-    /** How many can lead it and come before this worker: the primary is first, then the voters in their order. */
+    /** The preferred leader is the first candidate, followed by the voters in order. */
     private long candidatesBefore(ClusterMap.Assignment assignment, int self) {
         return IntStream.concat(IntStream.of(assignment.preferredLeader()), assignment.config().voters().stream())
                 .distinct()

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** What a worker that serves looks after twice a second: partitions that nobody leads, and those that others should. */
+/**
+ * Adjusts which partitions this worker leads. Twice a second it claims leaderless partitions and returns others to
+ * their preferred leaders. At shutdown it transfers all leaderships.
+ */
 final class LeadershipManager {
     private static final long INTERVAL_MILLIS = 500;
 
@@ -25,7 +28,6 @@ final class LeadershipManager {
     private Optional<Integer> self = Optional.empty();
     private boolean stopped;
 
-    /** @param takeLeadership makes this worker lead a partition */
     LeadershipManager(
             ClusterMembership membership,
             RpcEndpoint endpoint,
@@ -43,7 +45,7 @@ final class LeadershipManager {
         this.transfers = new LeadershipTransfer(endpoint, membership.directory(), membership.nodeList(), lanes);
     }
 
-    /** It serves as this worker from now on. */
+    /** Sets the worker number. The first call starts the periodic rounds. */
     void serveAs(int number) {
         if (self.isEmpty()) {
             scheduler.schedule(INTERVAL_MILLIS, this::runRound);
@@ -68,7 +70,7 @@ final class LeadershipManager {
                 .forEach(takeLeadership::accept);
         List<PreferredLeaderRestorer.Transfer> due =
                 restorer.dueTransfers(number, map, state.ledPartitions(), scheduler.nowMillis());
-        // One that cannot be handed over now is due again the next time.
+        // A failed transfer is retried in the next round.
         due.forEach(transfer -> transfers
                 .transfer(transfer.partition(), transfer.to())
                 .onSuccess(done -> restorer.recordTransfer(transfer, scheduler.nowMillis()))
@@ -76,8 +78,7 @@ final class LeadershipManager {
     }
 
     /**
-     * Makes ready to be ended. Fails while something would not be served without this worker; it then goes on. What
-     * serves nothing yet is missed by nobody.
+     * Calls {@link #stop}, or fails if a quorum needs this worker. A worker that does not serve yet is never needed.
      */
     Future<Void> prepareShutdown() {
         Optional<ClusterMap> map = membership.maps().newest();
@@ -86,7 +87,7 @@ final class LeadershipManager {
                 : shutdown.prepare(self.get(), () -> membership.maps().newest().orElseThrow());
     }
 
-    /** Before this worker leaves: completes when others have been given, or refused, all that it leads. */
+    /** Transfers all leaderships unconditionally. Completes when every transfer has succeeded or failed. */
     Future<Void> stop() {
         stopped = true;
         state.setLeaving(true);

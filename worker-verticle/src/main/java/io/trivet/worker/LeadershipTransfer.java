@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Hands leaderships over to other workers in such a way that nothing is unknown and nobody waits for a timeout. */
+/** Transfers leadership to another worker, without causing timeouts or operations with an unknown outcome. */
 final class LeadershipTransfer {
     private static final long TIMEOUT_MILLIS = 3_000;
 
@@ -29,7 +29,7 @@ final class LeadershipTransfer {
         this.lanes = lanes;
     }
 
-    /** This worker lets go, and the other is asked to lead at once. Fails when this worker goes on leading. */
+    /** Steps down, then asks the target to lead. Fails if this worker did not step down. */
     Future<Void> transfer(int partition, int to) {
         String ownLane =
                 EventBusAddresses.local(EventBusAddresses.laneEndpoint(EventBusAddresses.laneOf(partition, lanes)));
@@ -37,14 +37,14 @@ final class LeadershipTransfer {
                 .laneAddress(to, partition)
                 .map(targetLane -> endpoint.send(
                                 ownLane, new RpcRequest.TransferLeadership(partition, to), TIMEOUT_MILLIS)
-                        // Should this get lost, the first request that comes to the other makes it lead all the same.
-                        .onSuccess(yielded ->
+                        // If this message is lost, the next client request makes the target lead.
+                        .onSuccess(steppedDown ->
                                 endpoint.send(targetLane, new RpcRequest.TakeLeadership(partition), TIMEOUT_MILLIS)))
                 .orElseGet(() -> Future.failedFuture("worker " + to + " is not reachable"))
                 .mapEmpty();
     }
 
-    /** All of it, before this worker leaves; completes when each was tried. */
+    /** Completes when every transfer has succeeded or failed. */
     Future<Void> transferAll(int self, ClusterMap map, Set<Integer> led) {
         List<Future<Void>> attempts = new ArrayList<>();
         for (int partition : led) {

@@ -20,13 +20,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Asks the other workers of the map what they have seen of this worker's database, again and again until enough have
- * answered: a database that was restored or copied must not pass for the one that made its promises. Those that hold
- * nothing are not asked: such a one may have been dead for months, with all that it held elsewhere.
+ * Verifies at startup that this worker's database is not a restored backup or a copy. Such a database has forgotten
+ * promises that leaders rely on.
+ *
+ * <p>The check asks other workers for the lineage that they last saw, until enough have responded. It skips workers
+ * without replicas, which may have been down for months without harm.
  */
 final class LineageCheck {
     private static final long RETRY_MILLIS = 500;
-    /** Three heartbeats, which name the newest map: by that of an old backup it may have been alone. */
+    /** Three heartbeats, to learn the newest map. The map in an old backup may list no other workers. */
     private static final long MAP_WAIT_MILLIS = 1_500;
 
     private final Supplier<DatabaseLineage> ownLineage;
@@ -56,11 +58,11 @@ final class LineageCheck {
     }
 
     /**
-     * Completes when this worker may serve; fails, with the reason, when it must not.
+     * Succeeds when this worker may serve. Fails with {@link RejectedException} if it must not.
      *
-     * @param ownLineage as it was told last: what others have of this very run is never beyond that
-     * @param newestMap the newest map: workers may be replaced while this one waits for them
-     * @param declaredLost whether an operator has given up the worker with this database
+     * @param ownLineage the lineage as last announced, so that reports about the current run never exceed it
+     * @param newestMap is read repeatedly, because workers may be replaced during the check
+     * @param declaredLost tells whether an operator has declared the worker with this identity lost
      */
     static Future<Void> run(
             Supplier<DatabaseLineage> ownLineage,
@@ -83,7 +85,7 @@ final class LineageCheck {
                 .toList();
     }
 
-    /** One that can be asked after all has to say what it saw, whatever an operator believes. */
+    /** A reachable worker is asked even if an operator has declared it lost. */
     private boolean isGone(UUID identity) {
         return declaredLost.test(identity) && directory.mainAddress(identity).isEmpty();
     }
@@ -127,11 +129,12 @@ final class LineageCheck {
         }
     }
 
-    /** This process must not serve under its identity. */
+    /** The worker must not serve under its database's identity. */
     static final class RejectedException extends RuntimeException {
-        RejectedException(UUID identity, String why) {
-            super("this is not the worker that it was: " + why + ". Started with NEW_IDENTITY=" + identity
-                    + " it deletes everything in its database and joins as a new worker.");
+        RejectedException(UUID identity, String reason) {
+            super("this worker cannot safely use its database: " + reason
+                    + ". No data was deleted. To erase the database and join as a new worker, start with NEW_IDENTITY="
+                    + identity + ".");
         }
     }
 }

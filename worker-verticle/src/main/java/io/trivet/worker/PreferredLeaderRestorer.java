@@ -14,18 +14,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds partitions that this worker leads although the map names another as their primary, which it is to be given
- * back: one that was away has come home, or the map has a new one. Only to one that has been well for a while, and a
- * few at a time: each change of leader makes its clients wait for a moment.
+ * Decides which partitions this worker should return to their preferred leaders, after a failover or a map change.
+ * Every change of leader delays some requests, so only a few partitions are returned at a time.
  */
 final class PreferredLeaderRestorer {
     /**
-     * So long it has to have been well, and its partition led from here: one that is about to fail again had better
-     * lead nothing, and one that was taken over from just now may be frozen and not be missed yet.
+     * The preferred leader must have been healthy this long, and this worker must have led the partition as long. A
+     * worker that has just failed may fail again, or may be frozen without having missed a heartbeat yet.
      */
     private static final long STABLE_MILLIS = 2_000;
 
-    /** Until it is tried again with a primary that did not lead what it was given back, however well it seems. */
+    /** The pause before another transfer, if the preferred leader did not keep the partition. */
     private static final long FIRST_BACKOFF_MILLIS = 60_000;
 
     private static final long MAX_BACKOFF_MILLIS = 3_600_000;
@@ -41,10 +40,11 @@ final class PreferredLeaderRestorer {
         this.nodes = nodes;
     }
 
-    /** A partition, and the worker that it goes to. */
     record Transfer(int partition, int to) {}
 
-    /** @param led by this worker */
+    /**
+     * @param led the partitions that this worker leads
+     */
     List<Transfer> dueTransfers(int self, ClusterMap map, Set<Integer> led, long now) {
         updateHealth(map, now);
         ledSince.keySet().retainAll(led);
@@ -64,10 +64,10 @@ final class PreferredLeaderRestorer {
         return due;
     }
 
-    /** @param backoffMillis for so long the same worker is not given it again, as long as it stays well */
+    /** The last transfer of a partition. Its backoff applies only while the target stays healthy. */
     private record Attempt(int to, long at, long backoffMillis) {}
 
-    /** A worker whose rows of one partition cannot be trusted leads all the others, and is well. */
+    /** A healthy worker may be unable to lead one partition, for example because it has conflicting rows. */
     private boolean isBackingOff(int worker, int partition, long now) {
         return lastAttempt(worker, partition)
                 .filter(last -> now - last.at() < last.backoffMillis())
@@ -79,7 +79,7 @@ final class PreferredLeaderRestorer {
                 .filter(last -> last.to() == worker && healthySince.getOrDefault(worker, Long.MAX_VALUE) <= last.at());
     }
 
-    /** The other has been asked to lead it. If it did not for long the last time, it rests twice as long. */
+    /** Doubles the backoff if the target lost the partition soon after the previous transfer. */
     void recordTransfer(Transfer transfer, long now) {
         long backoffMillis = lastAttempt(transfer.to(), transfer.partition())
                 .filter(last -> now - last.at() < 2 * last.backoffMillis())
@@ -110,7 +110,7 @@ final class PreferredLeaderRestorer {
         });
     }
 
-    /** One that has not seen this map may not know yet that it is the primary. */
+    /** A worker with an older map may not know yet that it is the preferred leader. */
     private static boolean isHealthy(NodeInfo node, ClusterMap map) {
         Heartbeat heartbeat = node.heartbeat();
         return heartbeat.store().status() == Status.HEALTHY && heartbeat.mapVersion() >= map.version();

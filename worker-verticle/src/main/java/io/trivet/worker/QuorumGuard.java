@@ -9,7 +9,7 @@ import io.trivet.membership.NodeList;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Whether a worker may be missed for a while, as it has heard of the others: what it holds needs a quorum of them. */
+/** Checks whether a partition or the cluster map would lose its quorum if this worker stopped. */
 final class QuorumGuard {
     private final NodeList nodes;
 
@@ -17,14 +17,14 @@ final class QuorumGuard {
         this.nodes = nodes;
     }
 
-    /** Those that could do without this worker. */
     WorkerSet healthyOthers(int self, ClusterMap map) {
         return WorkerSet.of(others(self, map).filter(nodes::canLead).toArray());
     }
 
     /**
-     * Those of them that are there once everybody who leaves has said so. Of several who do at the same time the higher
-     * numbers go first: the lower ones count as staying, since they find themselves needed if any of them is.
+     * Returns the previously healthy workers that count as staying, once all leaving workers have announced themselves.
+     * If several leave together, higher numbers go first. Lower numbers count as staying, because their own check keeps
+     * them running if they are needed.
      */
     WorkerSet staying(int self, WorkerSet healthy) {
         return WorkerSet.of(healthy.stream()
@@ -33,8 +33,8 @@ final class QuorumGuard {
     }
 
     /**
-     * What would not be served without this worker, if anything; what it does not hold is none of its business. When
-     * all others leave or have left, the whole cluster is being ended, and nobody waits for another.
+     * Returns the reason why this worker must stay, if there is one. If all other workers are leaving or have left, the
+     * whole cluster is shutting down and no worker waits.
      */
     Optional<String> objectionToLeaving(int self, ClusterMap map, WorkerSet others) {
         if (others(self, map).allMatch(nodes::isLeaving)) {
@@ -59,10 +59,10 @@ final class QuorumGuard {
     }
 
     private static String describe(long partitions, boolean neededForMap) {
-        String map = neededForMap ? "the cluster's map could not be changed" : "";
+        String map = neededForMap ? "the cluster map could not be changed" : "";
         String served = partitions > 0 ? partitions + " partitions would not be served" : "";
         String both = map.isEmpty() || served.isEmpty() ? "" : ", and ";
         return "Without this worker " + served + both + map
-                + ": too few of the others that hold them are well. It goes on until there are enough.";
+                + ": too few other replicas are healthy. The worker keeps running. Retry when they are back.";
     }
 }

@@ -1,8 +1,8 @@
 package io.trivet.worker;
 
 /**
- * Measures how long other replicas have lately taken to answer one lane. If all answers are slow, the cluster is
- * overloaded and nobody is frozen. Replacing leaders or repeating requests would then only add to the load.
+ * Measures the recent response time of other replicas, as seen by one lane. If all responses are slow, the cluster is
+ * overloaded rather than frozen. Replacing leaders or resending requests would then only add load.
  */
 final class ReplicaLatency {
     private static final long WINDOW_MILLIS = 1_000;
@@ -10,7 +10,7 @@ final class ReplicaLatency {
 
     private static final long MAX_EXPECTED_MILLIS = 2_000;
 
-    /** A later answer comes from a replica that was frozen, and says nothing about load. */
+    /** A slower response comes from a replica that was frozen, and says nothing about load. */
     private static final long MAX_SAMPLE_MILLIS = 4_000;
 
     private Window current = new Window(Long.MIN_VALUE / 2);
@@ -34,7 +34,7 @@ final class ReplicaLatency {
         }
     }
 
-    /** Milliseconds within which a healthy replica answers at the present load; 0 without recent answers. */
+    /** Returns the time within which a healthy replica responds at the current load, or 0 without recent samples. */
     long expectedMillis(long now) {
         advance(now);
         long mean = (current.millis + previous.millis) / Math.max(1, current.responses + previous.responses);

@@ -6,17 +6,18 @@ import io.trivet.telemetry.Metrics;
 import io.trivet.worker.store.PostgresStore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
 
-/** A worker's figures. What they show was put together by its event loops; scrapes only read it. */
+/** Registers a worker's metrics. A scrape only reads values that the event loops have already published. */
 final class WorkerMetrics {
+    private static final double MICROS_PER_SECOND = 1e6;
+
     private WorkerMetrics() {}
 
     static void registerWorker(Metrics metrics, WorkerState state, ClusterMembership membership) {
         metrics.gauge("leaderships", "Partitions that this worker leads", state, WorkerState::leadershipCount);
         metrics.gauge(
                 "leaderships.verified",
-                "Led partitions whose data has been compared with a quorum",
+                "Partitions that this worker leads and has checked against a majority of the replicas",
                 state,
                 WorkerState::verifiedPartitions);
         metrics.gauge(
@@ -42,83 +43,78 @@ final class WorkerMetrics {
     }
 
     static void registerLane(Metrics metrics, int lane, LaneEvents.Counters counters, WorkerState state) {
-        String[] label = {"lane", Integer.toString(lane)};
-        count(
-                metrics,
+        String[] label = {"storage_thread", Integer.toString(lane)};
+        registerLeaders(metrics, counters, label);
+        registerStore(metrics, lane, state, label);
+    }
+
+    private static void registerLeaders(Metrics metrics, LaneEvents.Counters counters, String[] label) {
+        metrics.functionCounter(
                 "leaderships.started",
                 "Times that this worker became the leader of a partition",
                 counters.leadershipsStarted(),
+                LongAdder::sum,
                 label);
-        count(
-                metrics,
+        metrics.functionCounter(
                 "leaderships.ended",
-                "Leaderships of this lane that are over",
+                "Times that this worker stopped leading a partition",
                 counters.leadershipsEnded(),
+                LongAdder::sum,
                 label);
-        count(metrics, "rows.committed", "Rows that a quorum has stored", counters.rowsCommitted(), label);
-        count(metrics, "rows.purged", "Tombstones that were forgotten", counters.rowsPurged(), label);
-        count(
-                metrics,
+        metrics.functionCounter(
+                "rows.committed",
+                "Rows that this worker, as leader, has stored on a majority of the replicas",
+                counters.rowsCommitted(),
+                LongAdder::sum,
+                label);
+        metrics.functionCounter(
+                "rows.purged",
+                "Tombstones of deleted keys that this worker has purged as leader",
+                counters.rowsPurged(),
+                LongAdder::sum,
+                label);
+        metrics.functionCounter(
                 "rows.conflicting",
                 "Different rows with the same version; above 0 means damaged data or a bug",
                 counters.rowConflicts(),
+                LongAdder::sum,
                 label);
-        counted(
-                metrics,
+    }
+
+    private static void registerStore(Metrics metrics, int lane, WorkerState state, String[] label) {
+        metrics.functionCounter(
                 "store.statements",
-                "Statements that have committed",
+                "Write statements that PostgreSQL has committed since the last connect",
                 state,
-                lane,
-                PostgresStore.Stats::statements);
-        counted(
-                metrics,
+                storeStat(lane, PostgresStore.Stats::statements),
+                label);
+        metrics.functionCounter(
                 "store.rows",
-                "Rows in statements that have committed",
+                "Rows in the write statements that PostgreSQL has committed since the last connect",
                 state,
-                lane,
-                PostgresStore.Stats::rows);
-        gauge(
-                metrics,
-                "store.commit.micros",
-                "The last commit, from sending to answer",
+                storeStat(lane, PostgresStore.Stats::rows),
+                label);
+        metrics.gauge(
+                "store.last.commit.seconds",
+                "Duration of the last PostgreSQL commit, including the round trip",
                 state,
-                lane,
-                PostgresStore.Stats::lastCommitMicros);
-        gauge(metrics, "store.waiting", "Writes that wait for PostgreSQL", state, lane, PostgresStore.Stats::waiting);
-        gauge(
-                metrics,
+                storeStat(lane, stats -> stats.lastCommitMicros() / MICROS_PER_SECOND),
+                label);
+        metrics.gauge(
+                "store.waiting.writes",
+                "Writes that are waiting to be sent to PostgreSQL",
+                state,
+                storeStat(lane, PostgresStore.Stats::waiting),
+                label);
+        metrics.gauge(
                 "store.waiting.bytes",
-                "Bytes of the writes that wait for PostgreSQL",
+                "Approximate size of the writes that are waiting to be sent to PostgreSQL",
                 state,
-                lane,
-                PostgresStore.Stats::waitingBytes);
+                storeStat(lane, PostgresStore.Stats::waitingBytes),
+                label);
     }
 
-    private static void count(Metrics metrics, String name, String help, LongAdder adder, String... labels) {
-        metrics.functionCounter(name, help, adder, LongAdder::sum, labels);
-    }
-
-    private static void counted(
-            Metrics metrics,
-            String name,
-            String help,
-            WorkerState state,
-            int lane,
-            ToLongFunction<PostgresStore.Stats> figure) {
-        metrics.functionCounter(name, help, state, of(lane, figure), "lane", Integer.toString(lane));
-    }
-
-    private static void gauge(
-            Metrics metrics,
-            String name,
-            String help,
-            WorkerState state,
-            int lane,
-            ToLongFunction<PostgresStore.Stats> figure) {
-        metrics.gauge(name, help, state, of(lane, figure), "lane", Integer.toString(lane));
-    }
-
-    private static ToDoubleFunction<WorkerState> of(int lane, ToLongFunction<PostgresStore.Stats> figure) {
-        return state -> state.storeStats(lane).map(figure::applyAsLong).orElse(0L);
+    private static ToDoubleFunction<WorkerState> storeStat(int lane, ToDoubleFunction<PostgresStore.Stats> stat) {
+        return state -> state.storeStats(lane).map(stat::applyAsDouble).orElse(0.0);
     }
 }

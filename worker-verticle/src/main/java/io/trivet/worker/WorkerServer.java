@@ -30,21 +30,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One worker's process, from its database to its lanes:
+ * Starts and stops a worker. The steps of a start are:
  *
  * <ol>
- *   <li>it listens for HTTP, so that a port that is taken shows at once;
- *   <li>it is born: its database counts the start, and tells what it remembers;
- *   <li>it joins the cluster;
- *   <li>if the map knows it, others have to vouch for its database;
- *   <li>its lanes serve.
+ *   <li>Open the HTTP port, so that a port conflict shows immediately.
+ *   <li>Open the {@link WorkerDatabase}, which records the start and loads the saved state.
+ *   <li>Deploy the lanes and join the cluster.
+ *   <li>Pass the {@link LineageCheck}, once the cluster map lists this worker.
+ *   <li>Let the lanes serve their partitions.
  * </ol>
  */
 final class WorkerServer implements LineageSource {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);
     private static final Set<StoreException.Kind> FATAL =
             Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.DAMAGED);
-    /** In no map yet: such a worker can only vote on the first one. */
+    /** The number of a worker that is not in a cluster map yet. Such a worker can only vote on the first map. */
     private static final int UNNUMBERED = WorkerSet.CONTROLLER_BIT - 1;
 
     private static final long OPEN_RETRY_MILLIS = 1_000;
@@ -87,12 +87,10 @@ final class WorkerServer implements LineageSource {
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
     }
 
-    /** Completes when it listens; what comes after may have to wait for its PostgreSQL and for others. */
+    /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
     Future<Void> start() {
         return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> openDatabase());
     }
-
-    // ---------------------------------------------------------------- birth
 
     private void openDatabase() {
         if (!stopped) {
@@ -115,10 +113,10 @@ final class WorkerServer implements LineageSource {
             exit.storeFailed(failure);
             return;
         }
-        String why = WorkerExit.messageOf(cause);
-        if (!why.equals(lastOpenError)) {
-            lastOpenError = why;
-            LOG.warn("cannot use PostgreSQL yet, and tries again every second: {}", why);
+        String reason = WorkerExit.messageOf(cause);
+        if (!reason.equals(lastOpenError)) {
+            lastOpenError = reason;
+            LOG.warn("Cannot use PostgreSQL yet, retrying every second: {}", reason);
         }
         scheduler.schedule(OPEN_RETRY_MILLIS, this::openDatabase);
     }
@@ -133,7 +131,7 @@ final class WorkerServer implements LineageSource {
         workerState = Optional.of(state);
         opened.startState().map().ifPresent(membership.maps()::offer);
         membership.onHeartbeat(
-                (node, heartbeat) -> heartbeat.lineage().ifPresent(lineage -> heard(lineage, heartbeat, state)));
+                (node, heartbeat) -> heartbeat.lineage().ifPresent(lineage -> onHeartbeat(lineage, heartbeat, state)));
         WorkerMetrics.registerWorker(gateway.metrics(), state, membership);
         measureSizePeriodically(opened, state);
         lanes.deploy(vertx, state, this::transferLeadershipsOnce)
@@ -148,7 +146,6 @@ final class WorkerServer implements LineageSource {
         }
     }
 
-    /** How much is stored, for those who look. */
     private void measureSizePeriodically(WorkerDatabase opened, WorkerState state) {
         if (!stopped) {
             opened.size().onSuccess(state::setSize);
@@ -156,15 +153,13 @@ final class WorkerServer implements LineageSource {
         }
     }
 
-    // ---------------------------------------------------------------- the map
-
-    /** A worker that has seen no map can vote on the first one; any other serves when others have vouched for it. */
+    /** Without a map, the lanes serve at once to vote on the first map. Otherwise they wait for the lineage check. */
     private void onJoined(WorkerState state) {
         if (membership.maps().newest().isEmpty()) {
             lanes.runOnAll(lane -> lane.serve(UNNUMBERED));
         }
         leadership = Optional.of(
-                new LeadershipManager(membership, gateway.endpoint(), state, settings.lanes(), lanes::lead));
+                new LeadershipManager(membership, gateway.endpoint(), state, settings.lanes(), lanes::tryToLead));
         membership.maps().onNewer(map -> onNewMap(map, state));
         saveLastSeenPeriodically(state);
     }
@@ -178,7 +173,7 @@ final class WorkerServer implements LineageSource {
 
     private void onNewMap(ClusterMap map, WorkerState state) {
         if (number == UNNUMBERED) {
-            lanes.runOnAll(lane -> lane.pause("others have not vouched for its database yet"));
+            lanes.runOnAll(lane -> lane.pause(Lane.AWAITING_LINEAGE_CHECK));
         }
         lanes.runOnAll(lane -> lane.updateMap(map));
         saveLastSeen(state);
@@ -193,7 +188,9 @@ final class WorkerServer implements LineageSource {
     private void checkLineageAndServe(int assignedNumber, WorkerState state) {
         number = assignedNumber;
         membership.serveAs(number, settings.lanes());
-        LOG.info("is worker {} of the map: asking the others whether its database is the one they know", number);
+        LOG.info(
+                "Joined as worker {}. Asking other workers to verify that the database is not a backup or copy",
+                number);
         LineageCheck.run(
                         state.commitCounter()::lineage,
                         gateway.endpoint(),
@@ -202,7 +199,7 @@ final class WorkerServer implements LineageSource {
                         () -> membership.maps().newest().orElseThrow(),
                         database -> declaredLost.contains(database))
                 .onSuccess(confirmed -> {
-                    LOG.info("serves");
+                    LOG.info("Database verified. Serving partitions");
                     lineageConfirmed = true;
                     leadership.ifPresent(present -> present.serveAs(assignedNumber));
                     lanes.runOnAll(lane -> lane.serve(assignedNumber));
@@ -210,16 +207,14 @@ final class WorkerServer implements LineageSource {
                 .onFailure(exit::fatalError);
     }
 
-    /** Writes down, now and then, what was seen: by the fenced connection of a lane. */
+    /** Saves the newest map and the other workers' lineages. The write goes through a lane, so it is fenced. */
     private void saveLastSeen(WorkerState state) {
         Optional<ClusterMap> map = membership.maps().newest();
         Collection<DatabaseLineage> seen = state.seenLineages();
         lanes.runOnFirst(lane -> lane.saveLastSeen(map, seen));
-        // One that writes nothing for long would not notice that its server has vanished.
+        // An empty write lets an idle lane notice a dead commit connection.
         lanes.runOnAllButFirst(lane -> lane.saveLastSeen(Optional.empty(), List.of()));
     }
-
-    // ---------------------------------------------------------------- what it tells
 
     @Override
     public MessageBatch.SenderState senderState() {
@@ -228,12 +223,12 @@ final class WorkerServer implements LineageSource {
                 membership.maps().version());
     }
 
-    /** Nothing is said before its database was read: that nothing was seen would be a lie. */
+    /** Fails until the database has been read. An empty result would wrongly claim that no lineage was ever seen. */
     @Override
     public Future<Optional<DatabaseLineage>> latestLineage(UUID identity) {
         return workerState
                 .map(state -> Future.succeededFuture(state.seenLineage(identity)))
-                .orElseGet(() -> Future.failedFuture("not started yet"));
+                .orElseGet(() -> Future.failedFuture("the worker is still starting"));
     }
 
     @Override
@@ -241,30 +236,29 @@ final class WorkerServer implements LineageSource {
         workerState.ifPresent(state -> state.recordLineage(lineage));
     }
 
-    /** By the last order alone: whoever is not named in that is waited for again. */
+    /** Replaces the previous list. The lineage check waits again for workers that the new command does not name. */
     @Override
     public void markLost(List<UUID> databases) {
         Set<UUID> named = Set.copyOf(databases);
         if (!lineageConfirmed && !named.equals(declaredLost)) {
-            LOG.warn("need not wait for the word of workers that are given up by order: {}", named);
+            LOG.warn("No longer waiting for workers that an operator has declared lost: {}", named);
             declaredLost = named;
         }
     }
 
-    /** Others vouch only for the database that has lived longest, and only then it tells its number. */
-    private void heard(DatabaseLineage lineage, Heartbeat heartbeat, WorkerState state) {
+    /** A heartbeat carries a worker number only if its sender has passed the lineage check. */
+    private void onHeartbeat(DatabaseLineage lineage, Heartbeat heartbeat, WorkerState state) {
         if (state.isSupersededBy(lineage) && heartbeat.node().number().isPresent()) {
-            exit.databaseTakenOver("another process serves over it, or over a copy of it");
+            exit.databaseTakenOver("another process is serving from the database or from a copy");
         }
         state.recordLineage(lineage);
     }
 
-    /** Why it does not serve from its own database, if so. */
     private Optional<String> storeProblem() {
-        return workerState.map(WorkerState::problem).orElse(Optional.of("its PostgreSQL cannot be used yet"));
+        return workerState.map(WorkerState::problem).orElse(Optional.of("waiting for PostgreSQL"));
     }
 
-    /** The number is told once it serves: nobody is to ask a database that nobody has vouched for. */
+    /** Omits the worker number until the lineage check has passed, so that no requests reach an unverified database. */
     private Heartbeat heartbeat(String session, WorkerState state) {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
         return new Heartbeat(
@@ -278,14 +272,11 @@ final class WorkerServer implements LineageSource {
                 scheduler.nowMillis());
     }
 
-    // ---------------------------------------------------------------- the end
-
-    /** What does not serve yet is missed by nobody. */
     private Future<Void> prepareShutdown() {
         return leadership.map(LeadershipManager::prepareShutdown).orElse(Future.succeededFuture());
     }
 
-    /** Hands over what it leads, once for all lanes. They call from loops of their own. */
+    /** Every lane calls this from its own event loop before it stops. */
     private Future<Void> transferLeadershipsOnce() {
         Promise<Void> done = Promise.promise();
         gateway.runOnMainLoop(() -> {
@@ -300,8 +291,8 @@ final class WorkerServer implements LineageSource {
     }
 
     /**
-     * Leaves the cluster before it closes anything else, so that nobody is told what cannot be done any more. Vert.x
-     * has ended the lanes by then, after the farewell; without lanes there is nothing to hand over.
+     * Closes the gateway and leaves the cluster before closing the database. Vert.x has already stopped the lanes,
+     * which first transferred their leaderships.
      */
     Future<Void> stop() {
         stopped = true;

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a worker has to know besides what every process has.
+ * Defines and reads the settings of a worker.
  *
- * @param lanes how many event loops with a PostgreSQL connection of their own
- * @param watchLimits how much is kept in mind for those who watch
- * @param identityToReset the identity that its database is to give up, if it has it
+ * @param server the settings that every node has
+ * @param lanes the number of lanes, which users know as storage threads
+ * @param identityToReset if the database has this identity, it is erased and gets a new identity
  */
 record WorkerSettings(
         ServerSettings server,
@@ -33,7 +33,7 @@ record WorkerSettings(
     private static final long RECONNECT_MILLIS = 250;
     private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
 
-    /** Full caches and a full memory budget must fit the heap together. */
+    /** The caches and the memory budget must fit into the heap together. */
     private static final int PARTITION_CACHE_HEAP_DIVISOR = 16;
 
     private static final int WORKER_CACHE_HEAP_DIVISOR = 4;
@@ -167,8 +167,8 @@ record WorkerSettings(
     private static ConsensusSettings consensus(Configuration configuration) {
         long heap = Runtime.getRuntime().maxMemory();
         ConsensusSettings.Times times = ConsensusSettings.Times.DEFAULT;
-        ConsensusSettings.Retention horizons = ConsensusSettings.Retention.DEFAULT;
-        ConsensusSettings.Limits sizes = ConsensusSettings.Limits.DEFAULT;
+        ConsensusSettings.Retention retention = ConsensusSettings.Retention.DEFAULT;
+        ConsensusSettings.Limits limits = ConsensusSettings.Limits.DEFAULT;
         return new ConsensusSettings(
                 new ConsensusSettings.Times(
                         times.resendMillis(),
@@ -179,18 +179,18 @@ record WorkerSettings(
                         times.probeTimeoutMillis(),
                         times.maintenance(),
                         new ConsensusSettings.Retention(
-                                horizons.retryWindowMillis(),
-                                horizons.maxIdAheadMillis(),
+                                retention.retryWindowMillis(),
+                                retention.maxIdAheadMillis(),
                                 configuration.get(PURGE_AFTER).toMillis())),
                 new ConsensusSettings.Limits(
-                        sizes.recentIds(),
+                        limits.recentIds(),
                         configuration.get(PARTITION_CACHE_KEYS),
                         configuration.get(PARTITION_CACHE_SIZE),
                         heap / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
                         Math.min(configuration.get(WORKER_CACHE_SIZE), heap / WORKER_CACHE_HEAP_DIVISOR)
                                 / configuration.get(STORAGE_THREADS),
-                        sizes.pendingOperations(),
-                        sizes.missedKeys(),
-                        sizes.pageSize()));
+                        limits.pendingOperations(),
+                        limits.missedKeys(),
+                        limits.pageSize()));
     }
 }

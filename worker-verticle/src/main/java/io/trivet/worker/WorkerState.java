@@ -21,9 +21,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
 
-/** What a worker's process knows of itself and has seen of others, put together on its main event loop. */
+/**
+ * Holds the status of a worker's lanes and the lineages of other workers, for heartbeats, health checks and metrics. It
+ * is updated on the main event loop.
+ */
 final class WorkerState {
-    private static final String LEAVING = "this worker is about to end, and leads nothing any more";
+    private static final String LEAVING = "the worker is shutting down";
 
     private final WorkerDatabase.StartState start;
     private final CommitCounter commitCounter;
@@ -40,16 +43,11 @@ final class WorkerState {
                 Collections.nCopies(start.laneCommits().size(), LaneStatus.NOT_STARTED));
     }
 
-    /** As of the start. */
-    DatabaseLineage lineageAtStart() {
-        return start.lineage();
-    }
-
     UUID identity() {
         return start.lineage().identity();
     }
 
-    /** Names this run of the process. */
+    /** Identifies this run of the worker. */
     long session() {
         return start.lineage().nonce();
     }
@@ -58,19 +56,17 @@ final class WorkerState {
         return commitCounter;
     }
 
-    // ---------------------------------------------------------------- others
-
-    /** What others say of themselves; of itself a worker knows better. */
+    /** Ignores reports about this worker's own database. */
     void recordLineage(DatabaseLineage lineage) {
         if (!lineage.identity().equals(identity())) {
             seenLineages.merge(lineage.identity(), lineage, DatabaseLineage::merge);
         }
     }
 
-    /** The same database, or a copy of it, was started again after this process: only one of the two may serve. */
+    /** Tells whether a later process has started on this database or on a copy. Only one of the two may serve. */
     boolean isSupersededBy(DatabaseLineage lineage) {
         return lineage.identity().equals(identity())
-                && lineage.incarnation() > lineageAtStart().incarnation();
+                && lineage.incarnation() > start.lineage().incarnation();
     }
 
     Optional<DatabaseLineage> seenLineage(UUID identity) {
@@ -81,8 +77,6 @@ final class WorkerState {
         return List.copyOf(seenLineages.values());
     }
 
-    // ---------------------------------------------------------------- itself
-
     void updateLane(int lane, LaneStatus status) {
         laneStatuses.set(lane, status);
         status.seenLineages().values().forEach(this::recordLineage);
@@ -92,7 +86,7 @@ final class WorkerState {
         size = value;
     }
 
-    /** As long as it leaves, others are told not to give it anything to lead. */
+    /** Other workers do not transfer leaderships to a worker that is leaving. */
     void setLeaving(boolean value) {
         leaving = value;
     }
@@ -107,7 +101,7 @@ final class WorkerState {
         return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys());
     }
 
-    // What follows is for any thread.
+    // The methods below are safe to call from any thread.
 
     Set<Integer> ledPartitions() {
         return laneStatuses.stream()
@@ -148,19 +142,19 @@ final class WorkerState {
     }
 
     Optional<String> problem() {
-        return Optional.of(storeReport().reason()).filter(why -> !why.isEmpty());
+        return Optional.of(storeReport().reason()).filter(reason -> !reason.isEmpty());
     }
 
     /**
-     * How far this worker's database has lived, as told to others. Each lane counts its own commits; the worker's beat is
-     * the sum, which no restored database can show. Written by each lane's event loop, read by all.
+     * Adds up the commit counts of all lanes for the lineage that this worker announces. A restored backup has a lower
+     * total, which is how it is detected. Each lane updates its own count; any thread may read.
      */
     static final class CommitCounter {
         private final DatabaseLineage atStart;
         private final long retiredCommits;
         private final AtomicLongArray laneCommits;
 
-        /** @param laneCommits the beats of the lanes at birth; what is left of the whole is of lanes that are used no more */
+        /** The lineage's total also includes retired lanes, which only earlier runs used. */
         CommitCounter(DatabaseLineage atStart, List<Long> laneCommits) {
             this.atStart = atStart;
             this.laneCommits = new AtomicLongArray(
@@ -168,7 +162,7 @@ final class WorkerState {
             this.retiredCommits = atStart.commitCount() - sum();
         }
 
-        /** Only what is durable may be told. */
+        /** The count must be durable, because other workers will remember it. */
         void update(int lane, long commitCount) {
             laneCommits.set(lane, commitCount);
         }

@@ -8,11 +8,11 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 
-/** A worker, as it is deployed: by {@code vertx run}, by {@code deploy/local} and in containers alike. */
+/** The entry point of a worker, for {@code vertx run}, {@code deploy/local} and containers. */
 public final class WorkerVerticle extends VerticleBase {
     private WorkerServer worker;
 
-    /** All that a worker can be told, for the manual. */
+    /** Returns all settings of a worker, for the settings reference. */
     public static List<SettingGroup> settings() {
         return WorkerSettings.GROUPS;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Workers 0, 1 and 2 hold every partition, so that no two of them may go. */
+/** Workers 0, 1 and 2 hold every partition, so only one of them may leave at a time. */
 final class GracefulShutdownTest {
     private static final ClusterMap MAP = MembershipSamples.map(6);
 
@@ -28,7 +28,7 @@ final class GracefulShutdownTest {
     private final List<Worker> workers =
             IntStream.range(0, 3).mapToObj(Worker::new).toList();
 
-    /** One that tells of itself, and counts how often it has handed over what it leads. */
+    /** Publishes heartbeats and counts its leadership transfers. */
     private final class Worker {
         private final int number;
         private final InMemoryNode node;
@@ -44,7 +44,7 @@ final class GracefulShutdownTest {
                     new QuorumGuard(node.nodeList()),
                     now -> leaving = now,
                     this::transferLeaderships);
-            // Each at another moment of the half second.
+            // Stagger the heartbeats.
             node.scheduler().schedule(number * 170, () -> node.startHeartbeats(this::heartbeat));
         }
 
@@ -74,7 +74,7 @@ final class GracefulShutdownTest {
                 healthy.lineage(),
                 healthy.mapVersion(),
                 healthy.partitions(),
-                new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0),
+                new StoreReport(Status.LEAVING, "shutting down", 0, 0, 0),
                 0,
                 0);
     }
@@ -84,7 +84,7 @@ final class GracefulShutdownTest {
     }
 
     @Test
-    void oneHandsOverOnceHoweverOftenItIsAsked() {
+    void repeatedRequestsTransferLeadershipsOnce() {
         network.advance(3_000);
         Future<Void> first = workers.get(1).leave();
         Future<Void> again = workers.get(1).leave();
@@ -96,17 +96,17 @@ final class GracefulShutdownTest {
     }
 
     @Test
-    void whileAnotherIsAwayNobodyEvenSaysThatItLeaves() {
+    void refusesWithoutAnnouncingWhileAnotherWorkerIsDown() {
         workers.get(0).node.leave();
         network.advance(3_000);
         assertRejected(workers.get(1).leave());
         assertEquals(false, workers.get(1).leaving);
     }
 
-    /** However soon the second is asked after the first, and whichever of the two it is. */
+    /** Covers both orders and every delay between the two requests. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void ofTwoAtTheSameTimeOneStays(int first) {
+    void onlyOneOfTwoConcurrentShutdownsSucceeds(int first) {
         int second = 1 - first;
         for (int between = 0; between <= 2_500; between += 10) {
             GracefulShutdownTest again = new GracefulShutdownTest();
@@ -118,7 +118,7 @@ final class GracefulShutdownTest {
             assertEquals(
                     1,
                     again.workers.stream().filter(Worker::hasGone).count(),
-                    "gone, the second asked after " + between + " ms");
+                    "workers that left, with the second request after " + between + " ms");
             Worker stays = again.workers.get(one.failed() ? first : second);
             assertRejected(one.failed() ? one : two);
             assertEquals(false, stays.leaving);
@@ -127,7 +127,7 @@ final class GracefulShutdownTest {
     }
 
     @Test
-    void whoStayedGoesWhenTheOtherIsBack() {
+    void aRefusedWorkerCanLeaveOnceTheOtherIsBack() {
         network.advance(3_000);
         Future<Void> higher = workers.get(1).leave();
         assertRejected(afterAnnouncement(workers.get(0).leave()));
@@ -142,9 +142,9 @@ final class GracefulShutdownTest {
         return request;
     }
 
-    /** As when a namespace is deleted: nobody is left to be served by, so nobody waits. */
+    /** This happens when a Kubernetes namespace is deleted. Waiting would be pointless. */
     @Test
-    void whenAllLeaveAllGo() {
+    void allWorkersCanLeaveTogether() {
         network.advance(3_000);
         List<Future<Void>> request = workers.stream().map(Worker::leave).toList();
         network.advance(GracefulShutdown.ANNOUNCE_MILLIS);
@@ -152,7 +152,7 @@ final class GracefulShutdownTest {
     }
 
     @Test
-    void theLastGoesAfterTheOthersHaveGone() {
+    void theLastWorkerCanLeave() {
         network.advance(3_000);
         workers.subList(1, 3).forEach(worker -> {
             worker.leaving = true;

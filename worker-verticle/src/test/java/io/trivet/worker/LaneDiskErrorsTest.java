@@ -26,19 +26,19 @@ class LaneDiskErrorsTest {
     }
 
     @Test
-    void aDiskThatIsAwayForAMomentIsNotDamaged() {
+    void occasionalErrorsAreNotFatal() {
         assertEquals(Kind.DISK_ERROR, kindAfterErrors(Lane.DiskErrors.LIMIT - 1, 2_500));
         scheduler.advance(Lane.DiskErrors.WINDOW_MILLIS);
         assertEquals(Kind.DISK_ERROR, kindAfterErrors(Lane.DiskErrors.LIMIT - 1, 2_500));
     }
 
     @Test
-    void oneThatGoesOnFailingIs() {
+    void frequentErrorsMeanDamage() {
         assertEquals(Kind.DAMAGED, kindAfterErrors(Lane.DiskErrors.LIMIT, 2_500));
     }
 
     @Test
-    void whatElseGoesWrongIsNoneOfIt() {
+    void ignoresOtherFailures() {
         StoreException other = new StoreException(Kind.STATEMENT_FAILED, "another reason");
         for (int i = 0; i < 2 * Lane.DiskErrors.LIMIT; i++) {
             assertSame(other, errors.escalate(other));

@@ -50,7 +50,7 @@ final class LaneEventsTest {
     }
 
     @Test
-    void troubleIsSaidOnceUntilItIsAnotherOrWasOver() {
+    void logsARepeatedProblemOnce() {
         events.onDisconnected(1, "connection refused");
         events.onDisconnected(1, "connection refused");
         assertEquals(1, lines.list.size());
@@ -62,7 +62,7 @@ final class LaneEventsTest {
     }
 
     @Test
-    void theEndOfAStallIsSaidLikeItsBeginning() {
+    void logsTheStartAndEndOfAStall() {
         events.onStalled(1, "no answer");
         events.onStallEnded(1);
         assertEquals(
@@ -71,7 +71,7 @@ final class LaneEventsTest {
     }
 
     @Test
-    void leadershipsAreCountedAndAreNoNews() {
+    void countsLeadershipsWithoutLoggingThem() {
         events.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1)));
         events.onLeadershipEnded(3, BALLOT, "over");
         assertEquals(1, counters.leadershipsStarted().sum());
@@ -80,45 +80,45 @@ final class LaneEventsTest {
     }
 
     @Test
-    void whatIsSyncedEndsWithItsLeadership() {
+    void forgetsTheSyncedEpochWhenLeadershipEnds() {
         events.onSynced(3, BALLOT);
         events.onSynced(5, BALLOT);
         events.onLeadershipEnded(3, BALLOT, "over");
-        assertEquals(Map.of(5, 4), events.synced());
+        assertEquals(Map.of(5, 4), events.syncedEpochs());
     }
 
     @Test
-    void whoMustStopIsToldWhy() {
-        StoreException why = new StoreException(StoreException.Kind.NOT_OURS, "its database is another's");
-        events.onFatalError(why);
-        assertEquals(List.of(why), stopped);
+    void forwardsFatalErrors() {
+        StoreException reason = new StoreException(StoreException.Kind.NOT_OURS, "taken over");
+        events.onFatalError(reason);
+        assertEquals(List.of(reason), stopped);
     }
 
-    /** So nothing is to be done at any time. */
+    /** Fails the test on any use. */
     private static final class ForbiddenScheduler implements Scheduler {
         @Override
         public long nowMillis() {
-            throw new AssertionError("it costs something");
+            throw new AssertionError("the scheduler must not be used");
         }
 
         @Override
         public long wallClockMillis() {
-            throw new AssertionError("it costs something");
+            throw new AssertionError("the scheduler must not be used");
         }
 
         @Override
         public Cancellable schedule(long millis, Runnable task) {
-            throw new AssertionError("it costs something");
+            throw new AssertionError("the scheduler must not be used");
         }
 
         @Override
         public void runAtEndOfTurn(Runnable task) {
-            throw new AssertionError("it costs something");
+            throw new AssertionError("the scheduler must not be used");
         }
     }
 
     @Test
-    void whatIsChosenCostsNothingWhileNobodyWatches() {
+    void chosenRowsCauseNoWatchWorkWithoutWatchers() {
         events.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1, 2, 3)));
         events.onVerified(3, BALLOT);
         events.onChosen(

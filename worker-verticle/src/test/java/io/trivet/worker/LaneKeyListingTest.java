@@ -44,7 +44,7 @@ final class LaneKeyListingTest {
     }
 
     @Test
-    void onlyWhatHoldsAValueIsListed() {
+    void listsOnlyKeysWithValues() {
         LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(10, false, List.of(4));
         page.add(rows(Optional.empty(), "absent"));
         page.add(rows(Optional.of(tombstone()), "deleted"));
@@ -57,7 +57,7 @@ final class LaneKeyListingTest {
     }
 
     @Test
-    void itIsFullWhenThereAreEnough() {
+    void aPageIsFullAtItsLimit() {
         LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(2, false, List.of());
         page.add(rows(Optional.of(VALUE), "a"));
         assertFalse(page.isFull());
@@ -66,7 +66,7 @@ final class LaneKeyListingTest {
     }
 
     @Test
-    void anAnswerStaysAMessageOfOrdinarySize() {
+    void aPageIsTruncatedAtTheByteLimit() {
         LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(100, true, List.of());
         page.add(rows(Optional.of(MembershipSamples.row(1, "v".repeat(600 << 10))), "a", "b", "c"));
         KeyPage listed = page.build(false);
@@ -77,7 +77,7 @@ final class LaneKeyListingTest {
     }
 
     @Test
-    void fewKeysWithLargeValuesAreLookedAtInOneGo() {
+    void largeValuesShrinkTheBatch() {
         List<Bytes> keys =
                 IntStream.range(0, 99).mapToObj(i -> Bytes.utf8("k" + i)).toList();
         assertEquals(32, LaneKeyListing.PageBuilder.batchSize(keys, Map.of()));
@@ -86,7 +86,7 @@ final class LaneKeyListingTest {
     }
 
     @Test
-    void largeValuesFillItOnlyWhenTheyAreWanted() {
+    void valuesCountTowardsTheByteLimitOnlyIfRequested() {
         Row large = MembershipSamples.row(1, "v".repeat(600 << 10));
         LaneKeyListing.PageBuilder with = new LaneKeyListing.PageBuilder(10, true, List.of());
         with.add(rows(Optional.of(large), "a"));

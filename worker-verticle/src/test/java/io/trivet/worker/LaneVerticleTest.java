@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Vert.x ends lanes before the worker that deployed them, which has to hand over first what they lead. */
+/** Vert.x stops lanes before their parent verticle, so the lanes must wait for the leadership transfers. */
 class LaneVerticleTest {
     private static final long SECONDS = 20;
 
@@ -31,7 +31,7 @@ class LaneVerticleTest {
     private final CompletableFuture<Void> transferRequested = new CompletableFuture<>();
     private final Promise<Void> transferred = Promise.promise();
 
-    /** What a worker does with its lanes, and nothing else. */
+    /** A minimal worker that only deploys a lane. */
     private final class Parent extends VerticleBase {
         private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -42,7 +42,7 @@ class LaneVerticleTest {
                     VertxScheduler.forCurrentEventLoop(vertx),
                     settings.server().name(),
                     settings.server().cluster(),
-                    (code, why) -> {});
+                    (code, reason) -> {});
             return vertx.deployVerticle(new LaneVerticle(
                     0,
                     membership,
@@ -58,7 +58,7 @@ class LaneVerticleTest {
                             new LaneEvents(
                                     new LaneEvents.Counters(),
                                     new ChangeFeed(scheduler, settings.watchLimits()),
-                                    why -> {})),
+                                    failure -> {})),
                     report -> {},
                     () -> {
                         transferRequested.complete(null);
@@ -74,7 +74,7 @@ class LaneVerticleTest {
     }
 
     @Test
-    void lanesEndWhenWhatTheyLeadIsHandedOver() throws Exception {
+    void stopsOnlyAfterLeadershipsAreTransferred() throws Exception {
         Vertx vertx = Vertx.vertx();
         try {
             Parent parent = new Parent();

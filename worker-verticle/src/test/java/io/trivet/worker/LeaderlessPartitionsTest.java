@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** As worker 1 sees it, which is the primary of partitions 1 and 4. */
+/** Runs as worker 1, the preferred leader of partitions 1 and 4. */
 final class LeaderlessPartitionsTest {
     private static final Ballot BALLOT = Ballot.of(0, 1, 0);
 
@@ -40,7 +40,7 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
-    void thePrimaryTakesWhatNobodyHasLedForAWhile() {
+    void thePreferredLeaderClaimsAfterTheGracePeriod() {
         hearBoth();
         assertEquals(List.of(), due());
         network.advance(1_499);
@@ -50,7 +50,7 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
-    void whatSomebodyLeadsIsLeftAlone() {
+    void skipsPartitionsWithALeader() {
         hear(zero, 0, 1);
         hear(two, 2);
         due();
@@ -61,7 +61,7 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
-    void aLeaderInBetweenBeginsTheWaitAnew() {
+    void aTemporaryLeaderRestartsTheWait() {
         hearBoth();
         due();
         network.advance(1_400);
@@ -74,7 +74,7 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
-    void whenThePrimaryIsSilentTheFirstVoterThatIsHeardTakesItsPlace() {
+    void theFirstReachableVoterReplacesAnUnreachablePreferredLeader() {
         hearBoth();
         due();
         network.advance(1_000);
@@ -85,7 +85,7 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
-    void whoNeverTakesItIsFollowedByTheNext() {
+    void theNextCandidateClaimsIfTheFirstDoesNot() {
         hearBoth();
         due();
         for (int passed = 0; passed < 31_000; passed += 500) {
@@ -99,13 +99,13 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
-    void whoHearsNobodyIsCutOffAndTakesNothing() {
+    void anIsolatedWorkerClaimsNothing() {
         hearBoth();
         due();
         network.advance(60_000);
         assertEquals(List.of(), due());
         hearBoth();
-        assertEquals(List.of(), due(), "and not at once when it hears them again");
+        assertEquals(List.of(), due(), "the grace period restarts after reconnecting");
         network.advance(1_500);
         assertEquals(List.of(1, 4), due());
     }

@@ -26,14 +26,14 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Worker 0 starts; what the others have seen of it is in the tests. */
+/** Runs as worker 0. Each test sets the lineage that other workers have seen of it. */
 final class LineageCheckTest {
     private static final DatabaseLineage OWN = MembershipSamples.lineage(0, 5, 100);
 
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode here = network.addNode("w0", 0);
     private final RpcEndpoint endpoint =
-            here.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only"));
+            here.openEndpoint("main", (from, question) -> Future.failedFuture("unexpected request"));
     private final Map<UUID, String> addresses = new HashMap<>();
     private DatabaseLineage announced = OWN;
     private ClusterMap newest = MembershipSamples.map(4);
@@ -41,11 +41,11 @@ final class LineageCheckTest {
 
     private void addWorker(int number, Optional<DatabaseLineage> seen) {
         InMemoryNode other = network.addNode("w" + number, 40_000L * number);
-        other.openEndpoint("desk", (from, question) -> {
+        other.openEndpoint("main", (from, question) -> {
             assertEquals(new RpcRequest.GetLineage(OWN.identity()), question);
             return Future.succeededFuture(new RpcResponse.Lineage(seen));
         });
-        addresses.put(MembershipSamples.identity(number), other.address("desk"));
+        addresses.put(MembershipSamples.identity(number), other.address("main"));
     }
 
     private void remove(int... workers) {
@@ -70,66 +70,66 @@ final class LineageCheckTest {
         return result;
     }
 
-    /** Of the three in the map, this one included, two make a majority: so one testimony is enough. */
+    /** One response is enough: together with this worker, it makes a majority of three. */
     private Future<Void> checkAgainst(DatabaseLineage seen) {
         addWorker(1, Optional.of(seen));
         return runCheck();
     }
 
-    private void assertRejected(DatabaseLineage seen, String why) {
+    private void assertRejected(DatabaseLineage seen, String reason) {
         String message = assertInstanceOf(
                         LineageCheck.RejectedException.class, checkAgainst(seen).cause())
                 .getMessage();
-        assertTrue(message.contains(why), message);
+        assertTrue(message.contains(reason), message);
         assertTrue(message.contains("NEW_IDENTITY=" + OWN.identity()), message);
     }
 
     @Test
-    void anEarlierStartOfTheSameDatabaseVouchesForIt() {
+    void passesIfOthersSawAnEarlierStart() {
         assertTrue(checkAgainst(MembershipSamples.lineage(0, 4, 100)).succeeded());
     }
 
     @Test
-    void whoNeverSawItVouchesForItToo() {
+    void passesIfOthersNeverSawTheDatabase() {
         addWorker(1, Optional.empty());
         assertTrue(runCheck().succeeded());
     }
 
     @Test
-    void aHigherBeatWasToldByADatabaseThatHasLivedLonger() {
+    void rejectsIfOthersSawMoreCommits() {
         assertRejected(MembershipSamples.lineage(0, 4, 101), "restored from a backup");
     }
 
     @Test
-    void soItIsAlthoughThisVeryStartWasHeardMeanwhile() {
+    void rejectsABackupEvenIfOthersHaveSeenItsCurrentStart() {
         DatabaseLineage before = MembershipSamples.lineage(0, 4, 150);
         assertRejected(DatabaseLineage.merge(before, OWN), "restored from a backup");
     }
 
     @Test
-    void whatThisVeryStartHasToldIsNoEvidenceAgainstIt() {
+    void acceptsCommitsAnnouncedByTheCurrentRun() {
         announced = MembershipSamples.lineage(0, 5, 170);
         assertTrue(checkAgainst(MembershipSamples.lineage(0, 5, 170)).succeeded());
     }
 
     @Test
-    void aLaterStartIsAnotherProcess() {
+    void rejectsIfOthersSawALaterStart() {
         assertRejected(MembershipSamples.lineage(0, 6, 90), "with a copy of its database");
     }
 
     @Test
-    void theSameStartWithAnotherNonceIsACopy() {
+    void rejectsTheSameStartWithAnotherNonce() {
         assertRejected(new DatabaseLineage(OWN.identity(), 5, OWN.nonce() + 1, 1, 90), "with a copy of its database");
     }
 
     @Test
-    void anotherTimelineIsAFailover() {
+    void rejectsAnotherTimeline() {
         assertRejected(new DatabaseLineage(OWN.identity(), 4, 1, 2, 90), "failed over");
     }
 
-    /** When the backup was made there were no others. */
+    /** The backup dates from a time when the cluster had no other workers. */
     @Test
-    void theMapOfAnOldBackupIsNotBelievedBeforeOthersAreHeard() {
+    void waitsForANewerMapBeforeTrustingThatItIsAlone() {
         ClusterMap present = newest;
         remove(1, 2);
         addWorker(1, Optional.of(MembershipSamples.lineage(0, 4, 150)));
@@ -142,7 +142,7 @@ final class LineageCheckTest {
     }
 
     @Test
-    void whileTooFewAnswerItWaitsAndAsksAgain() {
+    void retriesUntilEnoughWorkersRespond() {
         Future<Void> result = runCheck();
         assertFalse(result.isComplete());
         addWorker(2, Optional.empty());
@@ -151,13 +151,13 @@ final class LineageCheckTest {
     }
 
     @Test
-    void whoIsRemovedFromTheMapIsNotWaitedFor() {
+    void skipsRemovedWorkers() {
         remove(1, 2);
         assertTrue(runCheck().succeeded());
     }
 
     @Test
-    void soItIsWithOneThatIsRemovedWhileThisOneWaits() {
+    void skipsWorkersRemovedDuringTheCheck() {
         Future<Void> result = runCheck();
         assertFalse(result.isComplete());
         remove(1, 2);
@@ -166,7 +166,7 @@ final class LineageCheckTest {
     }
 
     @Test
-    void whoWasReplacedMeanwhileVouchesForNobody() {
+    void ignoresResponsesOfWorkersRemovedDuringTheCheck() {
         newest = newest.nextVersion()
                 .worker(MembershipSamples.worker(3))
                 .worker(MembershipSamples.worker(4))
@@ -174,18 +174,18 @@ final class LineageCheckTest {
                 .build();
         addWorker(1, Optional.empty());
         Future<Void> result = runCheck();
-        assertFalse(result.isComplete(), "it takes two of the other four");
+        assertFalse(result.isComplete(), "needs two of the other four workers");
         remove(1, 2);
         network.advance(1_000);
-        assertFalse(result.isComplete(), "it takes one of the other two");
+        assertFalse(result.isComplete(), "needs one of the other two workers");
         addWorker(3, Optional.empty());
         network.advance(1_000);
         assertTrue(result.succeeded());
     }
 
-    /** All that it held is elsewhere; it may be dead for long, and nobody need say so. */
+    /** Such a worker may be down for a long time without an operator removing it. */
     @Test
-    void whoHoldsNothingIsNotWaitedFor() {
+    void skipsWorkersWithoutReplicas() {
         newest = newest.nextVersion()
                 .worker(MembershipSamples.worker(3))
                 .worker(MembershipSamples.worker(4))
@@ -195,18 +195,18 @@ final class LineageCheckTest {
     }
 
     @Test
-    void whoIsGivenUpIsNotWaitedFor() {
+    void skipsWorkersDeclaredLost() {
         Future<Void> result = runCheck();
         declaredLost = Set.of(MembershipSamples.identity(1));
         network.advance(1_000);
-        assertFalse(result.isComplete(), "the other one may still come");
+        assertFalse(result.isComplete(), "worker 2 may still respond");
         declaredLost = Set.of(MembershipSamples.identity(1), MembershipSamples.identity(2));
         network.advance(1_000);
         assertTrue(result.succeeded());
     }
 
     @Test
-    void whoIsGivenUpAndThereAllTheSameIsAsked() {
+    void asksReachableWorkersEvenIfDeclaredLost() {
         declaredLost = Set.of(MembershipSamples.identity(1), MembershipSamples.identity(2));
         assertRejected(MembershipSamples.lineage(0, 6, 90), "with a copy of its database");
     }

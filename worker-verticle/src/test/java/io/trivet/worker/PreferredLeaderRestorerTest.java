@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** As worker 1 sees it, which is the primary of partitions 1 and 4 of those below 6. */
+/** Runs as worker 1, the preferred leader of partitions 1 and 4. Worker 0 is preferred for partitions 0 and 3. */
 final class PreferredLeaderRestorerTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode here = network.addNode("w1", 9_000);
@@ -38,7 +38,7 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void aPrimaryThatHasBeenWellForAWhileGetsItsPartitionsBack() {
+    void returnsPartitionsOnceThePreferredLeaderIsStable() {
         pass(1_500, 1);
         assertEquals(List.of(), due(Set.of(0, 1, 3)));
         pass(500, 1);
@@ -46,13 +46,13 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void whatItsPrimaryIsNotThereForStays() {
+    void keepsPartitionsWhosePreferredLeaderIsDown() {
         pass(3_000, 1);
         assertEquals(List.of(), due(Set.of(1, 2, 5)));
     }
 
     @Test
-    void whoFallsSilentBeginsAnew() {
+    void missedHeartbeatsRestartTheWait() {
         pass(3_000, 1);
         network.advance(2_001);
         assertEquals(List.of(), due(Set.of(0)));
@@ -63,7 +63,7 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void whoHasNotSeenTheMapMayNotKnowThatItIsThePrimary() {
+    void waitsUntilThePreferredLeaderHasTheMap() {
         map = map.withPartition(4, map.config(4), 0);
         pass(3_000, 1);
         assertEquals(List.of(), due(Set.of(4)));
@@ -72,7 +72,7 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void whoWasTakenOverFromJustNowMayBeFrozenAndNotBeMissedYet() {
+    void doesNotReturnAPartitionRightAfterFailover() {
         led = Set.of();
         pass(3_000, 1);
         assertEquals(List.of(), due(Set.of(0)));
@@ -83,7 +83,7 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void whoIsHeardOnGetsBackWhatWasTakenOverFromHim() {
+    void returnsAPartitionAfterFailoverIfHeartbeatsContinue() {
         led = Set.of();
         pass(3_000, 1);
         led = Set.of(0);
@@ -97,22 +97,22 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void whoDoesNotLeadWhatItWasGivenBackHasARest() {
+    void backsOffIfThePreferredLeaderLosesThePartitionAgain() {
         pass(2_000, 1);
         giveBack();
         pass(50_000, 1);
-        assertEquals(List.of(3), due(Set.of(0, 3)), "it is well, and has others back");
+        assertEquals(List.of(3), due(Set.of(0, 3)), "the backoff applies to one partition only");
         pass(15_000, 1);
         assertEquals(List.of(0, 3), due(Set.of(0, 3)));
         giveBack();
         pass(110_000, 1);
-        assertEquals(List.of(3), due(Set.of(0, 3)), "the next rest is longer");
+        assertEquals(List.of(3), due(Set.of(0, 3)), "the second backoff is longer");
         pass(15_000, 1);
         assertEquals(List.of(0, 3), due(Set.of(0, 3)));
     }
 
     @Test
-    void whoHasLedItForLongRestsNoLongerThanAtFirst() {
+    void aLongLeadershipResetsTheBackoff() {
         pass(2_000, 1);
         giveBack();
         pass(120_000, 1);
@@ -122,7 +122,7 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void whoWasAwaySinceGetsItBackAgain() {
+    void anOutageClearsTheBackoff() {
         pass(2_000, 1);
         giveBack();
         network.advance(2_500);
@@ -132,7 +132,7 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
-    void aFewAtATime() {
+    void limitsTransfersPerRound() {
         map = MembershipSamples.map(60);
         led = new TreeSet<>(IntStream.range(0, 60).boxed().toList());
         pass(2_000, 1);

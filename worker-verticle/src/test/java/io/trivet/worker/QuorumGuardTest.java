@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** As worker 1 sees it; workers 0, 1 and 2 hold every one of six partitions, and the map. */
+/** Runs as worker 1. Workers 0, 1 and 2 hold all six partitions and the cluster map. */
 final class QuorumGuardTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode here = network.addNode("w1", 9_000);
@@ -32,22 +32,23 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void whileTheOthersAreAQuorumNobodyIsNeeded() {
+    void allowsLeavingWhileTheOthersFormAQuorum() {
         hear(List.of(zero, two));
         assertEquals(Optional.empty(), objection());
     }
 
     @Test
-    void theLastButOneOfThreeHasToStay() {
+    void objectsIfOnlyOneOfThreeWouldRemain() {
         hear(List.of(zero));
         assertEquals(
-                Optional.of("Without this worker 6 partitions would not be served, and the cluster's map could not be "
-                        + "changed: too few of the others that hold them are well. It goes on until there are enough."),
+                Optional.of("Without this worker 6 partitions would not be served, and the cluster map could not be "
+                        + "changed: too few other replicas are healthy. The worker keeps running."
+                        + " Retry when they are back."),
                 objection());
     }
 
     @Test
-    void whoHasFallenSilentDoesNotCount() {
+    void ignoresWorkersWithoutRecentHeartbeats() {
         hear(List.of(zero, two));
         network.advance(2_001);
         hear(List.of(two));
@@ -55,7 +56,7 @@ final class QuorumGuardTest {
     }
 
     @Test
-    void whatItDoesNotHoldIsNoneOfItsBusiness() {
+    void considersOnlyTheWorkersOwnPartitions() {
         assertEquals(Optional.empty(), guard.objectionToLeaving(3, map, guard.healthyOthers(3, map)));
         PartitionConfig without = PartitionConfig.of(1, WorkerSet.of(0, 2));
         for (int partition = 0; partition < 5; partition++) {
@@ -63,7 +64,7 @@ final class QuorumGuardTest {
         }
         hear(List.of(zero));
         assertEquals(
-                "Without this worker 1 partitions would not be served, and the cluster's map could not be changed",
+                "Without this worker 1 partitions would not be served, and the cluster map could not be changed",
                 objection().orElseThrow().split(":")[0]);
     }
 }

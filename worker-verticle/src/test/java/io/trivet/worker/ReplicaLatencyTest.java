@@ -8,7 +8,7 @@ class ReplicaLatencyTest {
     private final ReplicaLatency latency = new ReplicaLatency();
 
     @Test
-    void patienceGrowsWithSlowAnswersAndEndsSoonAfterThem() {
+    void expectedLatencyFollowsRecentResponses() {
         latency.record(0, 100);
         latency.record(0, 300);
         assertEquals(1_000, latency.expectedMillis(1_500));

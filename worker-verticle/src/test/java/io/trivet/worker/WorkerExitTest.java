@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 final class WorkerExitTest {
     private final List<Integer> codes = new ArrayList<>();
     private final List<String> messages = new ArrayList<>();
-    private final WorkerExit exit = new WorkerExit((code, why) -> {
+    private final WorkerExit exit = new WorkerExit((code, reason) -> {
         codes.add(code);
-        messages.add(why);
+        messages.add(reason);
     });
 
     @Test
-    void whatHasNoMessageIsNamedAllTheSame() {
+    void reportsTheClassOfAnExceptionWithoutMessage() {
         exit.fatalError(new IllegalStateException());
         exit.joinFailed(new IllegalStateException("no such host"));
         assertEquals(List.of("java.lang.IllegalStateException", "no such host"), messages);
@@ -26,7 +26,7 @@ final class WorkerExitTest {
     }
 
     @Test
-    void whoseDatabaseAnotherUsesIsNotToldToEmptyIt() {
+    void doesNotSuggestErasingADatabaseInUse() {
         exit.databaseTakenOver("another process has been started over its database");
         assertTrue(messages.get(0).contains("another process has been started over its database"));
         assertFalse(messages.get(0).contains("NEW_IDENTITY"));

@@ -36,7 +36,7 @@ final class WorkerSettingsTest {
     }
 
     @Test
-    void aNameIsEnough() {
+    void onlyTheNameIsRequired() {
         WorkerSettings settings = read(json());
         assertEquals(1, settings.lanes());
         assertEquals(300, settings.tuning().stallMillis());
@@ -48,7 +48,7 @@ final class WorkerSettingsTest {
     }
 
     @Test
-    void whereItsPostgresIs() {
+    void readsThePostgresConnection() {
         PgConnectOptions postgres = read(json().put("POSTGRES_HOST", "db1")
                         .put("POSTGRES_PORT", 5433)
                         .put("POSTGRES_DATABASE", "one")
@@ -63,18 +63,18 @@ final class WorkerSettingsTest {
     }
 
     @Test
-    void thePasswordIsNotForTheLog() {
+    void masksThePassword() {
         Configuration configuration = configuration(json().put("POSTGRES_PASSWORD", "secret"));
         assertFalse(configuration.explicitValues(WorkerSettings.GROUPS).containsValue("secret"));
     }
 
     @Test
-    void anUnsafeServerIsTrustedOnlyWhenThatIsSaid() {
+    void dataLossCanBeAllowed() {
         assertTrue(read(json().put("POSTGRES_ALLOW_DATA_LOSS", true)).store().allowDataLoss());
     }
 
     @Test
-    void theIdentityToGiveUpIsAUuid() {
+    void newIdentityMustBeAUuid() {
         UUID identity = new UUID(1, 2);
         assertEquals(
                 Optional.of(identity),
@@ -83,7 +83,7 @@ final class WorkerSettingsTest {
     }
 
     @Test
-    void timesAndCountsThatMakeNoSenseAreRefused() {
+    void rejectsValuesOutOfRange() {
         assertTrue(refused(json().put("STALL_LIMIT", "10ms")).contains("a duration from 50ms to 10s"));
         assertTrue(refused(json().put("PURGE_AFTER", "0s")).contains("a duration of at least 1s"));
         assertTrue(refused(json().put("STORAGE_THREADS", 0)).contains("a number from 1 to 64"));

@@ -27,10 +27,10 @@ final class WorkerStateTest {
     private final WorkerState workerState = new WorkerState(
             new WorkerDatabase.StartState(OWN, List.of(60L, 40L), Optional.empty(), Map.of(OTHER.identity(), OTHER)));
 
-    private static LaneStatus report(Status state, String why, int partition, Map<UUID, DatabaseLineage> seen) {
+    private static LaneStatus report(Status state, String reason, int partition, Map<UUID, DatabaseLineage> seen) {
         PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 1, 10L * partition, 1, 0, 0, 0);
         return new LaneStatus(
-                state, why, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, Optional.of(stats), seen);
+                state, reason, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, Optional.of(stats), seen);
     }
 
     private static LaneStatus healthy(int partition) {
@@ -38,7 +38,7 @@ final class WorkerStateTest {
     }
 
     @Test
-    void whatWasSeenBeforeTheStartCountsAndOnlyTheFurthestIsKept() {
+    void mergesSavedAndReportedLineages() {
         assertEquals(Optional.of(OTHER), workerState.seenLineage(OTHER.identity()));
         workerState.recordLineage(MembershipSamples.lineage(2, 2, 60));
         DatabaseLineage furthest = workerState.seenLineage(OTHER.identity()).orElseThrow();
@@ -47,14 +47,24 @@ final class WorkerStateTest {
     }
 
     @Test
-    void ofItselfItBelievesNobody() {
+    void theCommitCountIncludesRetiredLanes() {
+        WorkerState.CommitCounter counter =
+                new WorkerState.CommitCounter(MembershipSamples.lineage(1, 4, 100), List.of(30L, 20L));
+        assertEquals(MembershipSamples.lineage(1, 4, 100), counter.lineage());
+        counter.update(1, 25);
+        counter.update(0, 31);
+        assertEquals(MembershipSamples.lineage(1, 4, 106), counter.lineage());
+    }
+
+    @Test
+    void ignoresReportsAboutItsOwnDatabase() {
         workerState.recordLineage(MembershipSamples.lineage(1, 9, 999));
         assertEquals(Optional.empty(), workerState.seenLineage(OWN.identity()));
         assertEquals(List.of(OTHER), List.copyOf(workerState.seenLineages()));
     }
 
     @Test
-    void aLaterStartOfItsDatabaseSucceedsIt() {
+    void isSupersededByALaterStartOfItsDatabase() {
         assertTrue(workerState.isSupersededBy(MembershipSamples.lineage(1, 6, 1)));
         assertFalse(workerState.isSupersededBy(OWN));
         assertFalse(workerState.isSupersededBy(MembershipSamples.lineage(1, 4, 1)));
@@ -62,13 +72,13 @@ final class WorkerStateTest {
     }
 
     @Test
-    void beforeAnyLaneHasReportedTheStoreIsAway() {
+    void theStoreIsUnavailableUntilLanesReport() {
         assertEquals(Status.UNAVAILABLE, workerState.storeReport().status());
-        assertEquals(Optional.of("it has not started yet"), workerState.problem());
+        assertEquals(Optional.of("the worker is starting"), workerState.problem());
     }
 
     @Test
-    void theWorstLaneSaysHowTheStoreDoesAndTheSlowestHowLongItTakes() {
+    void reportsTheWorstStatusAndTheSlowestCommit() {
         workerState.updateLane(0, healthy(0));
         workerState.updateLane(1, report(Status.SLOW, "it hangs", 1, Map.of()));
         workerState.setSize(new WorkerDatabase.Size(7, 700));
@@ -78,12 +88,12 @@ final class WorkerStateTest {
     }
 
     @Test
-    void whoLeavesIsNotToBeGivenAnything() {
+    void reportsLeavingUnlessALaneIsUnhealthy() {
         workerState.updateLane(0, healthy(0));
         workerState.updateLane(1, healthy(1));
         workerState.setLeaving(true);
         assertEquals(Status.LEAVING, workerState.storeReport().status());
-        assertTrue(workerState.problem().orElseThrow().contains("about to end"));
+        assertTrue(workerState.problem().orElseThrow().contains("shutting down"));
         workerState.updateLane(1, report(Status.UNAVAILABLE, "it is gone", 1, Map.of()));
         assertEquals(new StoreReport(Status.UNAVAILABLE, "it is gone", 10, 0, 0), workerState.storeReport());
         workerState.updateLane(1, healthy(1));
@@ -92,7 +102,7 @@ final class WorkerStateTest {
     }
 
     @Test
-    void dutiesAreThoseOfAllLanesByTheirNewestReports() {
+    void combinesTheLatestLeadershipsOfAllLanes() {
         workerState.updateLane(0, healthy(0));
         workerState.updateLane(1, healthy(3));
         workerState.updateLane(1, healthy(1));
@@ -103,7 +113,7 @@ final class WorkerStateTest {
     }
 
     @Test
-    void whatALaneHasHeardIsRemembered() {
+    void recordsLineagesReportedByLanes() {
         DatabaseLineage third = MembershipSamples.lineage(3, 1, 1);
         workerState.updateLane(0, report(Status.HEALTHY, "", 0, Map.of(third.identity(), third)));
         assertEquals(Optional.of(third), workerState.seenLineage(third.identity()));

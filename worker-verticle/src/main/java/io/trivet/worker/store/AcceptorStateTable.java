@@ -20,17 +20,20 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
- * What the partitions of a lane will have stored of themselves when all that was asked for has committed. Only one
- * connection writes it, so it need not be read again.
+ * Mirrors a lane's rows of the {@code partitions} table: promises, configs and generations. The mirror includes writes
+ * that have not committed yet. Only this lane's connection writes these rows, so they are read only once.
  *
- * <p>A partition is emptied by raising its fill, a number that is part of its rows' keys.
+ * <p>The generation (column {@code fill}) is part of the primary key of {@code rows}. Incrementing it clears a
+ * partition instantly, and {@link DroppedRowCleanup} deletes the old rows later.
  */
 final class AcceptorStateTable {
     static final PartitionState NONE = new PartitionState(AcceptorState.INITIAL, 0);
 
     private final Map<Integer, PartitionState> states;
 
-    /** @param generation the rows of which fill are alive */
+    /**
+     * @param generation only rows of this generation are visible
+     */
     record PartitionState(AcceptorState durable, int generation) {}
 
     private AcceptorStateTable(Map<Integer, PartitionState> states) {
@@ -47,7 +50,7 @@ final class AcceptorStateTable {
         return states.getOrDefault(partition, NONE);
     }
 
-    /** What this write leaves. */
+    /** Returns the partition's state after the write. */
     PartitionState apply(ReplicaStorage.Write write) {
         PartitionState old = get(write.partition());
         if (write.acceptorState().isEmpty() && !write.clearRows()) {
@@ -60,7 +63,7 @@ final class AcceptorStateTable {
         return updated;
     }
 
-    /** Those that have been emptied at some time, and the fill that is alive in them. */
+    /** Returns the current generation of every partition that has ever been cleared. */
     Map<Integer, Integer> clearedPartitions() {
         Map<Integer, Integer> cleared = new HashMap<>();
         states.forEach((partition, state) -> {
@@ -71,13 +74,13 @@ final class AcceptorStateTable {
         return cleared;
     }
 
-    /** What acceptors remember, in columns. */
+    /** Converts partition states to and from table columns. */
     static final class Columns {
-        /** What is needed of a row {@code p} of the table, in the order in which {@link #read} takes it. */
+        /** The partition, followed by the columns that {@link #read} expects. */
         static final String COLUMNS = "p.partition, p.fill, p.promised, p.session, p.epoch, p.voters, p.next";
 
         private final Integer[] partitions;
-        private final Integer[] fills;
+        private final Integer[] generations;
         private final Long[] promised;
         private final Long[] sessions;
         private final Integer[] epochs;
@@ -86,7 +89,7 @@ final class AcceptorStateTable {
 
         private Columns(int size) {
             partitions = new Integer[size];
-            fills = new Integer[size];
+            generations = new Integer[size];
             promised = new Long[size];
             sessions = new Long[size];
             epochs = new Integer[size];
@@ -94,19 +97,19 @@ final class AcceptorStateTable {
             next = new String[size];
         }
 
-        static Columns of(SortedMap<Integer, AcceptorStateTable.PartitionState> states) {
+        static Columns of(SortedMap<Integer, PartitionState> states) {
             Columns arrays = new Columns(states.size());
             int at = 0;
-            for (Map.Entry<Integer, AcceptorStateTable.PartitionState> each : states.entrySet()) {
+            for (Map.Entry<Integer, PartitionState> each : states.entrySet()) {
                 arrays.set(at++, each.getKey(), each.getValue());
             }
             return arrays;
         }
 
-        private void set(int at, int partition, AcceptorStateTable.PartitionState state) {
+        private void set(int at, int partition, PartitionState state) {
             AcceptorState durable = state.durable();
             partitions[at] = partition;
-            fills[at] = state.generation();
+            generations[at] = state.generation();
             promised[at] = durable.promised().bits();
             sessions[at] = durable.session();
             durable.config().ifPresent(config -> {
@@ -119,7 +122,7 @@ final class AcceptorStateTable {
         void addTo(Tuple parameters) {
             parameters
                     .addValue(partitions)
-                    .addValue(fills)
+                    .addValue(generations)
                     .addValue(promised)
                     .addValue(sessions)
                     .addValue(epochs)
@@ -127,12 +130,12 @@ final class AcceptorStateTable {
                     .addValue(next);
         }
 
-        static AcceptorStateTable.PartitionState read(Row found, int from) {
+        static PartitionState read(Row found, int from) {
             Optional<PartitionConfig> config = Optional.ofNullable(found.getInteger(from + 3))
                     .map(epoch -> new PartitionConfig(epoch, workers(found, from + 4), workers(found, from + 5)));
             AcceptorState durable =
                     new AcceptorState(new Ballot(found.getLong(from + 1)), found.getLong(from + 2), config);
-            return new AcceptorStateTable.PartitionState(durable, found.getInteger(from));
+            return new PartitionState(durable, found.getInteger(from));
         }
 
         private static WorkerSet workers(Row found, int at) {
@@ -140,28 +143,27 @@ final class AcceptorStateTable {
             return WorkerSet.copyOf(Arrays.asList(numbers));
         }
 
-        /** As PostgreSQL writes an array: there are no arrays of arrays of different lengths. */
+        /** PostgreSQL has no ragged arrays, so each set is sent as text. */
         private static String arrayLiteral(WorkerSet workers) {
             return workers.stream().mapToObj(Integer::toString).collect(Collectors.joining(",", "{", "}"));
         }
     }
 
-    /** What is remembered of all partitions of the worker. */
-    static final class LoadQuery implements FencedQuery<Integer, Map<Integer, AcceptorStateTable.PartitionState>> {
+    /** Loads the states of all partitions of the worker. */
+    static final class LoadQuery implements FencedQuery<Integer, Map<Integer, PartitionState>> {
         @Override
         public String sql() {
-            return FENCED + "select " + Columns.COLUMNS + " from f left join partitions p on true";
+            return Fence.READ_GUARD + "select " + Columns.COLUMNS + " from f left join partitions p on true";
         }
 
         @Override
         public void bind(List<Integer> requests, Tuple parameters) {
-            // the fence is all that it needs
+            // Only the fence's parameters are needed.
         }
 
         @Override
-        public List<Map<Integer, AcceptorStateTable.PartitionState>> results(
-                List<Integer> requests, RowSet<Row> found) {
-            Map<Integer, AcceptorStateTable.PartitionState> states = new TreeMap<>();
+        public List<Map<Integer, PartitionState>> results(List<Integer> requests, RowSet<Row> found) {
+            Map<Integer, PartitionState> states = new TreeMap<>();
             for (Row row : found) {
                 if (row.getValue(0) != null) {
                     states.put(row.getInteger(0), Columns.read(row, 1));

@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The connection that commits. While as many statements as allowed are under way, or too soon after the last of a busy
- * lane, what is asked for gathers in the last of those that wait.
+ * Sends a lane's write statements over one connection, in order, and verifies their results.
+ *
+ * <p>Statements wait while too many are in flight, or while the {@link StatementPacer} delays them. Meanwhile new
+ * writes join the last waiting statement, so batches grow with the load.
  */
 final class CommitPipeline {
     private final Map<String, PreparedStatement> prepared;
@@ -27,7 +29,7 @@ final class CommitPipeline {
     private final Consumer<StoreException> onFailure;
     private final ArrayDeque<FencedStatement> waiting = new ArrayDeque<>();
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
-    private final Counters tally = new Counters();
+    private final Counters counters = new Counters();
     private boolean flushing;
     private boolean closed;
 
@@ -47,10 +49,11 @@ final class CommitPipeline {
         this.timeout = new PostgresResponseTimeout(
                 scheduler,
                 context.settings().responseTimeoutSeconds(),
-                () -> onFailure.accept(Failures.timedOut(context.settings().responseTimeoutSeconds())));
+                () -> onFailure.accept(
+                        StoreException.timedOut(context.settings().responseTimeoutSeconds())));
     }
 
-    /** The last one that waits: it may take more. */
+    /** Returns the statement to which new writes may still be added. */
     Optional<FencedStatement> lastWaiting() {
         return Optional.ofNullable(waiting.peekLast());
     }
@@ -71,19 +74,19 @@ final class CommitPipeline {
     }
 
     private void send(FencedStatement statement) {
-        long commitCount = fence.expect();
+        long commitCount = fence.nextExpectedCount();
         Sent pending = new Sent(statement, commitCount + 1, System.nanoTime());
         sent.add(pending);
         timeout.onSent();
         pacer.onStarted(statement.load().writes());
         execute(statement, commitCount)
                 .onSuccess(found -> onResult(pending, found))
-                .onFailure(cause -> onFailure.accept(Failures.from(cause)));
+                .onFailure(cause -> onFailure.accept(StoreException.from(cause)));
     }
 
     private Future<RowSet<Row>> execute(FencedStatement statement, long commitCount) {
         try {
-            Tuple parameters = Tuple.of(fence.lane(), fence.number(), commitCount);
+            Tuple parameters = fence.writeParameters(commitCount);
             statement.bind(parameters);
             return prepared.get(statement.sql()).query().execute(parameters);
         } catch (RuntimeException failure) {
@@ -100,32 +103,27 @@ final class CommitPipeline {
             check(pending, found);
             notifyCallers = pending.statement.verify(found);
         } catch (RuntimeException failure) {
-            onFailure.accept(Failures.from(failure));
+            onFailure.accept(StoreException.from(failure));
             return;
         }
         complete(pending, notifyCallers);
     }
 
-    /** Answers come in the order of the questions, and each has found the fence and left the beat that it should. */
     private void check(Sent pending, RowSet<Row> found) {
         if (sent.peek() != pending) {
-            throw Failures.outOfOrder();
+            throw StoreException.outOfOrder();
         }
-        if (found.size() == 0
-                || !Long.valueOf(pending.commitCount)
-                        .equals(found.iterator().next().getLong("beat"))) {
-            throw Failures.fenced();
-        }
+        Fence.verifyWrite(found, pending.commitCount);
     }
 
-    /** What callers ask for in consequence goes into the next statement. */
+    /** Flushes only after the callbacks have run, so that the writes they trigger share the next statement. */
     private void complete(Sent pending, Runnable notifyCallers) {
         sent.poll();
         timeout.onResponse();
-        fence.reach(pending.commitCount);
+        fence.onCommitted(pending.commitCount);
         long nanos = System.nanoTime() - pending.atNanos;
         pacer.onFinished(nanos);
-        tally.record(pending.statement.load(), nanos);
+        counters.record(pending.statement.load(), nanos);
         flushing = true;
         try {
             notifyCallers.run();
@@ -134,7 +132,7 @@ final class CommitPipeline {
         }
     }
 
-    /** Fails everything, in the order in which it was asked for. Nothing is sent any more. */
+    /** Closes the pipeline and fails all statements in the order of their submission. */
     void failAll(StoreException cause) {
         closed = true;
         timeout.cancel();
@@ -150,11 +148,10 @@ final class CommitPipeline {
         FencedStatement.Load load = waiting.stream()
                 .map(FencedStatement::load)
                 .reduce(FencedStatement.Load.NONE, FencedStatement.Load::plus);
-        return tally.stats(load, sent.size());
+        return counters.stats(load, sent.size());
     }
 
-    /** Counts what a store has done. */
-    static final class Counters {
+    private static final class Counters {
         private static final long NANOS_PER_MICRO = 1_000;
 
         private long statements;

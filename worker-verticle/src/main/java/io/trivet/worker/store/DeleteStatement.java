@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rows to be forgotten, each if exactly its stamp is stored. They share no statement with rows to be stored: within one
- * statement neither would see what the other does.
+ * Deletes purged rows, each only if it still has the given stamp. Deletes never share a statement with upserts, because
+ * the parts of one statement cannot see each other's changes.
  */
 final class DeleteStatement implements FencedStatement {
-    static final String SQL = UpsertSql.FENCED + """
+    static final String SQL = Fence.WRITE_GUARD + """
             , d as (
               delete from rows r
               using f, unnest($4::int[], $5::int[], $6::bytea[], $7::bigint[], $8::bigint[])

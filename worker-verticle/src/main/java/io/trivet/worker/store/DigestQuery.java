@@ -7,11 +7,11 @@ import io.vertx.sqlclient.Tuple;
 import java.util.Arrays;
 import java.util.List;
 
-/** The digests of a partition's buckets, one partition in a query. */
+/** Computes the digest of each bucket of one partition, for comparison with other replicas. */
 final class DigestQuery implements FencedQuery<Integer, List<Long>> {
     @Override
     public String sql() {
-        return FENCED + """
+        return Fence.READ_GUARD + """
                 select d.bucket, d.digest from f left join lateral (
                   select r.bucket, bit_xor(r.digest) as digest from rows r
                   where r.partition = $3 and r.fill = coalesce((select fill from partitions where partition = $3), 0)

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Deletes in the background what emptied partitions held, a page at a time, so that no commit waits for it long. */
+/** Deletes the old rows of cleared partitions in the background. Small pages keep other commits from waiting. */
 final class DroppedRowCleanup {
     private static final long PAUSE_MILLIS = 50;
 
@@ -21,7 +21,9 @@ final class DroppedRowCleanup {
     private boolean running;
     private boolean stopped;
 
-    /** @param cleared partitions that may still hold something, with the fill that is alive in them */
+    /**
+     * @param cleared the current generation of each partition that may still have older rows
+     */
     DroppedRowCleanup(
             Scheduler scheduler, int pageRows, Map<Integer, Integer> cleared, Consumer<FencedStatement> pipeline) {
         this.scheduler = scheduler;
@@ -34,7 +36,7 @@ final class DroppedRowCleanup {
         scheduleNext();
     }
 
-    /** This partition has been emptied, and that is durable. */
+    /** Call this only after the new generation has committed. */
     void onCleared(int partition, int liveGeneration) {
         remaining.put(partition, liveGeneration);
         scheduleNext();
@@ -58,7 +60,7 @@ final class DroppedRowCleanup {
         int partition = remaining.firstKey();
         int liveGeneration = remaining.get(partition);
         DeletePage statement = new DeletePage(partition, liveGeneration, pageRows);
-        // When it fails the store is lost, and the next one begins by sweeping.
+        // A failure closes the store. The next store restarts the cleanup.
         statement.deleted().onSuccess(deleted -> onPageDeleted(partition, liveGeneration, deleted));
         pipeline.accept(statement);
     }
@@ -71,9 +73,9 @@ final class DroppedRowCleanup {
         scheduleNext();
     }
 
-    /** Deletes a page of what a partition held before it was emptied. Tells how many rows these were. */
+    /** Deletes one page of rows of older generations, and reports their number. */
     static final class DeletePage implements FencedStatement {
-        static final String SQL = UpsertSql.FENCED + """
+        static final String SQL = Fence.WRITE_GUARD + """
                 , d as (
                   delete from rows using f
                   where rows.ctid = any (array(

@@ -1,5 +1,7 @@
 package io.trivet.worker.store;
 
+import io.vertx.core.Future;
+import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
@@ -7,64 +9,119 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The fence of a lane as one connection has taken it, and the lane's beat. Each statement raises the beat by one, and
- * says which beat it expects: that which the statement before it leaves. So of two that are under way the second does
- * nothing if the first has failed, although PostgreSQL would carry it out by itself.
+ * A fencing token that keeps a lane's earlier connections from reading or writing.
+ *
+ * <p>The {@code fences} table has one row for each lane. A new store increments the row's fence number, and all its
+ * statements require that number. Statements of earlier stores no longer match the row, so they change nothing and
+ * return nothing.
+ *
+ * <p>The row also holds the lane's commit count (column {@code beat}). Each write requires the count that the previous
+ * write leaves, and increments it. If a pipelined write fails, the writes behind it therefore do nothing, although
+ * PostgreSQL still executes them.
  */
 final class Fence {
+    /** Starts every query. {@code f} has a row only if the fence holds. */
+    static final String READ_GUARD = "with f as (select fence from fences where lane = $1 and fence = $2)\n";
+
+    /** Starts every write statement. {@code f} has a row only if the fence holds and the previous write committed. */
+    static final String WRITE_GUARD = """
+            with f as (
+              update fences set beat = beat + 1 where lane = $1 and fence = $2 and beat = $3 returning beat
+            )""";
+
+    private static final String RAISE = "update fences set fence = fence + 1 where lane = $1 returning fence, beat";
+    private static final String RAISE_ALL = "update fences set fence = fence + 1";
+    private static final String ADD_LANES =
+            "insert into fences select lane, 1, 0 from generate_series(0, $1 - 1) as lane on conflict do nothing";
+
     private final int lane;
     private final long number;
-    private long expectedCommits;
+    private long expectedCount;
     private long commitCount;
 
-    Fence(int lane, long number, long commits) {
+    private Fence(int lane, long number, long commitCount) {
         this.lane = lane;
         this.number = number;
-        this.expectedCommits = commits;
-        this.commitCount = commits;
+        this.expectedCount = commitCount;
+        this.commitCount = commitCount;
     }
 
-    int lane() {
-        return lane;
+    /**
+     * Raises one lane's fence in its own transaction. The update waits for any write that holds the row lock.
+     * Afterwards no earlier write can commit.
+     */
+    static Future<Fence> raise(PgConnection connection, int lane) {
+        return connection.preparedQuery(RAISE).execute(Tuple.of(lane)).map(found -> {
+            if (found.size() == 0) {
+                throw new StoreException(
+                        StoreException.Kind.NOT_OURS, "the database has no record of storage thread " + lane);
+            }
+            Row row = found.iterator().next();
+            return new Fence(lane, row.getLong("fence"), row.getLong("beat"));
+        });
     }
 
-    long number() {
-        return number;
+    /** Raises all fences at startup, including those that only earlier runs used, and adds fences for new lanes. */
+    static Future<Void> raiseAll(PgConnection connection, int lanes) {
+        return connection
+                .preparedQuery(RAISE_ALL)
+                .execute()
+                .compose(raised -> connection.preparedQuery(ADD_LANES).execute(Tuple.of(lanes)))
+                .mapEmpty();
     }
 
-    /** What the next statement is to expect. */
-    long expect() {
-        return expectedCommits++;
+    Tuple readParameters() {
+        return Tuple.of(lane, number);
     }
 
-    /** As of the last statement that has committed. */
+    /** Throws unless a query passed {@link #READ_GUARD}. */
+    static void verifyRead(RowSet<Row> found) {
+        if (found.size() == 0) {
+            throw StoreException.fenced();
+        }
+    }
+
+    /** Returns the commit count that the next write must find. Call this once for each write statement. */
+    long nextExpectedCount() {
+        return expectedCount++;
+    }
+
+    Tuple writeParameters(long countBefore) {
+        return Tuple.of(lane, number, countBefore);
+    }
+
+    /** Throws unless a write passed {@link #WRITE_GUARD} and left this commit count. */
+    static void verifyWrite(RowSet<Row> found, long countAfter) {
+        if (found.size() == 0
+                || !Long.valueOf(countAfter).equals(found.iterator().next().getLong("beat"))) {
+            throw StoreException.fenced();
+        }
+    }
+
+    void onCommitted(long countAfter) {
+        commitCount = countAfter;
+    }
+
+    /** Returns the durable commit count, which excludes writes in flight. */
     long commitCount() {
         return commitCount;
     }
 
-    /** A statement has committed and left this beat. */
-    void reach(long commits) {
-        commitCount = commits;
-    }
-
-    /** Whether the fence is still this connection's own. That there is an answer is the answer. */
+    /** A query that only checks the fence. Its results are placeholders. */
     static final class Check implements FencedQuery<Integer, Integer> {
-        /** Any question, and any answer. */
-        static final Integer ASKED = 0;
-
         @Override
         public String sql() {
-            return FENCED + "select fence from f";
+            return READ_GUARD + "select fence from f";
         }
 
         @Override
         public void bind(List<Integer> requests, Tuple parameters) {
-            // the fence is all that it needs
+            // Only the fence's parameters are needed.
         }
 
         @Override
         public List<Integer> results(List<Integer> requests, RowSet<Row> found) {
-            return Collections.nCopies(requests.size(), ASKED);
+            return Collections.nCopies(requests.size(), NO_ARGUMENT);
         }
     }
 }

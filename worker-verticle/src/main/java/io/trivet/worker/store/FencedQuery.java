@@ -9,38 +9,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A query that answers several questions at once. It reads the lane's fence together with what it is about, and returns
- * nothing at all unless it has found it: so nothing is answered that somebody else may have changed meanwhile.
+ * A query that answers a batch of requests. Its SQL starts with {@link Fence#READ_GUARD}, and must return at least one
+ * row if and only if the fence holds.
+ *
+ * @param <Q> a request
+ * @param <A> the result of one request
  */
 interface FencedQuery<Q, A> {
-    /** Finds the fence. Its two parameters are the first of every query. */
-    String FENCED = "with f as (select fence from fences where lane = $1 and fence = $2)\n";
+    /** The placeholder request for queries without arguments. */
+    Integer NO_ARGUMENT = 0;
 
     String sql();
 
-    /** Those after the first two. */
+    /** Appends the parameters from {@code $3} on. */
     void bind(List<Q> requests, Tuple parameters);
 
-    /** One for each question, in their order. */
+    /** Returns one result for each request, in the same order. */
     List<A> results(List<Q> requests, RowSet<Row> found);
 
-    /** A connection that asks, under a fence. */
+    /** Runs queries on the connection that prepared the statements. */
     record Executor(Map<String, PreparedStatement> statements, Fence fence) {
         <Q, A> Future<List<A>> execute(FencedQuery<Q, A> query, List<Q> requests) {
-            Tuple parameters = Tuple.of(fence.lane(), fence.number());
+            Tuple parameters = fence.readParameters();
             query.bind(requests, parameters);
-            return statements
-                    .get(query.sql())
-                    .query()
-                    .execute(parameters)
-                    .map(found -> answers(query, requests, found));
-        }
-
-        private static <Q, A> List<A> answers(FencedQuery<Q, A> query, List<Q> requests, RowSet<Row> found) {
-            if (found.size() == 0) {
-                throw Failures.fenced();
-            }
-            return query.results(requests, found);
+            return statements.get(query.sql()).query().execute(parameters).map(found -> {
+                Fence.verifyRead(found);
+                return query.results(requests, found);
+            });
         }
     }
 }

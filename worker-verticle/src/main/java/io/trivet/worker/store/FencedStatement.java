@@ -5,31 +5,29 @@ import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 
 /**
- * One statement of the connection that commits: a transaction of its own. Its first three parameters are lane, fence
- * and expected beat, and unless it has found all three it does nothing and returns nothing. Of what it returns the
- * first row begins with the beat it has left.
+ * A write statement that runs as its own transaction. Its SQL starts with {@link Fence#WRITE_GUARD}. It must make every
+ * change depend on {@code f}, and return {@code f.beat} in its first row.
  */
 interface FencedStatement {
     String sql();
 
-    /** Those after the first three. */
+    /** Appends the parameters from {@code $4} on. */
     void bind(Tuple parameters);
 
     /**
-     * Whether it has done all of its parts; what is returned then tells those who asked.
+     * Checks the result, and returns a task that notifies the callers.
      *
-     * @throws StoreException if it has not
+     * @throws StoreException if the statement did only part of its work
      */
     Runnable verify(RowSet<Row> found);
 
     void fail(StoreException cause);
 
-    /** How many rows it writes, and the bytes of their keys and values: for figures. */
     default Load load() {
         return Load.NONE;
     }
 
-    /** How much is asked of a statement. */
+    /** The size of a statement, for pacing and metrics. */
     record Load(int writes, int rows, long bytes) {
         static final Load NONE = new Load(0, 0, 0);
 

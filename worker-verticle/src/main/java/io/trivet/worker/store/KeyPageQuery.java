@@ -10,14 +10,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Keys and stamps in key order, one page in a query. */
+/** Reads one page of a partition's keys with their stamps, for a leader's background scans. */
 final class KeyPageQuery implements FencedQuery<KeyPageQuery.Request, ReplicaResponse.KeyPage> {
-    /** @param bucket negative for all */
+    /**
+     * @param bucket negative for all buckets
+     */
     record Request(int partition, int bucket, Bytes after, int limit) {}
 
     @Override
     public String sql() {
-        return FENCED + """
+        return Fence.READ_GUARD + """
                 select k.* from f left join lateral (
                   select r.key, r.ballot, r.step, r.value is null as tombstone, r.expires_at, r.written_at,
                     coalesce(octet_length(r.value), 0) as size
@@ -39,7 +41,7 @@ final class KeyPageQuery implements FencedQuery<KeyPageQuery.Request, ReplicaRes
                 .addValue(request.limit + 1L);
     }
 
-    /** The first key that comes after this one: the empty key, which is the floor's, if there is none before. */
+    /** Returns the smallest key above {@code after}. An empty argument starts at the purge watermark's empty key. */
     static byte[] successor(Bytes after) {
         return after.isEmpty() ? after.array() : Arrays.copyOf(after.array(), after.length() + 1);
     }

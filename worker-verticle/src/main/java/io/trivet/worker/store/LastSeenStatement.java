@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What a worker has seen of the map and of others: written over only by what is newer. */
+/** Saves the newest cluster map and the lineages of other workers. Older values never overwrite newer values. */
 final class LastSeenStatement implements FencedStatement {
-    static final String SQL = UpsertSql.FENCED + """
+    static final String SQL = Fence.WRITE_GUARD + """
             , n as (
               update node set map_version = $4, map = $5 from f where map_version < $4
             ), l as (
@@ -36,7 +36,9 @@ final class LastSeenStatement implements FencedStatement {
     private final List<DatabaseLineage> seen;
     private final Promise<Void> done = Promise.promise();
 
-    /** @param seen one life of each identity */
+    /**
+     * @param seen at most one lineage for each identity
+     */
     LastSeenStatement(Optional<ClusterMap> map, List<DatabaseLineage> seen) {
         this.map = map;
         this.seen = seen;

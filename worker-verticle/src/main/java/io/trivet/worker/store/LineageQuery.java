@@ -6,9 +6,9 @@ import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 
-/** How far a database has lived, in one statement. */
+/** Reads the {@link DatabaseLineage} of the worker's own database. */
 final class LineageQuery {
-    /** The timeline is that of the log as it is written now; the one in the control file may be an older one's. */
+    /** Takes the timeline from the current WAL file, because the control file can lag behind after a failover. */
     static final String SQL = """
             select identity, incarnation, nonce,
               ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::bigint as timeline,
@@ -22,7 +22,7 @@ final class LineageQuery {
                 .query(SQL)
                 .execute()
                 .map(found -> read(found.iterator().next()))
-                .recover(cause -> Future.failedFuture(Failures.from(cause)));
+                .recover(StoreException::failedFuture);
     }
 
     static DatabaseLineage read(Row found) {
@@ -34,21 +34,21 @@ final class LineageQuery {
                 found.getLong("beat"));
     }
 
-    /** Fails unless this is still the database that this process was started over. */
+    /** Fails if the database was replaced, restored or taken over since this process started. */
     static Future<DatabaseLineage> requireSameDatabase(PgConnection connection, DatabaseLineage known) {
         return read(connection).compose(found -> compare(known, found));
     }
 
     private static Future<DatabaseLineage> compare(DatabaseLineage known, DatabaseLineage found) {
         if (!found.identity().equals(known.identity())) {
-            return notOurs("its database was replaced by that of another worker");
+            return notOurs("the database was replaced with another worker's database");
         }
         return DatabaseLineage.checkOnReconnect(known, found)
                 .map(LineageQuery::notOurs)
                 .orElseGet(() -> Future.succeededFuture(found));
     }
 
-    private static Future<DatabaseLineage> notOurs(String why) {
-        return Future.failedFuture(new StoreException(Kind.NOT_OURS, why));
+    private static Future<DatabaseLineage> notOurs(String reason) {
+        return Future.failedFuture(new StoreException(Kind.NOT_OURS, reason));
     }
 }

@@ -12,14 +12,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keys with values, in key order over several partitions: one page in a query. Tombstones, floors and what has expired
- * are not on it.
+ * Lists one page of keys across several partitions, in key order and optionally with values. It skips tombstones, purge
+ * watermarks and expired keys.
  */
 final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.ListPage> {
-    /** Above every key: keys have at most 1,024 bytes. */
+    /** Sorts after every valid key. */
     private static final byte[] END = end();
 
-    /** @param maxBytes of values after which a page ends, if values are wanted */
+    /**
+     * @param maxBytes a page with values ends once the values reach this size
+     */
     record Request(
             List<Integer> partitions,
             Bytes prefix,
@@ -37,7 +39,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
 
     @Override
     public String sql() {
-        return FENCED + """
+        return Fence.READ_GUARD + """
                 select l.key, l.etag_ballot, l.etag_step, l.version, l.expires_at, l.written_at, l.content_type,
                   l.size, l.bytes_before, case when $8 and l.bytes_before < $9 then l.value end as value
                 from f left join lateral (
@@ -73,7 +75,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
                 .addValue(request.maxBytes);
     }
 
-    /** The first key behind all that have this prefix. */
+    /** Returns the smallest key above all keys with this prefix. */
     static byte[] prefixEnd(byte[] prefix) {
         for (int last = prefix.length - 1; last >= 0; last--) {
             if (prefix[last] != (byte) 0xFF) {

@@ -9,27 +9,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Opens connections, all with the same session settings: no setting of a server or a role is to change what we do. */
+/** Opens connections with fixed session settings, so that server and role defaults cannot change our statements. */
 final class PostgresConnections {
     private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
     static final Map<String, String> SESSION_SETTINGS = Map.ofEntries(
             Map.entry("search_path", "public"),
             Map.entry("client_min_messages", "error"),
-            // What statements wait for is decided by locks on rows, not by what a snapshot has seen.
+            // Fencing relies on row locks, not on snapshots.
             Map.entry("default_transaction_isolation", "read committed"),
             Map.entry("default_transaction_read_only", "off"),
             Map.entry("statement_timeout", "0"),
             Map.entry("lock_timeout", "3s"),
             Map.entry("idle_in_transaction_session_timeout", "0"),
-            // Statements are always found by index, whatever is believed of the tables' sizes, and planned once.
+            // Plan each statement once and always use the index, regardless of table statistics.
             Map.entry("plan_cache_mode", "force_generic_plan"),
             Map.entry("enable_seqscan", "off"),
             Map.entry("enable_hashjoin", "off"),
             Map.entry("enable_mergejoin", "off"),
             Map.entry("jit", "off"));
 
-    /** Not every release has them, and one that has not refuses a connection that names them. */
+    /** Runs after connecting, because older PostgreSQL versions reject unknown settings in a connection request. */
     private static final String NO_TIMEOUTS = """
             select set_config(name, '0', false) from pg_settings
             where name in ('idle_session_timeout', 'transaction_timeout')""";
@@ -37,8 +37,8 @@ final class PostgresConnections {
     private PostgresConnections() {}
 
     /**
-     * @param label names the session in {@code pg_stat_activity}, by which a successor finds it
-     * @param pipelined how many statements may be under way
+     * @param label the session's {@code application_name}, by which {@link SessionTakeover} finds it
+     * @param pipelined the maximum number of statements in flight
      */
     static Future<PgConnection> open(StoreContext context, String label, int pipelined) {
         Map<String, String> session = new HashMap<>(context.server().getProperties());
@@ -47,23 +47,23 @@ final class PostgresConnections {
         PgConnectOptions options = new PgConnectOptions(context.server())
                 .setProperties(session)
                 .setCachePreparedStatements(false)
-                // One more, so that a goodbye need not wait for answers that may never come.
+                // One extra slot, so that closing does not wait for responses that may never arrive.
                 .setPipeliningLimit(pipelined + 1);
         Future<PgConnection> opening =
                 PgConnection.connect(context.vertx(), options).compose(connection -> disableTimeouts(connection));
         long limit = context.settings().connectTimeoutMillis();
         return opening.timeout(limit, TimeUnit.MILLISECONDS)
-                // What arrives too late is not wanted any more.
+                // Close a connection that opens after the timeout.
                 .onFailure(cause -> opening.onSuccess(PostgresConnections::close))
                 .map(PostgresConnections::ignoreIdleErrors)
-                .recover(cause -> Future.failedFuture(Failures.unreachable(context.server(), cause)));
+                .recover(cause -> Future.failedFuture(StoreException.unreachable(context.server(), cause)));
     }
 
     private static Future<PgConnection> disableTimeouts(PgConnection connection) {
         return connection.query(NO_TIMEOUTS).execute().map(connection).onFailure(cause -> close(connection));
     }
 
-    /** Errors without a statement are told by the connection's end; nobody has to print them. */
+    /** An error outside a statement closes the connection, and the close handler reports that. */
     private static PgConnection ignoreIdleErrors(PgConnection connection) {
         connection.exceptionHandler(cause -> {});
         return connection;
@@ -81,7 +81,7 @@ final class PostgresConnections {
         return all.map(done -> Map.copyOf(prepared));
     }
 
-    /** Says goodbye, and waits for the answer a little: a server that hangs will find the goodbye when it wakes. */
+    /** Waits only briefly and never fails. A hung server processes the close request when it resumes. */
     static Future<Void> close(PgConnection connection) {
         return connection
                 .close()

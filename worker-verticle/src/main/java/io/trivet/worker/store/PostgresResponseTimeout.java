@@ -3,8 +3,10 @@ package io.trivet.worker.store;
 import io.trivet.core.Scheduler;
 
 /**
- * Notices that a connection gives no answer any more, as when the network between has swallowed it: nothing fails then.
- * It counts looks, not time: a process that was frozen looks once when it wakes, and finds its answers waiting.
+ * Gives up on a PostgreSQL connection that stops responding without an error, as when the network drops packets.
+ *
+ * <p>It counts timer ticks instead of elapsed time. A frozen process sees only one tick when it resumes, and can still
+ * read the waiting responses.
  */
 final class PostgresResponseTimeout {
     private static final long TICK_MILLIS = 1_000;
@@ -16,7 +18,9 @@ final class PostgresResponseTimeout {
     private int ticks;
     private boolean timerSet;
 
-    /** @param maxTicks looks in a row without an answer, while there is something to be answered */
+    /**
+     * @param maxTicks the number of consecutive ticks for which a response may be outstanding
+     */
     PostgresResponseTimeout(Scheduler scheduler, int maxTicks, Runnable onTimeout) {
         this.scheduler = scheduler;
         this.maxTicks = maxTicks;
@@ -33,7 +37,6 @@ final class PostgresResponseTimeout {
         ticks = 0;
     }
 
-    /** No more answers are awaited. */
     void cancel() {
         inFlight = 0;
     }

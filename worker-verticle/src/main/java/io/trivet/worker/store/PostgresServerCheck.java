@@ -7,7 +7,7 @@ import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether a server may be trusted with what was acknowledged. */
+/** Checks that a PostgreSQL server has a supported version, commits durably and has free disk space. */
 final class PostgresServerCheck {
     private static final int OLDEST = 14;
     private static final int NEWEST_TESTED = 18;
@@ -22,17 +22,31 @@ final class PostgresServerCheck {
               pg_is_in_recovery() as standby,
               set_config('synchronous_commit', current_setting('synchronous_commit'), false) as held""";
 
+    /**
+     * Writes 2 MB to a file that the rollback removes. A new table cannot conflict with the locks of a running dump. A
+     * temporary table needs no extra privileges and writes almost no WAL.
+     */
+    private static final String PROBE_DISK_SPACE = """
+            begin;
+            set local temp_tablespaces = '';
+            create temporary table room (filler text);
+            alter table room alter column filler set storage plain;
+            insert into room select repeat('x', 8000) from generate_series(1, 256);
+            rollback""";
+
     private PostgresServerCheck() {}
 
     /**
-     * Also holds the session to the {@code synchronous_commit} that it was found with: the server's configuration may
-     * be changed while we are connected. Returns what is wrong and was allowed.
+     * Fails if the server can lose commits, unless that is allowed. Also pins the session's {@code synchronous_commit},
+     * because the server's configuration may change later.
+     *
+     * @return the unsafe settings that were tolerated
      */
     static Future<List<String>> requireDurability(PgConnection connection, boolean allowDataLoss) {
         return connection
                 .query(READ_SETTINGS)
                 .execute()
-                .recover(cause -> Future.failedFuture(Failures.from(cause)))
+                .recover(StoreException::failedFuture)
                 .map(found -> evaluate(found.iterator().next(), allowDataLoss));
     }
 
@@ -41,16 +55,18 @@ final class PostgresServerCheck {
         if (major < OLDEST) {
             throw new StoreException(
                     Kind.UNSUPPORTED,
-                    "PostgreSQL " + major + " is too old: it has to be " + OLDEST + " to " + NEWEST_TESTED);
+                    "PostgreSQL " + major + " is too old. Use version " + OLDEST + " to " + NEWEST_TESTED);
         }
         if (settings.getBoolean("standby")) {
-            throw new StoreException(Kind.STATEMENT_FAILED, "this PostgreSQL is a standby, which takes no writes");
+            throw new StoreException(Kind.STATEMENT_FAILED, "the PostgreSQL server is a read-only standby");
         }
         List<String> unsafeSettings = unsafeSettings(settings);
         if (!unsafeSettings.isEmpty() && !allowDataLoss) {
             throw new StoreException(
                     Kind.UNSUPPORTED,
-                    "PostgreSQL may lose what it has acknowledged: " + String.join(", ", unsafeSettings));
+                    "PostgreSQL can lose committed data: " + String.join(", ", unsafeSettings)
+                            + ". Fix the server's configuration or, for tests only,"
+                            + " set POSTGRES_ALLOW_DATA_LOSS=true.");
         }
         return unsafeSettings;
     }
@@ -66,5 +82,14 @@ final class PostgresServerCheck {
             unsafeSettings.add("zero_damaged_pages is on");
         }
         return unsafeSettings;
+    }
+
+    /** On a full disk, a lane would connect, take leaderships and lose them again in an endless loop. */
+    static Future<Void> requireDiskSpace(PgConnection connection) {
+        return connection
+                .query(PROBE_DISK_SPACE)
+                .execute()
+                .recover(StoreException::failedFuture)
+                .mapEmpty();
     }
 }

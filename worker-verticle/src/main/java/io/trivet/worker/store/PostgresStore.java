@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * One lane's fenced connections to its worker's PostgreSQL: one that commits, others for queries. After its first
- * failure it is dead for good, and whoever has it connects another.
+ * Stores the replicas of one lane in PostgreSQL, using one connection for writes and two for queries. The first failure
+ * closes the store permanently, and the lane then connects a new store.
  */
 public final class PostgresStore implements ReplicaStorage {
-    /** In bytes. A longer key might not fit into the index, and a row that cannot be stored would stop its lane. */
+    /** A longer key might not fit into the index. */
     public static final int MAX_KEY_BYTES = 1_024;
 
     private static final int MIN_PAGE_SIZE = 2;
     private static final long MAX_LIST_BYTES = 1 << 20;
-    /** Milliseconds by which the clocks of two leaders may differ, generously. */
+    /** A generous bound on the difference between the clocks of two leaders. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
     private final StoreContext context;
@@ -56,16 +56,16 @@ public final class PostgresStore implements ReplicaStorage {
                 context.settings().cleanupRows(),
                 acceptorStates.clearedPartitions(),
                 pipeline::add);
-        connections.forEach(connection -> connection.closeHandler(closed -> fail(Failures.closed())));
+        connections.forEach(connection -> connection.closeHandler(closed -> fail(StoreException.closed())));
         cleanup.start();
     }
 
     /**
-     * Ends former sessions of this lane, takes its fence, and only then reads what is stored. To be called on the
-     * lane's event loop; everything of the store happens there.
+     * Fences off the lane's earlier connections and opens a store. Call this and all other methods on the lane's event
+     * loop.
      *
-     * @param lanes of this process: partition {@code p} is of lane {@code p mod lanes}, and -1 of lane 0
-     * @param known this process' own start, with the highest beat that it has told anybody
+     * @param lanes the number of lanes of this worker
+     * @param known the lineage of this run, with the highest commit count that the worker has announced
      */
     public static Future<PostgresStore> connect(StoreContext context, int lane, int lanes, DatabaseLineage known) {
         return new LaneConnector(context, lane, known)
@@ -73,14 +73,12 @@ public final class PostgresStore implements ReplicaStorage {
                 .map(connected -> new PostgresStore(context, lane, lanes, connected));
     }
 
-    // ---------------------------------------------------------------- facts
-
-    /** How far the database had lived when this store had taken its fence. */
+    /** Returns the lineage as it was just after this store raised the fence. */
     public DatabaseLineage lineageAtConnect() {
         return lineageAtConnect;
     }
 
-    /** This lane's beat as of the last statement that has committed: it may be told to others. */
+    /** Returns the lane's durable commit count, which is safe to announce to other workers. */
     public long commitCount() {
         return fence.commitCount();
     }
@@ -88,8 +86,6 @@ public final class PostgresStore implements ReplicaStorage {
     public Stats stats() {
         return pipeline.stats();
     }
-
-    // ---------------------------------------------------------------- what changes something
 
     @Override
     public Future<CommitResult> commit(Write write) {
@@ -128,7 +124,7 @@ public final class PostgresStore implements ReplicaStorage {
         return statement.add(write, acceptorStates.get(write.partition()).generation());
     }
 
-    /** Writes down what this process has seen of the map and of others, if it is newer than what is there. */
+    /** Saves the cluster map and the lineages of other workers, if they are newer than the stored values. */
     public Future<Void> saveLastSeen(Optional<ClusterMap> map, Collection<DatabaseLineage> seen) {
         return unlessFailed(() -> {
             LastSeenStatement statement = new LastSeenStatement(map, List.copyOf(seen));
@@ -136,8 +132,6 @@ public final class PostgresStore implements ReplicaStorage {
             return statement.done();
         });
     }
-
-    // ---------------------------------------------------------------- what does not
 
     @Override
     public Future<Map<Integer, AcceptorState>> recover() {
@@ -169,31 +163,28 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     /**
-     * Keys with this prefix after this key, in key order over all these partitions: at most {@code limit}, and not many
-     * more bytes of values than a megabyte. What is deleted or has long expired is not among them; whether a key has
-     * just expired is for its leader to say.
+     * Lists keys in order across the partitions, without values. Recently expired keys are included, because only the
+     * leader may decide that a key has expired.
      */
-    public Future<ListPage> list(List<Integer> wanted, Bytes prefix, Bytes after, int limit) {
+    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
         long past = context.scheduler().wallClockMillis() - MAX_CLOCK_SKEW_MILLIS;
-        return list(new ListQuery.Request(wanted, prefix, after, limit, false, MAX_LIST_BYTES, past));
+        return list(new ListQuery.Request(partitions, prefix, after, limit, false, MAX_LIST_BYTES, past));
     }
 
-    /** What is stored here and has not expired, with its values if they are wanted. */
-    public Future<ListPage> listUnexpired(List<Integer> wanted, Bytes after, int limit, boolean values) {
+    /** Lists the keys that have not expired by this worker's clock. A page holds about 1 MiB of values at most. */
+    public Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {
         long now = context.scheduler().wallClockMillis();
-        return list(new ListQuery.Request(wanted, Bytes.EMPTY, after, limit, values, MAX_LIST_BYTES, now));
+        return list(new ListQuery.Request(partitions, Bytes.EMPTY, after, limit, values, MAX_LIST_BYTES, now));
     }
 
-    private Future<ListPage> list(ListQuery.Request wanted) {
-        wanted.partitions().forEach(this::requireOwn);
-        return unlessFailed(() -> queries.list(wanted));
+    private Future<ListPage> list(ListQuery.Request request) {
+        request.partitions().forEach(this::requireOwn);
+        return unlessFailed(() -> queries.list(request));
     }
 
-    // ---------------------------------------------------------------- the end
-
-    /** Says goodbye to the server. What is under way then has an unknown outcome. */
+    /** Closes the connections. Writes in flight fail with an unknown outcome. */
     public Future<Void> close() {
-        fail(Failures.closed());
+        fail(StoreException.closed());
         return Future.join(connections.stream().map(PostgresConnections::close).toList())
                 .mapEmpty();
     }
@@ -219,29 +210,30 @@ public final class PostgresStore implements ReplicaStorage {
 
     private void requireOwn(int partition) {
         if (!isOwn(partition)) {
-            throw new IllegalArgumentException("partition " + partition + " is not of lane " + lane);
+            throw new IllegalArgumentException("partition " + partition + " does not belong to lane " + lane);
         }
     }
 
-    /** Whatever gets past this can be stored: a row that cannot would stop its lane again and again. */
+    /** Rejects writes that cannot be stored. Every retry of such a write would take the whole lane down. */
     private static void requireStorable(Write write) {
         for (Row.Entry entry : write.rows()) {
             if (entry.key().length() > MAX_KEY_BYTES) {
-                throw new IllegalArgumentException("a key of " + entry.key().length() + " bytes");
+                throw new IllegalArgumentException(
+                        "key too long: " + entry.key().length() + " bytes");
             }
         }
         boolean more = write.clearRows()
                 || write.acceptorState().isPresent()
                 || !write.rows().isEmpty();
         if (write.removal().isPresent() && more) {
-            throw new IllegalArgumentException("a removal is a write of its own");
+            throw new IllegalArgumentException("a removal cannot be combined with other changes");
         }
     }
 
     /**
-     * A page of a list.
+     * One page of a listing.
      *
-     * @param more whether there are keys after the last one
+     * @param more whether more keys follow
      */
     public record ListPage(List<RpcResponse.ListedKey> items, boolean more) {
         public ListPage {
@@ -250,16 +242,12 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     /**
-     * What one store has done and what waits in it, as of one moment. The counts begin anew with each connection.
+     * A snapshot of a store's write activity. The totals restart with each new store.
      *
-     * @param statements that have committed
-     * @param writes that were in them
-     * @param rows that were in them
-     * @param lastCommitMicros of the last one, from sending to answer
-     * @param totalCommitMicros of all of them together
-     * @param inFlight statements sent and not answered
-     * @param waiting writes that are in no statement yet
-     * @param waitingBytes of their keys and values, about
+     * @param statements the number of committed statements, which contained {@code writes} and {@code rows}
+     * @param inFlight statements that were sent and await a response
+     * @param waiting writes that were not sent yet
+     * @param waitingBytes the approximate size of the waiting writes
      */
     public record Stats(
             long statements,

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Questions that are asked one query at a time. The next query begins when the last has been answered, at its pace, and
- * carries all that wait, up to a bound; so each is answered by a query begun after it was asked.
+ * Batches requests into queries, and runs one query at a time. A request never joins a query that is already in flight,
+ * so its result is never older than the request.
  */
 final class QueryQueue<Q, A> {
     private final Scheduler scheduler;
@@ -31,8 +31,8 @@ final class QueryQueue<Q, A> {
     private record Waiting<Q, A>(Q request, Promise<A> promise) {}
 
     /**
-     * @param maxWeight of the weight of the questions of a query, unless one alone has more
-     * @param query answers questions, each by one answer, in their order
+     * @param maxWeight limits the total weight of a batch; a heavier request runs alone
+     * @param query returns one result for each request, in the same order
      */
     QueryQueue(
             Scheduler scheduler,
@@ -55,7 +55,7 @@ final class QueryQueue<Q, A> {
         return submit(request, waiting);
     }
 
-    /** What an answer has left out, before all others: those who go on coming would keep it out. */
+    /** Submits the rest of a partly answered request. It has priority, so that new requests cannot starve it. */
     Future<A> submitContinuation(Q request) {
         return submit(request, continuations);
     }
@@ -83,7 +83,7 @@ final class QueryQueue<Q, A> {
         long startNanos = System.nanoTime();
         query.apply(requests)
                 .onSuccess(results -> complete(results, System.nanoTime() - startNanos))
-                .onFailure(cause -> onFailure.accept(Failures.from(cause)));
+                .onFailure(cause -> onFailure.accept(StoreException.from(cause)));
     }
 
     private boolean hasWaiting() {
@@ -104,7 +104,7 @@ final class QueryQueue<Q, A> {
         return batch;
     }
 
-    /** What callers ask in consequence goes into the next query. */
+    /** Flushes only after the callbacks have run, so that the requests they trigger share the next query. */
     private void complete(List<A> results, long nanos) {
         if (closed) {
             return;

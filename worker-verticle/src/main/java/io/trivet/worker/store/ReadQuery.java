@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rows by their keys. The offset keeps the inner query one by itself, which is planned with the whole key as given. As
- * a join of three tables it was planned, while there were no rows, to go through all of them for each key.
+ * Reads rows by key. To bound memory, only the first few keys may return large values; later large values are deferred
+ * to another query.
  *
- * <p>Of large values a query answers the first few only: all that wait could be more than there is memory.
+ * <p>{@code offset 0} keeps PostgreSQL from flattening the subquery into a join. Planned on an empty table, that join
+ * would scan all rows for each key.
  */
 final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
     private static final int NEVER_DEFERRED_KEYS = 8;
@@ -25,12 +26,14 @@ final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
 
     record Keys(int partition, List<Bytes> keys) {}
 
-    /** @param deferred places of keys that have to be asked for again; there is nothing in {@code rows} then */
+    /**
+     * @param deferred the indexes of keys that must be read again; their entries in {@code rows} are empty
+     */
     record Found(List<Optional<io.trivet.core.data.Row>> rows, List<Integer> deferred) {}
 
     @Override
     public String sql() {
-        return FENCED
+        return Fence.READ_GUARD
                 + """
                 select i.at, coalesce(%s, false), %s
                 from f cross join unnest($3::int[], $4::bytea[]) with ordinality as i(partition, key, at)

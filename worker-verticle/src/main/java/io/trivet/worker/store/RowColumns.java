@@ -9,23 +9,27 @@ import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Tuple;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** Rows as they come out of the table. */
+/** Converts a {@link Row} to and from the columns of the {@code rows} table. */
 final class RowColumns {
-    /** What is needed of a row {@code r}, in the order in which {@link #row} takes it. */
+    /** The columns that {@link #row} expects, in order. */
     static final String COLUMNS = """
             r.ballot, r.step, r.etag_ballot, r.etag_step, r.version, r.value, r.content_type, r.expires_at,
             r.written_at, r.clock, r.other_clocks, r.recent""";
 
-    /** Digests are compared between workers, and stored: so this never changes. */
+    /** Must never change: digests are stored, and compared between workers. */
     static final long DIGEST_SEED = 0;
 
     private RowColumns() {}
 
-    /** From this column on; nothing if there is no row. */
+    /** Reads a row that starts at column {@code from}. Returns empty if the outer join found no row. */
     static Optional<Row> row(io.vertx.sqlclient.Row found, int from) {
         if (found.getValue(from) == null) {
             return Optional.empty();
@@ -36,7 +40,7 @@ final class RowColumns {
                 found.getLong(from + 4),
                 expiry(found, from + 7),
                 found.getLong(from + 8),
-                Clocks.clock(found.getLong(from + 9), Optional.ofNullable(found.getString(from + 10))),
+                clock(found.getLong(from + 9), Optional.ofNullable(found.getString(from + 10))),
                 RowCodec.decodeRecentOperations(found.getBuffer(from + 11).getBytes()));
         return Optional.of(new Row(stamp(found, from), state));
     }
@@ -64,7 +68,39 @@ final class RowColumns {
                 : new KeyState.Content.Value(bytes(found, at), text(found, at + 1));
     }
 
-    /** Where a row is, in the order of the table's index. Statements take rows in this order: none wait in a circle. */
+    /**
+     * A vector clock uses two columns: a number for the local site, and JSON for any other sites. A local count of zero
+     * also goes into the JSON, because it differs from having no count.
+     */
+    private static Optional<String> otherClocksJson(VectorClock clock) {
+        Map<String, Long> counts = clock.counts();
+        boolean local = counts.size() == 1 && clock.count(VectorClock.LOCAL) > 0;
+        if (counts.isEmpty() || local) {
+            return Optional.empty();
+        }
+        JsonObject json = new JsonObject();
+        counts.forEach((site, count) -> {
+            if (!site.equals(VectorClock.LOCAL) || count <= 0) {
+                json.put(site, count);
+            }
+        });
+        return Optional.of(json.encode());
+    }
+
+    private static VectorClock clock(long local, Optional<String> others) {
+        if (others.isEmpty()) {
+            return local == 0 ? VectorClock.NONE : new VectorClock(Map.of(VectorClock.LOCAL, local));
+        }
+        TreeMap<String, Long> counts = new TreeMap<>();
+        JsonObject json = new JsonObject(others.get());
+        json.fieldNames().forEach(site -> counts.put(site, json.getLong(site)));
+        if (local != 0) {
+            counts.put(VectorClock.LOCAL, local);
+        }
+        return new VectorClock(Collections.unmodifiableMap(counts));
+    }
+
+    /** Sorts like the table's index. Statements lock rows in this order, which prevents deadlocks. */
     record PrimaryKey(int partition, int generation, Bytes key) implements Comparable<RowColumns.PrimaryKey> {
         @Override
         public int compareTo(PrimaryKey other) {
@@ -75,10 +111,10 @@ final class RowColumns {
     }
 
     /**
-     * Rows as arrays, one per column, which is how a statement of fixed form takes any number of them.
+     * Holds rows as one array for each column, so that one prepared statement can write any number of rows.
      *
-     * <p>Everything a client can choose goes in as bytes: text would refuse U+0000, and then no row of its statement would
-     * be stored, nor of the next.
+     * <p>Client data is always sent as bytes. A text column rejects U+0000, which would fail this statement and the
+     * next.
      */
     static final class Parameters {
         /** In the order of the table's columns. */
@@ -143,7 +179,7 @@ final class RowColumns {
             expiries[at] = state.expiresAt() == KeyState.NEVER ? null : (Long) state.expiresAt();
             writtenAts[at] = state.writtenAt();
             clocks[at] = state.clock().count(VectorClock.LOCAL);
-            otherClocks[at] = Clocks.otherClocksJson(state.clock()).orElse(null);
+            otherClocks[at] = otherClocksJson(state.clock()).orElse(null);
             recents[at] = Buffer.buffer(RowCodec.encodeRecentOperations(state.recent()));
             digests[at] = digest;
             add(at, state.content());

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The tables, and the steps from each version of them to the next. To be used by whoever holds the database's lock. */
+/** Creates and upgrades the tables with the scripts {@code schema-N.sql}. The caller must hold the ownership lock. */
 final class SchemaMigrations {
     private static final int VERSION = 3;
 
@@ -17,7 +17,7 @@ final class SchemaMigrations {
     static Future<Void> migrate(PgConnection connection) {
         return version(connection)
                 .compose(version -> version > VERSION ? tooNew(version) : upgrade(connection, version))
-                .recover(cause -> Future.failedFuture(Failures.from(cause)));
+                .recover(StoreException::failedFuture);
     }
 
     private static Future<Integer> version(PgConnection connection) {
@@ -36,8 +36,8 @@ final class SchemaMigrations {
     private static Future<Void> tooNew(int version) {
         return Future.failedFuture(new StoreException(
                 Kind.UNSUPPORTED,
-                "the database was made or upgraded by a later release (its schema is " + version + ", this one knows "
-                        + VERSION + "): use that release"));
+                "the database belongs to a later release of Trivet (schema version " + version + ", supported up to "
+                        + VERSION + "). No data was changed. Use the later release."));
     }
 
     private static Future<Void> upgrade(PgConnection connection, int from) {
@@ -45,7 +45,7 @@ final class SchemaMigrations {
             return Future.succeededFuture();
         }
         int to = from + 1;
-        // Several statements sent as one are one transaction: a step is made wholly or not at all.
+        // Statements in one query string form one transaction, so each migration is atomic.
         return connection
                 .query(script(to) + "; update node set schema_version = " + to)
                 .execute()
@@ -56,7 +56,7 @@ final class SchemaMigrations {
         String name = "schema-" + version + ".sql";
         try (InputStream script = SchemaMigrations.class.getResourceAsStream(name)) {
             if (script == null) {
-                throw new IllegalStateException("there is no " + name);
+                throw new IllegalStateException("missing resource " + name);
             }
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -16,17 +16,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The transaction with which a process begins: it raises the fences of all lanes, those of former starts included,
- * counts the start, and reads what the database knows. Not one fence after the other: between two transactions a former
- * process could take one back.
+ * The first transaction of a worker process: it raises all fences, counts the start and loads the saved state.
  *
- * <p>Fences first and then the rest, as every statement of a lane does: else two could wait for each other.
+ * <p>These steps must be atomic. Between two transactions, an earlier process could take a fence back. The fences are
+ * locked first, as in every write statement, to avoid deadlocks.
  */
 final class StartTransaction {
-    private static final String RAISE = "update fences set fence = fence + 1";
-
-    private static final String ADD =
-            "insert into fences select lane, 1, 0 from generate_series(0, $1 - 1) as lane on conflict do nothing";
 
     private static final String LANE_COMMITS = "select beat from fences where lane < $1 order by lane";
 
@@ -45,19 +40,20 @@ final class StartTransaction {
         this.lanes = lanes;
     }
 
-    /** @param nonce not zero, which stands for no session */
+    /**
+     * @param nonce must not be zero, which means "no session"
+     */
     Future<WorkerDatabase.StartState> execute(long nonce, Optional<UUID> identityToReset) {
         return connection
                 .begin()
-                .compose(begun -> runStatements(nonce, identityToReset)
-                        .compose(state -> begun.commit().map(state)))
-                .recover(cause -> Future.failedFuture(Failures.from(cause)));
+                .compose(transaction -> runStatements(nonce, identityToReset)
+                        .compose(state -> transaction.commit().map(state)))
+                .recover(StoreException::failedFuture);
     }
 
     private Future<WorkerDatabase.StartState> runStatements(long nonce, Optional<UUID> identityToReset) {
-        return run(RAISE)
-                .compose(raised -> run(ADD, lanes))
-                .compose(added -> identityToReset.map(this::resetIdentity).orElse(Future.succeededFuture()))
+        return Fence.raiseAll(connection, lanes)
+                .compose(raised -> identityToReset.map(this::resetIdentity).orElse(Future.succeededFuture()))
                 .compose(done -> run(COUNT_START, nonce))
                 .compose(counted -> read(map(counted)));
     }
@@ -70,7 +66,7 @@ final class StartTransaction {
                                         lineage, laneCommits(laneCommits), map, seen(seen)))));
     }
 
-    /** A new worker in the same cluster: it has promised nothing and stores nothing. */
+    /** Erases all promises and rows if the database has this identity. The cluster map is kept. */
     private Future<Void> resetIdentity(UUID identity) {
         return run(RESET_IDENTITY, identity)
                 .compose(found -> found.size() == 0

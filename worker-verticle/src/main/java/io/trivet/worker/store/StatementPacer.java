@@ -4,17 +4,16 @@ import io.trivet.core.Scheduler;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How soon the next statement may begin. A statement costs PostgreSQL as much as dozens of the rows that it carries, so
- * a busy lane gives them time to gather: in proportion to what a statement takes, since where that is short there is no
- * need.
+ * Delays the statements of a busy lane so that each carries a larger batch. A statement costs PostgreSQL as much as
+ * dozens of rows. The delay is proportional to the last statement's duration, so a fast server causes little delay.
  */
 final class StatementPacer {
-    /** Questions in one statement that make a lane busy. */
+    /** Smaller batches never delay the next statement. */
     private static final int BUSY_BATCH_SIZE = 3;
 
     private static final int DURATION_MULTIPLIER = 2;
 
-    /** Rounds up: what takes less than a millisecond is not free, and timers know nothing shorter. */
+    /** Durations are rounded up to whole milliseconds, the resolution of timers. */
     private static final long ROUND_UP_NANOS = 999_999;
 
     private final Scheduler scheduler;
@@ -24,13 +23,15 @@ final class StatementPacer {
     private long lastDurationMillis;
     private boolean timerSet;
 
-    /** @param maxIntervalMillis milliseconds from the beginning of one statement to that of the next, if it is made to wait */
+    /**
+     * @param maxIntervalMillis the longest enforced interval between the starts of two statements
+     */
     StatementPacer(Scheduler scheduler, long maxIntervalMillis) {
         this.scheduler = scheduler;
         this.maxIntervalMillis = maxIntervalMillis;
     }
 
-    /** Whether the next one may begin now; if not, this is run when it may. */
+    /** Returns whether a statement may start now. If not, schedules {@code retry} for the time when it may. */
     boolean mayStart(Runnable retry) {
         long waitMillis = intervalMillis == 0 ? 0 : lastStartedAt + intervalMillis - scheduler.nowMillis();
         if (waitMillis > 0 && !timerSet) {

@@ -5,8 +5,8 @@ import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
 
 /**
- * How an event loop reaches the worker's database.
+ * Everything that an event loop needs to connect to the worker's database.
  *
- * @param scheduler of the event loop on which it is used: connections belong to that one
+ * @param scheduler the scheduler of the event loop that will own the connections
  */
 public record StoreContext(Vertx vertx, PgConnectOptions server, StoreSettings settings, Scheduler scheduler) {}

@@ -1,24 +1,42 @@
 package io.trivet.worker.store;
 
-/** Why a store cannot be used, or not any more. What was under way has an unknown outcome unless it says otherwise. */
+import io.vertx.core.Future;
+import io.vertx.core.VertxException;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgException;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+
+/** A failure that makes a store unusable. Writes that were in flight have an unknown outcome. */
 public final class StoreException extends RuntimeException {
-    /** What whoever uses the store should do about it. */
+    /** Determines how the worker reacts. */
     public enum Kind {
-        /** The connection broke, hung, or could not be made: connect again. */
+        /** The connection broke, hung or could not be opened. Reconnect. */
         UNAVAILABLE,
-        /** PostgreSQL answered, with an error: connect again, and tell somebody. */
+        /** PostgreSQL returned an error or an unexpected result. Reconnect. */
         STATEMENT_FAILED,
-        /** Another connection has taken the fence: connect again, which tells who it was. */
+        /** Another connection has raised the fence. Reconnect, which reveals whether another process did so. */
         FENCED,
-        /** The database is not the one this process has started over, or not its own any more: stop. */
+        /** The database was replaced, restored or taken over by another process. Exit. */
         NOT_OURS,
-        /** The disk refused to be read, and may be back in a moment: connect again, but not for ever. */
+        /** An I/O error, which may be transient. Reconnect, but exit if it keeps happening. */
         DISK_ERROR,
-        /** What was stored cannot be read any more, and would not be the next time: stop, and let others go on. */
+        /** Stored data is permanently unreadable. Exit, so that other workers take over. */
         DAMAGED,
-        /** The server, or what is stored there, is unfit: stop until somebody has mended it. */
+        /** The server's version, configuration or schema is unacceptable. The worker cannot start. */
         UNSUPPORTED
     }
+
+    /** PostgreSQL's SQLSTATE codes. The first two are prefixes. */
+    private static final String CONNECTION = "08";
+
+    private static final String SHUTDOWN = "57P";
+    private static final String LOCK_TIMEOUT = "55P03";
+    private static final String DISK_FULL = "53100";
+    private static final String DISK_ERROR = "58030";
+    private static final String FILE_MISSING = "58P01";
+    /** Corrupt data, a corrupt index, or a missing file. */
+    private static final Set<String> DAMAGE = Set.of("XX001", "XX002", FILE_MISSING);
 
     private final Kind kind;
 
@@ -33,5 +51,75 @@ public final class StoreException extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    static <T> Future<T> failedFuture(Throwable cause) {
+        return Future.failedFuture(from(cause));
+    }
+
+    /** Classifies a failure of the driver or the server. */
+    static StoreException from(Throwable cause) {
+        if (cause instanceof StoreException failure) {
+            return failure;
+        }
+        if (cause instanceof PgException error) {
+            return from(error);
+        }
+        if (cause instanceof RuntimeException && !(cause instanceof VertxException)) {
+            return new StoreException(Kind.STATEMENT_FAILED, "unexpected response from PostgreSQL: " + cause, cause);
+        }
+        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL cannot be reached: " + describe(cause), cause);
+    }
+
+    private static StoreException from(PgException error) {
+        String state = String.valueOf(error.getSqlState());
+        if (state.equals(LOCK_TIMEOUT)) {
+            return new StoreException(
+                    Kind.UNAVAILABLE, "timed out waiting for a lock that another PostgreSQL session holds", error);
+        }
+        if (state.equals(DISK_FULL)) {
+            return new StoreException(
+                    Kind.STATEMENT_FAILED, "PostgreSQL's disk is full: " + error.getErrorMessage(), error);
+        }
+        if (DAMAGE.contains(state)) {
+            return new StoreException(
+                    Kind.DAMAGED, "the database is damaged: " + error.getErrorMessage() + " (" + state + ")", error);
+        }
+        String message = "PostgreSQL error: " + error.getErrorMessage() + " (" + state + ")";
+        if (state.equals(DISK_ERROR)) {
+            return new StoreException(Kind.DISK_ERROR, message, error);
+        }
+        boolean unavailable = state.startsWith(CONNECTION) || state.startsWith(SHUTDOWN);
+        return new StoreException(unavailable ? Kind.UNAVAILABLE : Kind.STATEMENT_FAILED, message, error);
+    }
+
+    private static String describe(Throwable cause) {
+        return cause instanceof TimeoutException ? "timed out" : String.valueOf(cause.getMessage());
+    }
+
+    static StoreException unreachable(PgConnectOptions server, Throwable cause) {
+        StoreException failure = from(cause);
+        String reason = cause instanceof PgException ? failure.getMessage() : describe(cause);
+        String where = server.getHost() + ":" + server.getPort() + "/" + server.getDatabase();
+        // A file that is missing at connect time may be a library, which returns when its package is reinstalled.
+        boolean mayComeBack = cause instanceof PgException error && FILE_MISSING.equals(error.getSqlState());
+        Kind kind = mayComeBack ? Kind.UNAVAILABLE : failure.kind();
+        return new StoreException(kind, "cannot connect to " + where + ": " + reason, cause);
+    }
+
+    static StoreException timedOut(long seconds) {
+        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL has not answered for " + seconds + " s");
+    }
+
+    static StoreException closed() {
+        return new StoreException(Kind.UNAVAILABLE, "the connection to PostgreSQL was closed");
+    }
+
+    static StoreException fenced() {
+        return new StoreException(Kind.FENCED, "a newer connection to the database has replaced this connection");
+    }
+
+    static StoreException outOfOrder() {
+        return new StoreException(Kind.STATEMENT_FAILED, "PostgreSQL answered statements out of order");
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 
 /**
- * Everything that a store is asked and that changes nothing. Confirmations and reads of rows have one connection, what
- * goes through whole partitions has another: operations wait for the former.
+ * Runs all read queries of a store. Client operations wait for fence checks and row reads, so these have their own
+ * connection. Slow scans of whole partitions use a second connection.
  */
 final class StoreQueries {
     private static final Fence.Check FENCE = new Fence.Check();
@@ -27,15 +27,13 @@ final class StoreQueries {
     private static final ListQuery LIST = new ListQuery();
     private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
 
-    /** What the connection for rows has to prepare. */
     static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql());
 
-    /** What the connection for whole partitions has to prepare. */
     static final List<String> SCAN_STATEMENTS = List.of(DIGESTS.sql(), PAGE.sql(), LIST.sql(), LOAD_STATES.sql());
 
-    private static final int ONE = 1;
+    private static final int UNBATCHED = 1;
     private static final int MAX_KEYS_PER_READ = 256;
-    /** A whole partition may have to be read from a slow disk. */
+    /** A scan may have to read a whole partition from a slow disk. */
     private static final int SCAN_TIMEOUT_FACTOR = 6;
 
     private final QueryQueue<Integer, Integer> fenceChecks;
@@ -45,23 +43,22 @@ final class StoreQueries {
     private final QueryQueue<ListQuery.Request, PostgresStore.ListPage> lists;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
 
-    /** @param rows the statements of one connection, and {@code scans} those of the other */
     StoreQueries(
-            Map<String, PreparedStatement> rows,
-            Map<String, PreparedStatement> scans,
+            Map<String, PreparedStatement> preparedReads,
+            Map<String, PreparedStatement> preparedScans,
             Fence fence,
             StoreContext context,
             Consumer<StoreException> onFailure) {
-        FencedQuery.Executor reader = new FencedQuery.Executor(rows, fence);
-        FencedQuery.Executor scanner = new FencedQuery.Executor(scans, fence);
+        FencedQuery.Executor reader = new FencedQuery.Executor(preparedReads, fence);
+        FencedQuery.Executor scanner = new FencedQuery.Executor(preparedScans, fence);
         int timeoutSeconds = context.settings().responseTimeoutSeconds();
         fenceChecks = queue(reader, FENCE, Integer.MAX_VALUE, request -> 0, timeoutSeconds, context, onFailure);
         reads = queue(
                 reader, READ, MAX_KEYS_PER_READ, request -> request.keys().size(), timeoutSeconds, context, onFailure);
         int scanTimeoutSeconds = timeoutSeconds * SCAN_TIMEOUT_FACTOR;
-        digests = queue(scanner, DIGESTS, ONE, request -> ONE, scanTimeoutSeconds, context, onFailure);
-        pages = queue(scanner, PAGE, ONE, request -> ONE, scanTimeoutSeconds, context, onFailure);
-        lists = queue(scanner, LIST, ONE, request -> ONE, scanTimeoutSeconds, context, onFailure);
+        digests = queue(scanner, DIGESTS, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
+        pages = queue(scanner, PAGE, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
+        lists = queue(scanner, LIST, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
         stateLoads =
                 queue(scanner, LOAD_STATES, Integer.MAX_VALUE, request -> 0, scanTimeoutSeconds, context, onFailure);
     }
@@ -75,7 +72,7 @@ final class StoreQueries {
             StoreContext context,
             Consumer<StoreException> onFailure) {
         PostgresResponseTimeout timeout = new PostgresResponseTimeout(
-                context.scheduler(), timeoutSeconds, () -> onFailure.accept(Failures.timedOut(timeoutSeconds)));
+                context.scheduler(), timeoutSeconds, () -> onFailure.accept(StoreException.timedOut(timeoutSeconds)));
         StatementPacer pacer =
                 new StatementPacer(context.scheduler(), context.settings().maxBatchDelayMillis());
         return new QueryQueue<>(
@@ -89,7 +86,7 @@ final class StoreQueries {
     }
 
     Future<Void> checkFence() {
-        return fenceChecks.submit(Fence.Check.ASKED).mapEmpty();
+        return fenceChecks.submit(FencedQuery.NO_ARGUMENT).mapEmpty();
     }
 
     Future<List<Optional<Row>>> read(ReadQuery.Keys keys) {
@@ -127,9 +124,9 @@ final class StoreQueries {
         return lists.submit(request);
     }
 
-    /** What is durable of those partitions that have ever promised or seen a config. */
+    /** Omits partitions that have never made a promise or seen a config. */
     Future<Map<Integer, AcceptorState>> loadAcceptorStates(IntPredicate filter) {
-        return stateLoads.submit(Fence.Check.ASKED).map(states -> {
+        return stateLoads.submit(FencedQuery.NO_ARGUMENT).map(states -> {
             Map<Integer, AcceptorState> result = new TreeMap<>();
             states.forEach((partition, state) -> {
                 if (filter.test(partition) && !state.durable().equals(AcceptorState.INITIAL)) {

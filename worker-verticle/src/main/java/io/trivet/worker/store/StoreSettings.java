@@ -1,16 +1,15 @@
 package io.trivet.worker.store;
 
 /**
- * What may be tuned of a lane's store. Safety depends on none of it.
+ * The limits and timeouts of a store. Only {@code allowDataLoss} affects safety.
  *
- * @param inFlight statements under way at once on a lane's connection
- * @param gather milliseconds at most from one statement of many writes to the next, which gathers more meanwhile
- * @param batchRows rows in one statement at most
- * @param batchBytes bytes of keys and values in one statement at most, unless one write alone has more
- * @param sweepRows rows of emptied partitions that one statement deletes
- * @param silence seconds without any answer after which a connection counts as lost
- * @param connectLimit milliseconds within which a connection has to be made
- * @param trustsUnsafeServer whether a server that may lose commits is used all the same
+ * @param maxInFlight the number of write statements that may await a response
+ * @param maxBatchDelayMillis the longest time that a busy lane delays a statement to grow its batch
+ * @param batchRows the row limit of a statement, which a single write may exceed
+ * @param batchBytes a statement accepts no more writes once it has this size
+ * @param cleanupRows the number of rows that {@link DroppedRowCleanup} deletes at a time
+ * @param responseTimeoutSeconds a connection that does not respond for this long counts as lost
+ * @param allowDataLoss whether to accept a server that can lose commits
  */
 public record StoreSettings(
         int maxInFlight,
@@ -31,7 +30,7 @@ public record StoreSettings(
                 || cleanupRows < 1
                 || responseTimeoutSeconds < 1
                 || connectTimeoutMillis < 1) {
-            throw new IllegalArgumentException("every limit of a store is at least 1, and no time is less than none");
+            throw new IllegalArgumentException("store limits must be positive, and the batch delay not negative");
         }
     }
 

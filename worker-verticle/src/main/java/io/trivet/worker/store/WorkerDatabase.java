@@ -14,14 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A worker's own database, from its start to its end: schema, the lock that says whose it is, and the count of starts.
- * Used on the event loop on which it was opened.
+ * Claims a database for one worker process and holds its ownership lock. Use it only on the event loop that opened it.
  */
 public final class WorkerDatabase {
-    /** What whoever opened it wants to know. */
     public interface Listener {
-        /** Another process has been started over this database, or it was replaced by another: this one has to stop. */
-        void onOwnershipLost(String why);
+        /** The worker must exit: another process has started on this database, or the database was replaced. */
+        void onOwnershipLost(String reason);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDatabase.class);
@@ -51,15 +49,14 @@ public final class WorkerDatabase {
     }
 
     /**
-     * Makes or upgrades the schema, ends what is left of former processes, and counts this start. Fails when that is
-     * not possible now; whoever asks tries again unless the failure says {@link StoreException.Kind#UNSUPPORTED}.
+     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link StartTransaction}. On
+     * failure, the {@link StoreException.Kind} tells whether to retry.
      *
-     * @param lanes how many lanes this process has
-     * @param identityToReset an identity that this database is to give up, with all that it stores, if it has it
+     * @param identityToReset if the database has this identity, it is erased and gets a new identity
      */
     public static Future<WorkerDatabase> open(
             StoreContext context, int lanes, Optional<UUID> identityToReset, Listener listener) {
-        return PostgresConnections.open(context, Labels.LOCK_LABEL, 1)
+        return PostgresConnections.open(context, SessionTakeover.LOCK_LABEL, 1)
                 .compose(connection -> start(context, connection, lanes, identityToReset)
                         .map(startState -> new WorkerDatabase(context, listener, startState, connection))
                         .onFailure(cause -> PostgresConnections.close(connection)));
@@ -67,29 +64,29 @@ public final class WorkerDatabase {
 
     private static Future<StartState> start(
             StoreContext context, PgConnection connection, int lanes, Optional<UUID> identityToReset) {
-        // To bring large tables up to date may take long; whatever else is not answered by then never will be.
+        // Migrations have no timeout, because they may take long on large tables.
         return PostgresServerCheck.requireDurability(
                         connection, context.settings().allowDataLoss())
                 .onSuccess(WorkerDatabase::warn)
-                .compose(checked -> Anchor.seizeLock(connection))
-                .compose(locked -> SessionTakeover.terminateSessions(connection, Labels.worker()))
+                .compose(checked -> SessionTakeover.seizeLock(connection))
+                .compose(locked -> SessionTakeover.terminateSessions(connection, SessionTakeover.LABEL_PREFIX))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .compose(ended -> SchemaMigrations.migrate(connection))
                 .compose(installed -> new StartTransaction(connection, lanes)
                         .execute(nonce(), identityToReset)
                         .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                .recover(cause -> Future.failedFuture(Failures.from(cause)));
+                .recover(StoreException::failedFuture);
     }
 
     private static void warn(List<String> unsafeSettings) {
         if (!unsafeSettings.isEmpty()) {
             LOG.warn(
-                    "PostgreSQL MAY LOSE WHAT WAS ACKNOWLEDGED, which was allowed: {}",
+                    "PostgreSQL CAN LOSE COMMITTED DATA: {}. Continuing because POSTGRES_ALLOW_DATA_LOSS is set.",
                     String.join(", ", unsafeSettings));
         }
     }
 
-    /** Anything but zero, which stands for no session. */
+    /** Never zero, which means "no session". */
     private static long nonce() {
         SecureRandom random = new SecureRandom();
         long nonce = random.nextLong();
@@ -100,23 +97,21 @@ public final class WorkerDatabase {
         return startState;
     }
 
-    /** How much it holds. Fails while there is no connection, or when there is no answer. */
+    /** Fails while PostgreSQL is disconnected or does not respond. */
     public Future<Size> size() {
         return lockConnection
                 .map(connection -> connection.query(SIZE).execute())
-                .orElseGet(() -> Future.failedFuture(Failures.closed()))
+                .orElseGet(() -> Future.failedFuture(StoreException.closed()))
                 .timeout(SIZE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .map(found -> found.iterator().next())
                 .map(row -> new Size(row.getLong("rows"), row.getLong("bytes")))
-                .recover(cause -> Future.failedFuture(Failures.from(cause)));
+                .recover(StoreException::failedFuture);
     }
 
     public Future<Void> close() {
         closed = true;
         return lockConnection.map(PostgresConnections::close).orElse(Future.succeededFuture());
     }
-
-    // ---------------------------------------------------------------- the lock
 
     private void holdLock(PgConnection connection) {
         lockConnection = Optional.of(connection);
@@ -126,13 +121,13 @@ public final class WorkerDatabase {
         });
     }
 
-    /** The lock went with its session. Others are ended by it no more; what they may do is for the fences to say. */
+    /** Retakes the lock after its session has ended. Unlike a start, this never terminates another holder. */
     private void scheduleRelock() {
         if (!closed) {
             context.scheduler()
                     .schedule(
                             RELOCK_MILLIS,
-                            () -> PostgresConnections.open(context, Labels.LOCK_LABEL, 1)
+                            () -> PostgresConnections.open(context, SessionTakeover.LOCK_LABEL, 1)
                                     .onSuccess(this::relock)
                                     .onFailure(cause -> scheduleRelock()));
         }
@@ -140,13 +135,13 @@ public final class WorkerDatabase {
 
     private void relock(PgConnection connection) {
         LineageQuery.requireSameDatabase(connection, startState.lineage())
-                .compose(own -> Anchor.tryLock(connection))
-                .compose(
-                        locked -> locked && !closed ? Future.succeededFuture() : Future.failedFuture(Failures.closed()))
+                .compose(own -> SessionTakeover.tryLock(connection))
+                .compose(locked ->
+                        locked && !closed ? Future.succeededFuture() : Future.failedFuture(StoreException.closed()))
                 .onSuccess(locked -> holdLock(connection))
                 .onFailure(cause -> {
                     PostgresConnections.close(connection);
-                    onRelockFailed(Failures.from(cause));
+                    onRelockFailed(StoreException.from(cause));
                 });
     }
 
@@ -159,12 +154,12 @@ public final class WorkerDatabase {
     }
 
     /**
-     * What a worker's database knew when this process was started over it, the start itself counted.
+     * The state of the database just after this process recorded its start.
      *
-     * @param life as it may be told to others; its beat is the sum over all lanes, those of former starts included
-     * @param beats of the lanes of this start: what is left of the sum belongs to lanes that are used no more
-     * @param map the newest chosen map that it has seen
-     * @param seen the furthest life that it has seen of each identity
+     * @param lineage its commit count covers all lanes, including lanes that only earlier runs used
+     * @param laneCommits the commit count of each lane of this run
+     * @param map the newest saved cluster map
+     * @param seenLineages the newest saved lineage of each other worker
      */
     public record StartState(
             DatabaseLineage lineage,
@@ -178,10 +173,10 @@ public final class WorkerDatabase {
     }
 
     /**
-     * How much a worker's database holds, as PostgreSQL estimates it.
+     * PostgreSQL's estimate of the database's size.
      *
-     * @param rows tombstones and floors included
-     * @param bytes on disk, indexes included
+     * @param rows may include tombstones and purge watermarks
+     * @param bytes the size on disk, including indexes
      */
     public record Size(long rows, long bytes) {}
 }

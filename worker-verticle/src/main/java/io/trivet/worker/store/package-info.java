@@ -1,2 +1,6 @@
-/** What a worker stores, in a PostgreSQL database of its own: one fenced store per lane, and the start of a worker. */
+/**
+ * A worker's storage in PostgreSQL. The tables are described in {@code schema-1.sql}.
+ *
+ * <p>Start reading at {@code PostgresStore}. {@code Fence} explains why an old connection cannot read or write.
+ */
 package io.trivet.worker.store;

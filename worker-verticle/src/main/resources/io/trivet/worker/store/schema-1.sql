@@ -1,4 +1,4 @@
--- Whose database this is, and what it has seen. One row.
+-- One row: the database's identity, its number of starts (incarnation), and the newest saved cluster map.
 create table node (
   only_one boolean primary key default true check (only_one),
   schema_version int not null,
@@ -11,7 +11,7 @@ create table node (
 
 insert into node (schema_version) values (1);
 
--- How far the databases of other workers have lived, as far as this one has seen.
+-- The newest lineage seen of each other worker, used to detect restored or copied databases. beat is a commit count.
 create table lives (
   identity uuid primary key,
   incarnation bigint not null,
@@ -20,14 +20,16 @@ create table lives (
   beat bigint not null
 ) with (fillfactor = 50, vacuum_truncate = off);
 
--- One row per lane. Every statement of a lane updates its row, so there must be room for many versions on a page.
+-- The fence number and commit count (beat) of each lane; see Fence.java. Every write statement updates its lane's row,
+-- so pages need room for many row versions.
 create table fences (
   lane int primary key,
   fence bigint not null,
   beat bigint not null
 ) with (fillfactor = 10, vacuum_truncate = off, autovacuum_vacuum_threshold = 5000, autovacuum_vacuum_scale_factor = 0);
 
--- What acceptors remember besides rows. Never deleted. fill says which rows of the partition are alive.
+-- The promise and config of each partition's acceptor, kept even after the partition is dropped. fill is the
+-- partition's current generation: rows with a lower fill are invisible and await deletion.
 create table partitions (
   partition int primary key,
   fill int not null,
@@ -38,7 +40,8 @@ create table partitions (
   next int[]
 ) with (fillfactor = 50, vacuum_truncate = off);
 
--- No second index, and nothing indexed ever changes: so an update touches no index as long as its page has room.
+-- One row for each key; a null value is a tombstone. There is no second index and indexed columns never change, so an
+-- update touches no index while its page has room.
 create table rows (
   partition int not null,
   fill int not null,
@@ -60,11 +63,11 @@ create table rows (
   primary key (partition, fill, key)
 ) with (fillfactor = 85, vacuum_truncate = off, autovacuum_vacuum_scale_factor = 0.1);
 
--- Compressing costs more than it saves here, and what is remembered of operations belongs beside its row.
+-- Compressing values costs more than it saves. Recent operations are read with every row, so they stay inline.
 alter table rows alter column value set storage external;
 alter table rows alter column recent set storage main;
 
--- No plan depends on what is typical of these: to find that out again and again would take a second of a processor.
+-- No query plan depends on statistics for these columns, and collecting them costs about a CPU second each time.
 alter table rows
   alter column bucket set statistics 0,
   alter column ballot set statistics 0,
@@ -81,7 +84,7 @@ alter table rows
   alter column recent set statistics 0,
   alter column digest set statistics 0;
 
--- Filled and emptied again before a lane serves, to see whether there is room on the disk.
+-- Unused; schema-3.sql drops this table.
 create table room (filler text) with (vacuum_truncate = off);
 alter table room alter column filler set storage plain;
 
@@ -99,7 +102,7 @@ create function moment(millis bigint) returns timestamptz language sql immutable
 create function stamp(ballot bigint, step bigint) returns text language sql immutable strict parallel safe
   as $$ select 'e' || (ballot >> 43) || '.' || (ballot >> 16 & 134217727) || '.' || (ballot & 65535) || '#' || step $$;
 
--- For people: every live key of this worker, tombstones included.
+-- A readable view for psql: every current key of this worker, including tombstones.
 create view entries as
 select
   r.partition,
@@ -118,5 +121,5 @@ select
 from rows r left join partitions p using (partition)
 where r.fill = coalesce(p.fill, 0) and r.key <> ''::bytea;
 
-comment on view entries is 'every key that this Trivet worker stores; value is empty where it is not text';
-comment on table rows is 'of this Trivet worker; never change it by hand, its replicas would not know';
+comment on view entries is 'All keys that this Trivet worker stores. The value is null if it is not text.';
+comment on table rows is 'The data of this Trivet worker. Never edit it: other replicas would not see the change.';

@@ -1,6 +1,6 @@
--- Which of these rows are not newer than what is stored, by their places, each with stamp and digest of what is: four
--- numbers for each. Stable, so it sees what the statement that calls it has found, and nothing that this has stored.
--- A function, since hardly any statement asks: one that has it in itself makes it ready every time.
+-- Finds the given rows that are not newer than the stored rows. Returns four numbers for each: its position, then the
+-- stored row's ballot, step and digest. The function is stable, so it sees the table as it was before the calling
+-- statement. Few upserts need this query; inlined, it would add setup cost to all of them.
 create function passed_over(partitions int[], fills int[], keys bytea[], ballots bigint[], steps bigint[])
 returns bigint[] language sql stable as $$
   select array_agg(v.value order by i.at, v.place)

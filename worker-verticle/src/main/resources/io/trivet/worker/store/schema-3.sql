@@ -1,8 +1,8 @@
--- Whether there is room is tried with a table that never comes to be.
+-- The disk space check uses a temporary table instead.
 drop table room;
 
--- As for the table itself: nobody is to wait while the end of a file is cut off.
--- A vacuum that takes hours keeps it from being said, and must keep nobody from serving.
+-- Truncation by vacuum blocks other statements, so disable it for the TOAST table too. A long vacuum may hold the lock
+-- that this needs. In that case skip the change, so that the worker can still start.
 do $$
 begin
   alter table rows set (toast.vacuum_truncate = off);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Several statements under way, and several writes in one. */
+/** Tests pipelining and batching against a real PostgreSQL. */
 @ExtendWith(SharedPostgresExtension.class)
 class CommitPipelineTest {
     private static final int P = 4;
@@ -37,9 +37,9 @@ class CommitPipelineTest {
         store = database.start().connect();
     }
 
-    /** PostgreSQL would carry the second one out by itself: each ends in its own synchronization. */
+    /** Each statement is its own transaction, so only the commit count stops the second statement. */
     @Test
-    void ofTwoUnderWayTheSecondDoesNothingIfTheFirstFails() {
+    void aPipelinedStatementDoesNothingIfItsPredecessorFails() {
         database.sql("alter table rows add check (key <> 'bad')");
         List<Future<CommitResult>> all = twoInFlight("bad", "good");
         all.add(store.commit(write(P, entry("waiting", 1, 1, "v"))));
@@ -50,12 +50,12 @@ class CommitPipelineTest {
     }
 
     @Test
-    void withoutAFailureBothAreStored() {
+    void pipelinedStatementsBothCommit() {
         twoInFlight("bad", "good").forEach(StoreTestLoop::await);
         assertEquals(List.of("bad", "good"), database.keys());
     }
 
-    /** The first waits for a lock until both have been sent. */
+    /** A table lock blocks the first statement until both have been sent. */
     private List<Future<CommitResult>> twoInFlight(String first, String second) {
         PgConnection blocker = database.session();
         database.sql(blocker, "begin; lock table rows in share mode");
@@ -69,9 +69,9 @@ class CommitPipelineTest {
         return all;
     }
 
-    /** What a statement has answered is not committed yet: that is done when it has been answered. */
+    /** PostgreSQL sends a statement's rows before it commits, so the rows alone do not prove success. */
     @Test
-    void aStatementThatFailsInItsCommitHasFailed() {
+    void reportsAFailureAtCommitTime() {
         database.sql("create function refuse() returns trigger language plpgsql as"
                 + " $$ begin raise 'not this one'; end $$");
         database.sql("create constraint trigger refusing after insert on rows deferrable initially deferred"
@@ -81,9 +81,9 @@ class CommitPipelineTest {
         assertEquals(List.of(), database.keys());
     }
 
-    /** As a rule or a trigger of somebody would make it. */
+    /** A user's trigger or rule can cause this. */
     @Test
-    void aStatementThatSilentlyDoesLessHasFailed() {
+    void detectsSilentlySkippedRows() {
         database.sql("create function skip() returns trigger language plpgsql as $$ begin return null; end $$");
         database.sql("create trigger skipping before insert on rows for each row when (new.key = 'lost')"
                 + " execute function skip()");
@@ -93,7 +93,7 @@ class CommitPipelineTest {
     }
 
     @Test
-    void whatGathersGoesIntoOneStatement() {
+    void batchesWritesOfOneTurn() {
         long before = store.store().commitCount();
         List<Future<CommitResult>> all = together(
                 write(P, entry("a", 1, 1, "a1")),
@@ -108,7 +108,7 @@ class CommitPipelineTest {
     }
 
     @Test
-    void ofOneKeyInOneStatementTheHighestStampIsStored() {
+    void storesTheHighestStampOfAKeyInABatch() {
         StoreTestLoop.await(store.commit(write(P, entry("stored", 5, 5, "v"))));
         List<Future<CommitResult>> all = together(
                 write(P, entry("a", 1, 2, "two"), entry("stored", 5, 5, "other")),
@@ -127,7 +127,7 @@ class CommitPipelineTest {
     }
 
     @Test
-    void aPartitionIsEmptiedInItsTurn() {
+    void clearsAPartitionInSubmissionOrder() {
         List<Future<CommitResult>> all = together(
                 write(P, entry("before", 1, 1, "v")),
                 ReplicaStorage.Write.acceptorState(P, TestRows.promised(3), true),
@@ -152,7 +152,7 @@ class CommitPipelineTest {
     }
 
     @Test
-    void aWriteLargerThanAllBoundsIsOneStatement() {
+    void anOversizedWriteIsNotSplit() {
         Row.Entry[] entries = new Row.Entry[1_000];
         for (int i = 0; i < entries.length; i++) {
             entries[i] = entry("key-" + i, 1, 1, "v".repeat(10_000));
@@ -163,7 +163,7 @@ class CommitPipelineTest {
         assertEquals(1_000, database.keys().size());
     }
 
-    /** All asked for within one turn of the event loop. */
+    /** Submits all writes within one turn of the event loop. */
     private List<Future<CommitResult>> together(ReplicaStorage.Write... writes) {
         return store.loop().get(() -> {
             List<Future<CommitResult>> all = new ArrayList<>();

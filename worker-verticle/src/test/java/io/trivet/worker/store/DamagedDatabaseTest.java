@@ -15,13 +15,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** To connect again would not help: so this is told apart from all else that PostgreSQL may refuse. */
+/** Damage must be distinguished from other errors, because reconnecting does not help. */
 class DamagedDatabaseTest {
     private static final int P = 4;
     private static final int PAGE = 8192;
 
     @Test
-    void aPageThatCannotBeReadIsSaidToBeDamage() throws IOException {
+    void reportsACorruptPageAsDamage() throws IOException {
         try (PostgresServer server = PostgresServer.temporary()) {
             TestDatabase database = new TestDatabase(server);
             StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
@@ -40,7 +40,7 @@ class DamagedDatabaseTest {
             StoreException failure =
                     StoreTestLoop.failure(database.start().connect().digests(P));
             assertEquals(Kind.DAMAGED, failure.kind());
-            assertTrue(failure.getMessage().contains("its database is damaged: "), failure.getMessage());
+            assertTrue(failure.getMessage().contains("the database is damaged: "), failure.getMessage());
             database.close();
         }
     }

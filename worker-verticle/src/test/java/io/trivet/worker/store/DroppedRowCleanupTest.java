@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What emptied partitions held is deleted in the background, and nothing else. */
+/** The cleanup deletes the old rows of cleared partitions, and no other rows. */
 @ExtendWith(SharedPostgresExtension.class)
 class DroppedRowCleanupTest {
     private static final int P = 4;
@@ -41,7 +41,7 @@ class DroppedRowCleanupTest {
     }
 
     @Test
-    void whatAnEmptiedPartitionHeldGoesPageByPage() {
+    void deletesOldRowsPageByPage() {
         EventLoopStore store = database.start(1, SMALL_PAGES, Optional.empty()).connect();
         fill(store, P, 35);
         fill(store, P + 1, 5);
@@ -56,7 +56,7 @@ class DroppedRowCleanupTest {
     }
 
     @Test
-    void whatIsLeftWhenAProcessEndsIsSweptByTheNext() {
+    void resumesAfterARestart() {
         WorkerRun first = database.start(1, SMALL_PAGES, Optional.empty());
         EventLoopStore store = first.connect();
         fill(store, P, 100);

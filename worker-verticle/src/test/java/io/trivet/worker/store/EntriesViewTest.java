@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What somebody with psql sees. */
+/** Tests the {@code entries} view, which operators use in psql. */
 @ExtendWith(SharedPostgresExtension.class)
 class EntriesViewTest {
     private TestDatabase database;
@@ -55,7 +55,7 @@ class EntriesViewTest {
     }
 
     @Test
-    void whatIsNoTextIsShownAsWellAsCanBe() {
+    void escapesBinaryKeysAndHidesBinaryValues() {
         Row row = entry(new io.trivet.core.data.Row.Entry(
                 Bytes.of(new byte[] {'a', 0, -1}), entryOf("x", "a\0b").row()));
         assertEquals("a\\000\\377", row.getString("key"));
@@ -64,7 +64,7 @@ class EntriesViewTest {
     }
 
     @Test
-    void whatWasDeletedIsThereUntilItIsPurged() {
+    void showsTombstones() {
         assertTrue(entry(tombstone("a", 1, 1)).getBoolean("deleted"));
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A store on its event loop, for a test that is on none. */
+/** Forwards calls from the test thread to the store's event loop. */
 record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements ReplicaStorage {
     @Override
     public Future<Map<Integer, AcceptorState>> recover() {

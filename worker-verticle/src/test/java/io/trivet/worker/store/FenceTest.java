@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Nothing of a former connection commits or is answered once the next one has read anything. */
+/** Once a new connection has read anything, earlier connections can neither commit nor read. */
 @ExtendWith(SharedPostgresExtension.class)
 class FenceTest {
     private static final int P = 4;
@@ -36,7 +36,7 @@ class FenceTest {
     }
 
     @Test
-    void aStoreWhoseFenceIsTakenDoesNothingAnyMore() {
+    void aFencedStoreCannotWrite() {
         assertFenced(store -> store.commit(write(P, entry("late", 1, 1, "v"))));
         assertFenced(store -> store.commit(ReplicaStorage.Write.acceptorState(P, TestRows.promised(9), true)));
         assertFenced(store -> store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("a"), TestRows.stamp(1, 1))));
@@ -46,7 +46,7 @@ class FenceTest {
     }
 
     @Test
-    void aStoreWhoseFenceIsTakenAnswersNothingAnyMore() {
+    void aFencedStoreCannotRead() {
         assertFenced(ReplicaStorage::checkFence);
         assertFenced(ReplicaStorage::recover);
         assertFenced(store -> store.read(P, List.of()));
@@ -61,11 +61,11 @@ class FenceTest {
         StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
         database.sql("update fences set fence = fence + 1");
         assertEquals(Kind.FENCED, StoreTestLoop.failure(request.apply(store)).kind());
-        assertEquals(Kind.FENCED, StoreTestLoop.failure(store.checkFence()).kind(), "it is dead for good");
+        assertEquals(Kind.FENCED, StoreTestLoop.failure(store.checkFence()).kind(), "the failure is permanent");
     }
 
     @Test
-    void aCommitThatSomebodyElseHasCountedIsNoCommit() {
+    void aWriteFailsOnAnUnexpectedCommitCount() {
         EventLoopStore store = database.start().connect();
         database.sql("update fences set beat = beat + 1");
         assertEquals(
@@ -76,7 +76,7 @@ class FenceTest {
     }
 
     @Test
-    void whoConnectsTheLaneAgainTakesItOver() {
+    void reconnectingFencesOffThePreviousStore() {
         WorkerRun process = database.start();
         EventLoopStore first = process.connect();
         StoreTestLoop.await(first.commit(write(P, entry("a", 1, 1, "v"))));
@@ -89,9 +89,9 @@ class FenceTest {
         assertEquals(second.store().commitCount(), first.store().commitCount());
     }
 
-    /** In the middle of a statement, with the lock of its fence: whoever raises it would wait for ever. */
+    /** The hung statement holds the fence's row lock, which would block the next start. */
     @Test
-    void aStatementThatHangsIsEndedAndNeverCommits() {
+    void aHungStatementIsTerminatedAndNeverCommits() {
         WorkerRun frozen = database.start();
         EventLoopStore old = frozen.connect();
         StoreTestLoop.await(old.commit(write(P, entry("a", 1, 1, "v"))));
@@ -112,9 +112,9 @@ class FenceTest {
                         .step());
     }
 
-    /** Frozen by itself, it cannot even be ended: then nobody reads anything before it moves again and has ended. */
+    /** A frozen backend cannot be terminated. The successor must not read until that backend has ended. */
     @Test
-    void aStatementThatCannotBeEndedIsWaitedFor() {
+    void aStatementThatCannotBeTerminatedBlocksTheStart() {
         EventLoopStore old = database.start().connect();
         StoreTestLoop.await(old.commit(write(P, entry("a", 1, 1, "v"))));
         PgConnection blocker = database.session();
@@ -142,7 +142,7 @@ class FenceTest {
                         .step());
     }
 
-    /** Durable, but not visible yet, and its session still has its locks: the moment at which nobody can know. */
+    /** The commit is durable but not visible yet, and its session still holds its locks. */
     @Test
     void aStatementThatHangsInItsCommitIsSeenByTheNextConnection() {
         EventLoopStore old = database.start().connect();
@@ -173,7 +173,7 @@ class FenceTest {
     }
 
     @Test
-    void aBeatIsToldOnlyWhenItIsDurableAndFoundAgainByTheNext() {
+    void reconnectingRequiresTheAnnouncedCommitCount() {
         WorkerRun process = database.start();
         EventLoopStore store = process.connect();
         long before = store.store().commitCount();

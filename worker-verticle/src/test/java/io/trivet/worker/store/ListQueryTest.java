@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Lists of keys over several partitions. */
+/** Tests listing keys across partitions. */
 @ExtendWith(SharedPostgresExtension.class)
 class ListQueryTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
@@ -45,7 +45,7 @@ class ListQueryTest {
     }
 
     @Test
-    void keysOfAllPartitionsComeInOneOrder() {
+    void sortsKeysAcrossPartitions() {
         store(0, entry("d", 1, 1, "v"), entry("a", 1, 1, "v"));
         store(1, entry("c", 1, 1, "v"));
         store(3, entry("b", 1, 1, "v"), entry("e", 1, 1, "v"));
@@ -58,7 +58,7 @@ class ListQueryTest {
     }
 
     @Test
-    void aPrefixIsOfBytes() {
+    void comparesPrefixesAsBytes() {
         Row row = entry("", 1, 1, "v").row();
         Bytes highest = Bytes.of(new byte[] {'a', -1, -1});
         store(0, entry("a", 1, 1, "v"), entry("ab", 1, 1, "v"), entry("b", 1, 1, "v"), new Row.Entry(highest, row));
@@ -73,9 +73,9 @@ class ListQueryTest {
     }
 
     @Test
-    void floorsAndTombstonesAreNotThere() {
+    void skipsWatermarksTombstonesAndExpiredKeys() {
         long now = System.currentTimeMillis();
-        store(0, new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "floor").row()), tombstone("gone", 1, 1));
+        store(0, new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "watermark").row()), tombstone("gone", 1, 1));
         store(
                 0,
                 expiring("expired", now - 100_000),
@@ -84,7 +84,7 @@ class ListQueryTest {
                 entry("kept", 1, 1, "v"));
         store(1, entry("emptied", 1, 1, "v"));
         StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
-        assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "its leader says what has just expired");
+        assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "includes recently expired keys");
         assertEquals(
                 List.of("kept", "later"), keys(StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
     }
@@ -97,7 +97,7 @@ class ListQueryTest {
     }
 
     @Test
-    void valuesComeOnlyIfTheyAreWanted() {
+    void returnsValuesOnlyOnRequest() {
         store(0, entry("a", 1, 1, "value"));
         RpcResponse.ListedKey without = list("", "", 10).items().get(0);
         assertEquals(Optional.empty(), without.value());

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** PostgreSQL is stopped, killed, paused, or loses its connections: nothing is lost, and nothing invented. */
+/** Stops, kills, pauses and disconnects PostgreSQL. No acknowledged write may be lost, and no write may commit late. */
 class PostgresOutageTest {
     private static final int P = 4;
 
-    /** Its limit for connecting is for a server that is paused: one that is only busy must not run into it. */
+    /** The connect timeout must expire on a paused server, but not on a busy server. */
     private static final StoreSettings SHORT_TIMEOUTS = new StoreSettings(2, 6, 256, 1 << 20, 500, 1, 3_000, false);
 
     private final PostgresServer server = PostgresServer.temporary();
@@ -45,7 +45,7 @@ class PostgresOutageTest {
     }
 
     @Test
-    void aServerThatStopsTakesTheStoreAlongAndComesBackWithEverything() {
+    void aServerRestartClosesTheStoreButKeepsData() {
         StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
         server.stop();
         assertEquals(Kind.UNAVAILABLE, StoreTestLoop.failure(store.checkFence()).kind());
@@ -68,7 +68,7 @@ class PostgresOutageTest {
     }
 
     @Test
-    void whatWasAcknowledgedSurvivesAServerThatIsKilled() {
+    void acknowledgedWritesSurviveACrash() {
         List<Future<CommitResult>> all = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             all.add(store.commit(write(P, entry("key-" + i, 1, 1, "v"))));
@@ -87,7 +87,7 @@ class PostgresOutageTest {
     }
 
     @Test
-    void aServerThatIsPausedHangsAndThenGoesOnInOrder() {
+    void statementsCompleteInOrderAfterAPause() {
         WorkerRun patient = database.start();
         EventLoopStore connected = patient.connect();
         server.pause();
@@ -110,7 +110,7 @@ class PostgresOutageTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerForTooLongIsGivenUp() {
+    void aWriteTimesOutOnAPausedServer() {
         WorkerRun impatient = database.start(1, SHORT_TIMEOUTS, Optional.empty());
         EventLoopStore connected = impatient.connect();
         server.pause();
@@ -132,11 +132,11 @@ class PostgresOutageTest {
                         .keys()
                         .size());
         StoreTestLoop.await(again.commit(write(P, entry("b", 1, 1, "v"))));
-        assertEquals(rows + 1, database.keys().size(), "nothing came late");
+        assertEquals(rows + 1, database.keys().size(), "the old store committed nothing later");
     }
 
     @Test
-    void aQueryThatGetsNoAnswerForTooLongIsGivenUp() {
+    void aQueryTimesOutOnAPausedServer() {
         EventLoopStore connected =
                 database.start(1, SHORT_TIMEOUTS, Optional.empty()).connect();
         server.pause();
@@ -145,8 +145,9 @@ class PostgresOutageTest {
     }
 
     @Test
-    void anyOfItsSessionsTakesTheStoreAlong() {
-        for (String session : List.of(Labels.commitLabel(0), Labels.readLabel(0), Labels.scanLabel(0))) {
+    void losingAnySessionClosesTheStore() {
+        for (String session :
+                List.of(SessionTakeover.commitLabel(0), SessionTakeover.readLabel(0), SessionTakeover.scanLabel(0))) {
             EventLoopStore connected = process.connect();
             database.sql(
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",
@@ -162,7 +163,7 @@ class PostgresOutageTest {
     }
 
     @Test
-    void aStoreThatIsClosedSaysSo() {
+    void closingFailsPendingWritesAndEndsAllSessions() {
         Future<CommitResult> commit = store.loop().onLoop(() -> {
             Future<CommitResult> begun = store.store().commit(write(P, entry("a", 1, 1, "v")));
             return store.store().close().compose(closed -> begun);
@@ -174,7 +175,7 @@ class PostgresOutageTest {
     }
 
     @Test
-    void nobodyListensThere() {
+    void aConnectFailureNamesTheServer() {
         server.stop();
         StoreException failure = StoreTestLoop.failure(database.starting());
         assertEquals(Kind.UNAVAILABLE, failure.kind());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A server that may lose what it has acknowledged is not used unless that is asked for. */
+/** A server that can lose commits is rejected unless the settings allow it. */
 @ExtendWith(SharedPostgresExtension.class)
 class PostgresServerCheckTest {
     private TestDatabase database;
@@ -34,7 +34,7 @@ class PostgresServerCheckTest {
 
     @ParameterizedTest
     @CsvSource({"fsync, off", "full_page_writes, off", "synchronous_commit, off", "zero_damaged_pages, on"})
-    void itMustNotLoseAnything(String setting, String value) {
+    void rejectsUnsafeSettingsUnlessAllowed(String setting, String value) {
         WorkerRun process = database.start();
         database.configure(setting, "'" + value + "'");
         for (StoreException failure : new StoreException[] {
@@ -49,24 +49,24 @@ class PostgresServerCheckTest {
                 database.start(1, trusting, Optional.empty()).connect().checkFence());
     }
 
-    /** What is set for a role goes before what is set for the server. */
+    /** A role's settings override the server's. */
     @Test
-    void whatCountsIsWhatHoldsForItsSessions() {
+    void checksTheEffectiveSettingsOfTheSession() {
         database.sql("alter role current_user set synchronous_commit = off");
         assertEquals(
                 Kind.UNSUPPORTED, StoreTestLoop.failure(database.starting()).kind());
     }
 
     @Test
-    void aSessionKeepsTheDurabilityItWasFoundWith() {
+    void pinsSynchronousCommitForTheSession() {
         EventLoopStore store = database.start().connect();
         database.configure("synchronous_commit", "'off'");
         assertEquals("on", effectiveSetting(store, "synchronous_commit"));
     }
 
-    /** It would be ended whenever nobody writes for a while. */
+    /** The timeout would end the sessions of an idle worker. */
     @Test
-    void aSessionMayBeIdle() {
+    void disablesTheIdleSessionTimeout() {
         database.sql("alter role current_user set idle_session_timeout = '1h'");
         assertEquals("0", effectiveSetting(database.start().connect(), "idle_session_timeout"));
     }
@@ -80,9 +80,8 @@ class PostgresServerCheckTest {
         return database.sql("select value from seen").get(0).getString(0);
     }
 
-    /** None of these may change what our statements do. */
     @Test
-    void settingsOfTheRoleDoNotMatter() {
+    void overridesRoleDefaults() {
         database.sql("alter role current_user set default_transaction_isolation = 'serializable'");
         database.sql("alter role current_user set default_transaction_read_only = on");
         database.sql("alter role current_user set statement_timeout = 1");
@@ -90,9 +89,9 @@ class PostgresServerCheckTest {
         StoreTestLoop.await(process.connect().saveLastSeen(Optional.empty(), List.of()));
     }
 
-    /** A dump holds such a lock on every table until it ends. */
+    /** pg_dump holds an access share lock on every table until it finishes. */
     @Test
-    void aDumpKeepsNobodyFromConnecting() {
+    void aDumpDoesNotBlockConnecting() {
         WorkerRun process = database.start();
         PgConnection dump = database.session();
         database.sql(dump, "begin");

@@ -15,9 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * Statements are prepared while tables are empty, when every way to find nothing costs the same, and the plan stays
- * until PostgreSQL looks at the table by itself, a minute later at best. So each has to leave it no other way than by
- * the whole key.
+ * Checks that every statement finds rows by primary key. Statements are prepared on empty tables, where all plans cost
+ * the same. A bad plan would stay until the next automatic analyze, at least a minute later.
  */
 @ExtendWith(SharedPostgresExtension.class)
 class QueryPlansTest {
@@ -60,7 +59,7 @@ class QueryPlansTest {
     }
 
     @Test
-    void everyStatementFindsRowsByTheWholeKeyAlsoIfItWasPlannedWhenThereWereNone(TestDatabase database) {
+    void statementsPlannedOnEmptyTablesUseThePrimaryKey(TestDatabase database) {
         database.start();
         PgConnection session = database.session(PostgresConnections.SESSION_SETTINGS);
         assertAll(Stream.of(

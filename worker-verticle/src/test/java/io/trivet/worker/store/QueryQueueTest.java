@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One query at a time, and none that was begun before the question. */
+/** Tests the batching, ordering and timeout of queries. */
 class QueryQueueTest {
     private static final int MAX_WEIGHT = 3;
 
@@ -26,7 +26,7 @@ class QueryQueueTest {
             MAX_WEIGHT,
             String::length,
             this::query,
-            new PostgresResponseTimeout(scheduler, 2, () -> lost(Failures.timedOut(2))),
+            new PostgresResponseTimeout(scheduler, 2, () -> lost(StoreException.timedOut(2))),
             this::lost);
 
     private Future<List<String>> query(List<String> requests) {
@@ -45,7 +45,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void whatIsAskedInOneTurnIsOneQuery() {
+    void batchesRequestsOfOneTurn() {
         Future<String> a = queue.submit("a");
         Future<String> b = queue.submit("b");
         assertEquals(List.of(), queries);
@@ -56,7 +56,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void whatIsAskedLaterIsAnsweredByALaterQuery() {
+    void aRequestNeverJoinsAQueryInFlight() {
         queue.submit("a");
         scheduler.endTurn();
         Future<String> later = queue.submit("b");
@@ -69,7 +69,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void whatIsAskedInConsequenceGoesIntoTheNextQueryAtOnce() {
+    void requestsFromCallbacksJoinTheNextQuery() {
         queue.submit("a").onSuccess(answer -> queue.submit("c"));
         scheduler.endTurn();
         queue.submit("b");
@@ -78,7 +78,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void aQueryIsBoundedUnlessOneQuestionAloneIsMore() {
+    void limitsBatchWeightExceptForASingleRequest() {
         List.of("a", "bb", "c", "dddd", "e").forEach(queue::submit);
         scheduler.endTurn();
         answer("", "");
@@ -87,9 +87,8 @@ class QueryQueueTest {
         assertEquals(List.of(List.of("a", "bb"), List.of("c"), List.of("dddd"), List.of("e")), queries);
     }
 
-    /** Newcomers keep nobody out for good. */
     @Test
-    void whatWasPutOffGoesFirst() {
+    void continuationsGoFirst() {
         queue.submit("a")
                 .compose(answer -> queue.submitContinuation("a2"))
                 .compose(answer -> queue.submitContinuation("a3"));
@@ -102,7 +101,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void aFailureFailsAllThatWait() {
+    void aFailureFailsAllRequests() {
         List<Future<String>> all = new ArrayList<>(List.of(queue.submit("a")));
         scheduler.endTurn();
         all.add(queue.submit("b"));
@@ -112,7 +111,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void silenceIsCountedInLooksWhileSomethingIsUnderWay() {
+    void timesOutAfterConsecutiveTicksWithoutResponse() {
         queue.submit("a");
         scheduler.endTurn();
         scheduler.tick();
@@ -128,7 +127,7 @@ class QueryQueueTest {
     }
 
     @Test
-    void nobodyLooksWhileNothingIsUnderWay() {
+    void stopsTickingWhileIdle() {
         queue.submit("a");
         scheduler.endTurn();
         answer("1");
@@ -136,7 +135,7 @@ class QueryQueueTest {
         assertTrue(scheduler.timers.isEmpty());
     }
 
-    /** Turns of an event loop that end when the test says so, and timers that go off then. */
+    /** Ends event loop turns and fires timers only when the test says so. */
     private static final class SteppedScheduler implements Scheduler {
         private final ArrayDeque<Runnable> ends = new ArrayDeque<>();
         private final ArrayDeque<Runnable> timers = new ArrayDeque<>();

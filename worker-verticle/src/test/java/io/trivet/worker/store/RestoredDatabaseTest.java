@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A database that is not the one which made its promises gives itself away by its life. */
+/** Checks with real backups that the lineage reveals a restored or copied database. */
 class RestoredDatabaseTest {
     private static final int P = 4;
     private static final int OTHERS = 2;
@@ -33,15 +33,17 @@ class RestoredDatabaseTest {
         server.close();
     }
 
-    /** Whatever was told is told by others again: {@code told} is what they have seen. */
+    /**
+     * @param announced the lineage that other workers have seen
+     */
     private static DatabaseLineage.Verdict checkLineage(WorkerRun started, DatabaseLineage announced) {
         return DatabaseLineage.checkAtStart(started.startState().lineage(), List.of(Optional.of(announced)), OTHERS);
     }
 
-    private static void assertRejected(String why, DatabaseLineage.Verdict verdict) {
+    private static void assertRejected(String reason, DatabaseLineage.Verdict verdict) {
         String message = assertInstanceOf(DatabaseLineage.Verdict.Mismatch.class, verdict)
                 .reason();
-        assertTrue(message.contains(why), message);
+        assertTrue(message.contains(reason), message);
     }
 
     private static DatabaseLineage commitTimes(WorkerRun process, int commits) {
@@ -67,7 +69,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void whatItRemembersAfterARestartIsNoLessThanWhatItTold() {
+    void aDatabasePassesAfterACrash() {
         DatabaseLineage announced = commitTimes(database.start(), 3);
         server.kill();
         server.start();
@@ -75,7 +77,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void aBackupIsOlderThanWhatWasTold() throws IOException {
+    void detectsARestoredBackup() throws IOException {
         commitTimes(database.start(), 2);
         PostgresServer backup = backUp();
         DatabaseLineage announced = commitTimes(database.start(), 1);
@@ -90,7 +92,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void aCopyThatIsStartedBesideItIsAnother() throws IOException {
+    void detectsARunningCopy() throws IOException {
         commitTimes(database.start(), 2);
         PostgresServer copy = backUp();
         copy.start(ANY_PORT);
@@ -112,9 +114,9 @@ class RestoredDatabaseTest {
         }
     }
 
-    /** A restore, or a failover that lost commits, under a process that is running. */
+    /** A PostgreSQL failover that loses commits looks the same. */
     @Test
-    void aRunningProcessDoesNotConnectToWhatIsOlder() throws IOException {
+    void aRunningWorkerDoesNotReconnectToABackup() throws IOException {
         WorkerRun process = database.start();
         commitTimes(process, 1);
         PostgresServer backup = backUp();

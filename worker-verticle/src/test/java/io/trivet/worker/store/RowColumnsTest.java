@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Whatever a row may hold comes back as it was: one that could not be stored would stop its lane for ever. */
+/** Every possible row must survive a round trip. A row that cannot be stored would take its lane down repeatedly. */
 @ExtendWith(SharedPostgresExtension.class)
 class RowColumnsTest {
     private static final int P = 4;
@@ -59,7 +59,7 @@ class RowColumnsTest {
         assertEquals(List.of(RowStatus.STORED), commit(entries), "stored");
         assertEquals(
                 row, StoreTestLoop.await(store.read(P, List.of(key))).get(0).orElseThrow());
-        assertEquals(List.of(RowStatus.STORED), commit(entries), "and known again");
+        assertEquals(List.of(RowStatus.STORED), commit(entries), "storing the same row again succeeds");
         long digest = StoreTestLoop.await(store.digests(P)).get(RowDigest.bucket(key));
         assertEquals(RowDigest.of(key, row, 0), digest);
     }
@@ -70,18 +70,18 @@ class RowColumnsTest {
     }
 
     @Test
-    void aTombstoneOfNothing() {
+    void theTombstoneOfAnAbsentKey() {
         assertRoundTrip(new Row(STAMP, KeyState.absent(VectorClock.NONE, OLDER_ID)));
     }
 
     @Test
-    void aFloor() {
-        PurgeWatermark floor = new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP);
-        assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, floor.toState(5)));
+    void aPurgeWatermark() {
+        PurgeWatermark watermark = new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP);
+        assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, watermark.toState(5)));
     }
 
     @Test
-    void anEmptyValueIsNotNone() {
+    void anEmptyValueIsNotATombstone() {
         assertRoundTrip(value(new byte[0], ""));
     }
 
@@ -108,7 +108,7 @@ class RowColumnsTest {
     }
 
     @Test
-    void theGreatestNumbers() {
+    void theLargestNumbers() {
         Stamp greatest = new Stamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MAX_VALUE);
         KeyState state = new KeyState(
                 new KeyState.Content.Value(Bytes.EMPTY, "t"),
@@ -123,7 +123,7 @@ class RowColumnsTest {
     }
 
     @Test
-    void clocksOfAnySites() {
+    void vectorClocksWithAnySites() {
         List<Map<String, Long>> clocks = List.of(
                 Map.of(),
                 Map.of(VectorClock.LOCAL, 0L),

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Hands tests a database on a server that all of them share, empty at the beginning of each test. */
+/** Gives each test an empty database on a shared server. */
 final class SharedPostgresExtension implements ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(SharedPostgresExtension.class);
 
-    /** Without senders no commit waits for a standby, which one test has to make it do. */
+    /** One test makes a commit wait for a standby, which requires WAL senders. */
     private static final Map<String, String> SETTINGS = Map.of("max_wal_senders", "2");
 
     @Override

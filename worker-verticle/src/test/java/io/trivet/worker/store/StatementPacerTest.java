@@ -29,7 +29,7 @@ class StatementPacerTest {
     }
 
     @Test
-    void whoeverAsksAloneWaitsForNothing() {
+    void smallBatchesAreNotDelayed() {
         statement(1, 3);
         pacer.onStarted(2);
         assertTrue(mayStart());
@@ -37,7 +37,7 @@ class StatementPacerTest {
     }
 
     @Test
-    void aBusyLaneWaitsTwiceWhatTheLastStatementTook() {
+    void aBusyLaneWaitsTwiceTheLastDuration() {
         statement(MANY, 2);
         pacer.onStarted(MANY);
         assertFalse(mayStart());
@@ -50,7 +50,7 @@ class StatementPacerTest {
     }
 
     @Test
-    void noneWaitsLongerThanTheMost() {
+    void theDelayIsCapped() {
         statement(MANY, 1_000);
         pacer.onStarted(MANY);
         assertFalse(mayStart());
@@ -58,7 +58,7 @@ class StatementPacerTest {
     }
 
     @Test
-    void whatTakesLessThanAMillisecondCountsAsOne() {
+    void roundsDurationsUpToAMillisecond() {
         pacer.onStarted(MANY);
         pacer.onFinished(TimeUnit.MICROSECONDS.toNanos(200));
         pacer.onStarted(MANY);
@@ -66,7 +66,7 @@ class StatementPacerTest {
         assertEquals(List.of(2L), clock.timers);
     }
 
-    /** Time that passes when the test says so. */
+    /** A clock that the test advances. */
     private static final class Clock implements Scheduler {
         private final List<Long> timers = new ArrayList<>();
         private final List<Runnable> tasks = new ArrayList<>();

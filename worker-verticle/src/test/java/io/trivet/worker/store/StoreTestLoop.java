@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** An event loop for a test, which itself waits. */
+/** An event loop, with helpers that block the test thread until a result arrives. */
 final class StoreTestLoop implements AutoCloseable {
     private static final long LIMIT_SECONDS = 30;
 
@@ -28,7 +28,6 @@ final class StoreTestLoop implements AutoCloseable {
         return scheduler;
     }
 
-    /** Begins something on the event loop. */
     <T> Future<T> onLoop(Supplier<Future<T>> begin) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(turn -> begin.get().onComplete(promise));
@@ -39,10 +38,10 @@ final class StoreTestLoop implements AutoCloseable {
         return await(onLoop(begin));
     }
 
-    /** How something fails that has to. */
+    /** Waits for the future to fail, and returns the cause. */
     static StoreException failure(Future<?> future) {
         Future<Throwable> failed = future.transform(done ->
-                done.succeeded() ? Future.failedFuture("it did not fail") : Future.succeededFuture(done.cause()));
+                done.succeeded() ? Future.failedFuture("expected a failure") : Future.succeededFuture(done.cause()));
         return (StoreException) await(failed);
     }
 
@@ -52,19 +51,19 @@ final class StoreTestLoop implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new AssertionError(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new AssertionError("no end within " + LIMIT_SECONDS + " s", e);
+            throw new AssertionError("not completed within " + LIMIT_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
     }
 
-    /** Asks again and again, in turns of the event loop. */
+    /** Polls the condition on the event loop until it holds. */
     static void eventually(StoreTestLoop loop, Supplier<Future<Boolean>> condition) {
         long begun = System.nanoTime();
         while (!loop.get(condition)) {
             if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
-                throw new AssertionError("it never came");
+                throw new AssertionError("the condition never became true");
             }
         }
     }

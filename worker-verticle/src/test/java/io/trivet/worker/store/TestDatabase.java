@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A real server as a test uses it: emptied, looked into, and connected to by workers. */
+/** Lets a test run SQL on a real PostgreSQL server and start workers on it. */
 final class TestDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TestDatabase.class);
     private static final int LANES = 1;
@@ -44,7 +44,7 @@ final class TestDatabase implements AutoCloseable {
                 .setPassword(context.password());
     }
 
-    /** Whatever is set for the role. */
+    /** Overrides the role defaults that tests change. */
     private PgConnectOptions psql() {
         return options()
                 .addProperty("client_min_messages", "error")
@@ -52,7 +52,7 @@ final class TestDatabase implements AutoCloseable {
                 .addProperty("statement_timeout", "0");
     }
 
-    /** As somebody with psql. */
+    /** Runs a statement in a new session. */
     List<Row> sql(String sql, Object... parameters) {
         return loop.get(() -> PgConnection.connect(loop.vertx(), psql())
                 .compose(connection -> connection
@@ -66,13 +66,12 @@ final class TestDatabase implements AutoCloseable {
                         .eventually(connection::close)));
     }
 
-    /** A session of somebody with psql that stays. */
+    /** Opens a session that stays open. */
     PgConnection session() {
         return loop.get(() -> PgConnection.connect(loop.vertx(), psql()))
                 .exceptionHandler(cause -> LOG.debug("a session of a test has ended", cause));
     }
 
-    /** A session with the settings of ours. */
     PgConnection session(Map<String, String> settings) {
         PgConnectOptions options = options();
         settings.forEach(options::addProperty);
@@ -87,7 +86,7 @@ final class TestDatabase implements AutoCloseable {
         }));
     }
 
-    /** Nothing in it, and nobody else connected. */
+    /** Terminates all other sessions and drops all tables. */
     void empty() {
         sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
                 + " where datname = current_database() and pid <> pg_backend_pid()");
@@ -95,24 +94,24 @@ final class TestDatabase implements AutoCloseable {
         sql("create schema public");
     }
 
-    /** All keys stored, in the order of the index. */
+    /** Returns all stored keys in index order. */
     List<String> keys() {
         return sql("select key from entries order by partition, key_bytes").stream()
                 .map(row -> row.getString(0))
                 .toList();
     }
 
-    /** Asks until there is an answer. */
+    /** Repeats the query until it returns a row. */
     void await(String request) {
         long begun = System.nanoTime();
         while (sql(request).isEmpty()) {
             if (System.nanoTime() - begun > LIMIT_NANOS) {
-                throw new AssertionError("never: " + request);
+                throw new AssertionError("the query never returned a row: " + request);
             }
         }
     }
 
-    /** A setting of the server, until {@link #reset}. */
+    /** Changes a server setting until {@link #reset}. */
     void configure(String setting, String value) {
         sql("alter system set " + setting + " = " + value);
         sql("select pg_reload_conf()");
@@ -124,9 +123,7 @@ final class TestDatabase implements AutoCloseable {
         sql("select pg_reload_conf()");
     }
 
-    // ---------------------------------------------------------------- workers
-
-    /** A process that starts over this database. */
+    /** Opens the database as a newly started worker would. */
     WorkerRun start() {
         return start(LANES, StoreSettings.DEFAULT, Optional.empty());
     }
@@ -143,7 +140,6 @@ final class TestDatabase implements AutoCloseable {
         return new WorkerRun(newLoop(), options(), settings, lanes).start(identityToReset);
     }
 
-    /** A process that connects to this server in another way. */
     WorkerRun start(PgConnectOptions options) {
         WorkerRun process = new WorkerRun(newLoop(), options, StoreSettings.DEFAULT, LANES);
         return StoreTestLoop.await(process.start(Optional.empty()));
@@ -162,7 +158,7 @@ final class TestDatabase implements AutoCloseable {
         loop.close();
     }
 
-    /** One run of a worker, as far as its database is concerned. */
+    /** The database side of one run of a worker. */
     static final class WorkerRun {
         private final StoreTestLoop loop;
         private final StoreContext context;
@@ -196,12 +192,11 @@ final class TestDatabase implements AutoCloseable {
             return database().startState();
         }
 
-        /** Why it was told to end, if it was. */
         List<String> exitReasons() {
             return exitReasons;
         }
 
-        /** Its own, with this beat told to others. */
+        /** Returns this run's lineage with another commit count. */
         DatabaseLineage lineage(long commitCount) {
             DatabaseLineage own = startState().lineage();
             return new DatabaseLineage(own.identity(), own.incarnation(), own.nonce(), own.timeline(), commitCount);

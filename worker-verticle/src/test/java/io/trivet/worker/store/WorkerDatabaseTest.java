@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** How a process starts over a database, and what of its predecessors is left. */
+/** Tests how a worker starts on a database and takes it over from earlier processes. */
 @ExtendWith(SharedPostgresExtension.class)
 class WorkerDatabaseTest {
     private static final int P = 4;
@@ -40,7 +40,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void eachStartIsCountedAndHasANonceOfItsOwn() {
+    void eachStartIsCountedAndGetsANewNonce() {
         DatabaseLineage first = database.start().startState().lineage();
         DatabaseLineage second = database.start().startState().lineage();
         assertEquals(1, first.incarnation());
@@ -51,7 +51,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void aNewDatabaseKnowsNothingAndNobody() {
+    void aNewDatabaseHasNoSavedState() {
         WorkerDatabase.StartState state = database.start().startState();
         assertEquals(Optional.empty(), state.map());
         assertEquals(Map.of(), state.seenLineages());
@@ -60,14 +60,14 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void twoDatabasesAreTwoWorkers() {
+    void eachDatabaseHasItsOwnIdentity() {
         UUID first = database.start().startState().lineage().identity();
         database.empty();
         assertNotEquals(first, database.start().startState().lineage().identity());
     }
 
     @Test
-    void theBeatIsThatOfAllLanesEvenIfThereAreFewerOrMoreOfThemNow() {
+    void theCommitCountSurvivesAChangeOfLaneCount() {
         WorkerRun three = start(3);
         for (int lane = 0; lane < 3; lane++) {
             EventLoopStore store = three.connect(lane, three.startState().lineage());
@@ -83,14 +83,14 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void anotherNumberOfLanesFindsEverythingAgainAndNothingOfTheOldOnesIsLeft() {
+    void changingTheLaneCountKeepsDataAndFencesOldLanes() {
         WorkerRun three = start(3);
         EventLoopStore last = three.connect(2, three.startState().lineage());
         StoreTestLoop.await(last.commit(ReplicaStorage.Write.acceptorState(2, promised(3), false)));
         StoreTestLoop.await(last.commit(write(2, entry("a", 1, 1, "v"))));
         long fence = fence(2);
         WorkerRun two = start(2);
-        assertEquals(fence + 1, fence(2), "also of a lane that is used no more");
+        assertEquals(fence + 1, fence(2), "the fence of a retired lane is raised too");
         EventLoopStore first = two.connect(0, two.startState().lineage());
         assertEquals(Map.of(2, promised(3)), StoreTestLoop.await(first.recover()));
         assertTrue(StoreTestLoop.await(
@@ -113,12 +113,12 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void whoStartsEndsTheSessionsOfWhoWasThere() {
+    void aStartTerminatesThePreviousProcessSessions() {
         WorkerRun old = database.start();
         EventLoopStore store = old.connect();
         database.start();
         StoreTestLoop.failure(store.checkFence());
-        // Who was there comes back for a moment now and then, to see whose the database is.
+        // The old process reconnects briefly to check who owns the database.
         database.await("select 1 from pg_stat_activity where application_name like 'trivet %' having count(*) = 1");
         StoreTestLoop.eventually(
                 old.loop(), () -> Future.succeededFuture(!old.exitReasons().isEmpty()));
@@ -128,7 +128,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void whatWasSeenOfOthersIsRememberedAndOnlyWrittenOverByWhatIsNewer() {
+    void savedMapAndLineagesAreOverwrittenOnlyByNewerValues() {
         EventLoopStore store = database.start().connect();
         DatabaseLineage further = new DatabaseLineage(OTHER, 3, 30, 2, 100);
         StoreTestLoop.await(store.saveLastSeen(Optional.of(map(5)), List.of(further)));
@@ -140,7 +140,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void livesAreJoinedAsEverywhere() {
+    void sqlMergesLineagesLikeJava() {
         EventLoopStore store = database.start().connect();
         List<DatabaseLineage> lineages = List.of(
                 new DatabaseLineage(OTHER, 3, 30, 2, 100),
@@ -168,7 +168,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void aDatabaseThatGivesUpItsIdentityIsAnEmptyOneOfTheSameCluster() {
+    void resettingTheIdentityErasesDataButKeepsTheMap() {
         WorkerRun old = database.start();
         EventLoopStore store = old.connect();
         StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(P, promised(3), false)));
@@ -186,7 +186,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void anIdentityThatWasGivenUpAlreadyIsNotGivenUpAgain() {
+    void anIdentityIsResetOnlyOnce() {
         UUID first = database.start().startState().lineage().identity();
         UUID second = start(first);
         assertEquals(second, start(first));
@@ -204,7 +204,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void aDatabaseOfALaterReleaseIsRefused() {
+    void rejectsANewerSchema() {
         database.start();
         database.sql("update node set schema_version = 1000");
         StoreException failure = StoreTestLoop.failure(database.starting());
@@ -213,7 +213,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void aDatabaseOfAnEarlierReleaseIsBroughtUpToDate() {
+    void migratesAnOlderSchema() {
         StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
         database.sql("drop function passed_over");
         database.sql("create table room (filler text)");
@@ -226,7 +226,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void aStartThatFailsHalfwayHasNotHappened() {
+    void aFailedStartIsRolledBack() {
         WorkerDatabase.StartState first = database.start().startState();
         database.sql("alter table node add check (incarnation < 2)");
         StoreTestLoop.failure(database.starting());
@@ -238,7 +238,7 @@ class WorkerDatabaseTest {
     }
 
     @Test
-    void toOwnTheDatabaseIsEnough() {
+    void needsNoPrivilegesBeyondOwningTheDatabase() {
         database.sql("create role plain login password 'plain'");
         database.sql("create database plain owner plain");
         try {
@@ -270,9 +270,8 @@ class WorkerDatabaseTest {
         assertTrue(size.bytes() > 0);
     }
 
-    /** Its lock goes with its session, and it takes it again; the lanes have sessions of their own. */
     @Test
-    void theAnchorIsCastAgainWhenItsSessionEnds() {
+    void retakesTheOwnershipLockAfterItsSessionEnds() {
         WorkerRun process = database.start();
         database.sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
                 + " where application_name = 'trivet anchor'");
