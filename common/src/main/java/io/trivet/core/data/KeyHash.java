@@ -5,10 +5,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * XXH64, and the partition of a key.
+ * Hashes keys with XXH64 and maps them to partitions.
  *
- * <p>The placement of every stored key rests on these functions: they can never change for a cluster that exists, which
- * is why they are written out here and pinned by published vectors instead of taken from a library.
+ * <p>The location of every stored key depends on these functions, so their results must never change. They therefore
+ * use no library, and tests pin them to published vectors.
  */
 public final class KeyHash {
 
@@ -35,13 +35,13 @@ public final class KeyHash {
         return avalanche(tail(bytes, stripesEnd, end, hash));
     }
 
-    /** The partition of a key, in {@code 0 .. partitions - 1}: the hash read as a fraction, times their number. */
+    /** Returns the key's partition. The hash space is split into {@code partitions} equal ranges. */
     public static int partition(byte[] key, int partitions) {
         if (partitions <= 0) {
-            throw new IllegalArgumentException("number of partitions: " + partitions);
+            throw new IllegalArgumentException("the partition count must be positive: " + partitions);
         }
         long hash = hash(key);
-        // Math.unsignedMultiplyHigh came with Java 18; the second factor is never negative
+        // Equals Math.unsignedMultiplyHigh, which needs Java 18, because the second factor is positive.
         return (int) (Math.multiplyHigh(hash, partitions) + ((hash >> 63) & partitions));
     }
 

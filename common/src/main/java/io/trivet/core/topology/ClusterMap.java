@@ -9,18 +9,18 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Who is in the cluster, and who has which partition.
+ * One immutable version of the cluster map: the workers, and the replicas of each partition.
  *
- * <p>A map is one version of a register; it is used only after that version was chosen. Maps are never edited: each
- * change makes the next version, by {@link #nextVersion()} or one of its shortcuts.
+ * <p>The map itself is replicated by consensus, and nodes use a version only after it was chosen. To change the map,
+ * start with {@link #nextVersion()}.
  *
- * @param replicas how many workers a partition should have
- * @param nextNumber the number of the next worker; counts up only, so that a ballot's worker is never two workers
- * @param recoveredIn the version in which an operator last gave up what no survivor had, {@link #NEVER_RECOVERED} if none ever
- *     did. It is never taken back, so that whoever misses a write years later sees why it may be missing
- * @param workers by ascending number
- * @param partitions by partition; their number is fixed when the cluster is made
- * @param electors the config of the partition that holds this map
+ * @param replicationFactor the number of replicas that each partition should have
+ * @param nextWorkerNumber the number for the next new worker. Numbers are never reused, because ballots contain them.
+ * @param recoveredInVersion the version of the last recovery from quorum loss, or {@link #NEVER_RECOVERED}. It is never
+ *     cleared, so that a missing write can be explained years later.
+ * @param workers sorted by number
+ * @param partitions indexed by partition; the count is fixed at bootstrap
+ * @param mapVoters the config of the partition that stores this map
  */
 public record ClusterMap(
         UUID clusterId,
@@ -32,10 +32,9 @@ public record ClusterMap(
         List<Assignment> partitions,
         PartitionConfig mapVoters) {
 
-    /** For {@link #recoveredInVersion()}: all that was ever acknowledged is there. */
     public static final long NEVER_RECOVERED = 0;
 
-    /** The partition that holds the map itself. */
+    /** The partition that stores the map itself. */
     public static final int MAP_PARTITION = -1;
 
     public static final int MAX_PARTITIONS = 1 << 20;
@@ -43,18 +42,20 @@ public record ClusterMap(
     public ClusterMap {
         workers = List.copyOf(workers);
         partitions = List.copyOf(partitions);
-        require(version > 0, "versions begin at 1");
-        require(replicationFactor > 0, "at least one replica is needed");
-        require(nextWorkerNumber >= 0 && nextWorkerNumber <= WorkerSet.CONTROLLER_BIT, "no such next number");
+        require(version > 0, "the version must be positive");
+        require(replicationFactor > 0, "the replication factor must be positive");
+        require(
+                nextWorkerNumber >= 0 && nextWorkerNumber <= WorkerSet.CONTROLLER_BIT,
+                "the next worker number is out of range");
         require(
                 recoveredInVersion >= NEVER_RECOVERED && recoveredInVersion <= version,
-                "recovered in a version that is still to come");
-        require(!partitions.isEmpty() && partitions.size() <= MAX_PARTITIONS, "bad number of partitions");
+                "the recovery version must be between 0 and the map version");
+        require(!partitions.isEmpty() && partitions.size() <= MAX_PARTITIONS, "the partition count is out of range");
         requireUniqueWorkers(workers, nextWorkerNumber);
         requireKnownWorkers(workers, partitions, mapVoters);
     }
 
-    /** The first version of a new cluster's map. */
+    /** Creates version 1 for a new cluster. */
     public static ClusterMap initial(
             UUID clusterId,
             int replicationFactor,
@@ -67,7 +68,7 @@ public record ClusterMap(
                 clusterId, 1, replicationFactor, nextWorkerNumber, NEVER_RECOVERED, workers, partitions, mapVoters);
     }
 
-    /** Whether an operator ever gave up data of this cluster. */
+    /** Whether an operator ever forced a recovery, which may have lost acknowledged writes. */
     public boolean wasRecovered() {
         return recoveredInVersion != NEVER_RECOVERED;
     }
@@ -76,7 +77,7 @@ public record ClusterMap(
         return partitions.get(partition);
     }
 
-    /** The config of a partition, that of the map itself included. */
+    /** Returns the config of a data partition or of {@link #MAP_PARTITION}. */
     public PartitionConfig config(int partition) {
         return partition == MAP_PARTITION
                 ? mapVoters
@@ -88,7 +89,7 @@ public record ClusterMap(
     }
 
     public Optional<WorkerInfo> worker(int number) {
-        // Looked up for every answer to a client: no stream.
+        // This runs for every client response, so it avoids streams.
         for (WorkerInfo worker : workers) {
             if (worker.number() == number) {
                 return Optional.of(worker);
@@ -103,12 +104,11 @@ public record ClusterMap(
                 .findFirst();
     }
 
-    /** Where each partition is, or is on its way to: what a placement starts from. */
+    /** Returns the placement that each partition will have once its current replica change is complete. */
     public List<PartitionPlacement> placements() {
         return partitions.stream().map(PartitionPlacement::of).toList();
     }
 
-    /** Begins the next version; several changes may go into it. */
     public ClusterMapBuilder nextVersion() {
         return new ClusterMapBuilder(this);
     }
@@ -121,19 +121,19 @@ public record ClusterMap(
         return nextVersion().mapVoters(config).build();
     }
 
-    /** Of how many partitions of keys this worker is a member. */
+    /** Counts the data partitions that have a replica on the worker. */
     public int replicaCount(int worker) {
         return (int) partitions.stream()
                 .filter(assignment -> assignment.config().isReplica(worker))
                 .count();
     }
 
-    /** Of none, and of the map's own partition neither. */
+    /** Whether the worker has no replica of any data partition or of the map. */
     public boolean holdsNothing(int worker) {
         return replicaCount(worker) == 0 && !mapVoters.isReplica(worker);
     }
 
-    /** Who is a member of anything, the map's own partition included. */
+    /** Returns the workers that have a replica of any data partition or of the map. */
     public WorkerSet workersWithReplicas() {
         return WorkerSet.of(
                 Stream.concat(Stream.of(mapVoters), partitions.stream().map(Assignment::config))
@@ -142,7 +142,7 @@ public record ClusterMap(
                         .toArray());
     }
 
-    /** Workers that are gone for good; some may still be voters, while nobody has come in their place. */
+    /** Returns the removed workers. Some may still be voters until they are replaced. */
     public WorkerSet removedWorkers() {
         return WorkerSet.of(workers.stream()
                 .filter(worker -> worker.state() == WorkerInfo.State.REMOVED)
@@ -158,20 +158,20 @@ public record ClusterMap(
         Set<UUID> identities = new HashSet<>();
         int minNumber = 0;
         for (WorkerInfo worker : workers) {
-            require(worker.number() >= minNumber, "workers out of order, or two with one number");
-            require(identities.add(worker.identity()), "two workers with one identity");
+            require(worker.number() >= minNumber, "worker numbers must be unique and ascending");
+            require(identities.add(worker.identity()), "two workers have the same identity");
             minNumber = worker.number() + 1;
         }
-        require(minNumber <= nextWorkerNumber, "the next number was used already");
+        require(minNumber <= nextWorkerNumber, "the next worker number is already in use");
     }
 
     private static void requireKnownWorkers(
             List<WorkerInfo> workers, List<Assignment> partitions, PartitionConfig mapVoters) {
         WorkerSet known =
                 WorkerSet.of(workers.stream().mapToInt(WorkerInfo::number).toArray());
-        require(known.containsAll(mapVoters.replicas()), "an elector that is no worker of the map");
+        require(known.containsAll(mapVoters.replicas()), "a map voter is an unknown worker");
         for (Assignment assignment : partitions) {
-            require(known.containsAll(assignment.config().replicas()), "a member that is no worker of the map");
+            require(known.containsAll(assignment.config().replicas()), "a replica is on an unknown worker");
         }
     }
 
@@ -181,14 +181,13 @@ public record ClusterMap(
         }
     }
 
-    /**
-     * Who has a partition: its config, and the member that should lead it. The primary is a hint, never a right.
-     */
+    /** A partition's replicas and its preferred leader. The preference is only a hint: leading requires an election. */
     public record Assignment(PartitionConfig config, int preferredLeader) {
 
         public Assignment {
             if (!config.isReplica(preferredLeader)) {
-                throw new IllegalArgumentException("primary " + preferredLeader + " is no member of " + config);
+                throw new IllegalArgumentException(
+                        "preferred leader " + preferredLeader + " is not a replica in " + config);
             }
         }
     }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The next version of a map in the making; nothing of it counts before it was chosen.
+ * Builds the next version of a cluster map. The result takes effect only after the map voters have chosen it.
  *
- * <p>A config is replaced by one of a higher epoch only, since members that have seen an epoch's config believe it for
- * good.
+ * <p>A changed partition config must have a higher epoch, because replicas assume that each epoch has exactly one
+ * config.
  */
 public final class ClusterMapBuilder {
 
@@ -30,18 +30,18 @@ public final class ClusterMapBuilder {
         this.recoveredInVersion = base.recoveredInVersion();
     }
 
-    /** Adds a worker, or replaces what is known of it. A new worker takes {@link ClusterMap#nextWorkerNumber()} or above. */
+    /** Adds or updates a worker. A new worker's number must be at least {@link ClusterMap#nextWorkerNumber()}. */
     public ClusterMapBuilder worker(WorkerInfo worker) {
         WorkerInfo known = workers.get(worker.number());
         if (known != null ? !known.identity().equals(worker.identity()) : worker.number() < nextWorkerNumber) {
-            throw new IllegalArgumentException("the number was given to another worker: " + worker);
+            throw new IllegalArgumentException("the worker number is already taken: " + worker);
         }
         workers.put(worker.number(), worker);
         nextWorkerNumber = Math.max(nextWorkerNumber, worker.number() + 1);
         return this;
     }
 
-    /** Forgets a worker altogether; its number stays used. */
+    /** Deletes a worker from the map. Its number is not reused. */
     public ClusterMapBuilder forgetWorker(int number) {
         workers.remove(number);
         return this;
@@ -59,13 +59,12 @@ public final class ClusterMapBuilder {
         return this;
     }
 
-    /** How many workers a partition should have from now on. */
-    public ClusterMapBuilder replicationFactor(int number) {
-        replicationFactor = number;
+    public ClusterMapBuilder replicationFactor(int replicas) {
+        replicationFactor = replicas;
         return this;
     }
 
-    /** Records, for good, that an operator gave something up in this version. */
+    /** Records permanently that this version recovers from a quorum loss and may lose data. */
     public ClusterMapBuilder markRecovered() {
         recoveredInVersion = base.version() + 1;
         return this;
@@ -85,7 +84,7 @@ public final class ClusterMapBuilder {
 
     private static void requireNewer(PartitionConfig current, PartitionConfig config) {
         if (config.epoch() <= current.epoch() && !config.equals(current)) {
-            throw new IllegalArgumentException(config + " does not come after " + current);
+            throw new IllegalArgumentException("config " + config + " needs a higher epoch than " + current);
         }
     }
 }

@@ -10,15 +10,13 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * What changed from one version of a map to a later one: what is published instead of the whole, because a change is
- * small and a map of a large cluster is not. It fits on that one version only; whoever has another asks for the map.
+ * The changes between two versions of the cluster map. Controllers publish diffs because the map of a large cluster is
+ * big. A node that does not have the base version fetches the whole map instead.
  *
- * @param base the version that it begins with
- * @param head what the later map says beside workers and partitions
- * @param workers that are new, or of which something else is known now
- * @param forgotten workers that the later map does not have
- * @param moved partitions with a new config or primary, ascending
- * @param electors the later map's, changed or not
+ * @param changedWorkers added or updated workers
+ * @param forgottenWorkers workers that are missing from the newer map
+ * @param changedPartitions partitions with a new config or preferred leader, in ascending order
+ * @param mapVoters the map voters of the newer map, even if unchanged
  */
 public record ClusterMapDiff(
         UUID clusterId,
@@ -29,10 +27,9 @@ public record ClusterMapDiff(
         List<ChangedPartition> changedPartitions,
         PartitionConfig mapVoters) {
 
-    /** The numbers of the later map, as they are in {@link ClusterMap}. */
+    /** The numeric fields of the newer {@link ClusterMap}. */
     public record Header(long version, int replicationFactor, int nextWorkerNumber, long recoveredInVersion) {}
 
-    /** What a partition has become. */
     public record ChangedPartition(int partition, ClusterMap.Assignment assignment) {}
 
     public ClusterMapDiff {
@@ -40,13 +37,15 @@ public record ClusterMapDiff(
         changedPartitions = List.copyOf(changedPartitions);
     }
 
-    /** @throws IllegalArgumentException if these are not an earlier and a later version of one cluster's map */
+    /**
+     * @throws IllegalArgumentException unless the maps are an older and a newer version from the same cluster
+     */
     public static ClusterMapDiff between(ClusterMap older, ClusterMap newer) {
         boolean same = older.clusterId().equals(newer.clusterId())
                 && older.partitions().size() == newer.partitions().size();
         if (!same || older.version() >= newer.version()) {
             throw new IllegalArgumentException(
-                    "no difference leads from " + describe(older) + " to " + describe(newer));
+                    "cannot compute a diff from " + describe(older) + " to " + describe(newer));
         }
         return new ClusterMapDiff(
                 newer.clusterId(),
@@ -63,9 +62,9 @@ public record ClusterMapDiff(
     }
 
     /**
-     * The later map; empty if the base is not the version that this begins with.
+     * Returns the newer map, or empty if {@code map} is not the base of this diff.
      *
-     * @throws IllegalArgumentException if it cannot be a difference of such maps at all
+     * @throws IllegalArgumentException if the result would be an invalid map
      */
     public Optional<ClusterMap> applyTo(ClusterMap map) {
         if (!map.clusterId().equals(clusterId) || map.version() != baseVersion) {
@@ -74,7 +73,7 @@ public record ClusterMapDiff(
         List<ClusterMap.Assignment> partitions = new ArrayList<>(map.partitions());
         for (ChangedPartition each : changedPartitions) {
             if (each.partition() >= partitions.size()) {
-                throw new IllegalArgumentException("a partition that is not there: " + each);
+                throw new IllegalArgumentException("the diff names an unknown partition: " + each);
             }
             partitions.set(each.partition(), each.assignment());
         }

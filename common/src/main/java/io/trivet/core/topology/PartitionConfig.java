@@ -1,12 +1,12 @@
 package io.trivet.core.topology;
 
 /**
- * Who replicates a partition: the voters, and while the replica set is being changed the voters to come.
+ * The replicas of a partition in one epoch: its voters and, during a replica change, its next voters.
  *
- * <p>Every change makes a new epoch, and every config of a change keeps the old voters until the change is complete,
- * so any two consecutive quorums meet ({@link #recoverFrom} and {@link #recreateOn} are the exceptions). The transitions below
- * are the only ones there are; build a config by hand only for a first map or when decoding. (A class and no record,
- * because {@link #replicas()} is asked for with each message.)
+ * <p>Every transition starts a new epoch. As in Raft's joint consensus, the old voters stay until a change is complete,
+ * so the quorums of consecutive epochs overlap. Only {@link #recoverFrom} and {@link #recreateOn} break this rule.
+ *
+ * <p>Always derive a config through a transition method, except at bootstrap and when decoding.
  */
 public final class PartitionConfig {
 
@@ -16,6 +16,7 @@ public final class PartitionConfig {
     private final int epoch;
     private final WorkerSet voters;
     private final WorkerSet nextVoters;
+    /** The union of both voter sets, cached because every message needs it. */
     private final WorkerSet replicas;
 
     public PartitionConfig(int epoch, WorkerSet voters, WorkerSet nextVoters) {
@@ -23,18 +24,18 @@ public final class PartitionConfig {
             throw new IllegalArgumentException("epoch out of range: " + epoch);
         }
         if (voters.isEmpty()) {
-            throw new IllegalArgumentException("a partition without voters");
+            throw new IllegalArgumentException("a partition needs at least one voter");
         }
         this.epoch = epoch;
         this.voters = voters;
         this.nextVoters = nextVoters;
         this.replicas = voters.union(nextVoters);
         if (replicas.stream().anyMatch(WorkerSet::isController)) {
-            throw new IllegalArgumentException("a controller stores nothing and cannot vote: " + replicas);
+            throw new IllegalArgumentException("a controller cannot be a replica: " + replicas);
         }
     }
 
-    /** A config at rest: no change is going on. */
+    /** Creates a config without a replica change in progress. */
     public static PartitionConfig of(int epoch, WorkerSet voters) {
         return new PartitionConfig(epoch, voters, WorkerSet.empty());
     }
@@ -47,7 +48,7 @@ public final class PartitionConfig {
         return voters;
     }
 
-    /** The voters to come; empty when no change is going on. */
+    /** Returns the voters after the current replica change, or an empty set if there is none. */
     public WorkerSet nextVoters() {
         return nextVoters;
     }
@@ -60,7 +61,7 @@ public final class PartitionConfig {
         return replicas.contains(worker);
     }
 
-    /** Whether this worker has to start from nothing: a voter to come that is none yet. */
+    /** Whether the current replica change adds this worker. A joining replica must start empty. */
     public boolean isJoining(int worker) {
         return nextVoters.contains(worker) && !voters.contains(worker);
     }
@@ -69,56 +70,59 @@ public final class PartitionConfig {
         return nextVoters.minus(voters);
     }
 
+    /** Whether a replica change is in progress, so that a quorum needs a majority of both voter sets. */
     public boolean isJoint() {
         return !nextVoters.isEmpty();
     }
 
     public PartitionConfig beginChange(WorkerSet target) {
-        require(!isJoint(), "a change is going on already");
+        require(!isJoint(), "a replica change is already in progress");
         return changingTo(target);
     }
 
-    /** Another target for the change that is going on, for instance because a joiner died. */
+    /** Gives the current replica change another target, for example because a joining replica has failed. */
     public PartitionConfig redirectChange(WorkerSet otherTarget) {
-        require(isJoint(), "no change is going on");
+        require(isJoint(), "no replica change is in progress");
         return changingTo(otherTarget);
     }
 
     public PartitionConfig completeChange() {
-        require(isJoint(), "no change is going on");
+        require(isJoint(), "no replica change is in progress");
         return of(epoch + 1, nextVoters);
     }
 
     public PartitionConfig abortChange() {
-        require(isJoint(), "no change is going on");
+        require(isJoint(), "no replica change is in progress");
         return of(epoch + 1, voters);
     }
 
-    /** The same members in a new epoch: what a partition needs when its ballots' rounds have run out. */
+    /** Keeps the replicas but starts a new epoch. A partition needs this when its ballots run out of rounds. */
     public PartitionConfig withNextEpoch() {
         return new PartitionConfig(epoch + 1, voters, nextVoters);
     }
 
     /**
-     * The operator's last resort, when a quorum is gone for good. Here alone quorums need not meet: what was
-     * acknowledged by workers that are no survivors may be lost, and if one of them comes back, what it has is not
-     * believed. So nothing but an operator's explicit order may lead here.
+     * Continues with the survivors after a permanent quorum loss. Only an explicit admin command may call this.
+     *
+     * <p>The old and new quorums need not overlap, so acknowledged writes may be lost. If another old replica returns,
+     * its data is ignored.
      */
     public PartitionConfig recoverFrom(WorkerSet survivors) {
         if (survivors.isEmpty() || !replicas.containsAll(survivors)) {
-            throw new IllegalArgumentException("not survivors of " + this + ": " + survivors);
+            throw new IllegalArgumentException(
+                    "the survivors must be one or more replicas of " + this + ": " + survivors);
         }
         return of(epoch + 1, survivors);
     }
 
-    /** The same where nobody survives: all that was there is given up, and these begin with nothing. */
+    /** Like {@link #recoverFrom}, but without survivors: all data is lost, and the given workers start empty. */
     public PartitionConfig recreateOn(WorkerSet workers) {
         return of(epoch + 1, workers);
     }
 
     private PartitionConfig changingTo(WorkerSet target) {
         if (target.isEmpty()) {
-            throw new IllegalArgumentException("a change to no voters");
+            throw new IllegalArgumentException("a replica change needs at least one next voter");
         }
         return new PartitionConfig(epoch + 1, voters, target);
     }

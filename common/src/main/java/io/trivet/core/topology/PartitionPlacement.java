@@ -1,9 +1,9 @@
 package io.trivet.core.topology;
 
 /**
- * Where a partition is to be, without the epochs that lead there.
+ * The workers that should hold a partition, regardless of the replica changes needed to get there.
  *
- * @param primary one of the workers, or {@link #NO_LEADER} where there is none
+ * @param preferredLeader one of the workers, or {@link #NO_LEADER}
  */
 public record PartitionPlacement(WorkerSet workers, int preferredLeader) {
 
@@ -13,16 +13,16 @@ public record PartitionPlacement(WorkerSet workers, int preferredLeader) {
 
     public PartitionPlacement {
         if (preferredLeader != NO_LEADER && !workers.contains(preferredLeader)) {
-            throw new IllegalArgumentException("primary " + preferredLeader + " is not in " + workers);
+            throw new IllegalArgumentException("preferred leader " + preferredLeader + " is not in " + workers);
         }
     }
 
-    /** Of a partition that is nowhere yet. */
+    /** Returns the placement of a partition without replicas. */
     public static PartitionPlacement none() {
         return NONE;
     }
 
-    /** Of a partition whose replicas are being changed: what they are changed to. */
+    /** Returns the placement that the partition will have once its current replica change, if any, is complete. */
     public static PartitionPlacement of(ClusterMap.Assignment assignment) {
         PartitionConfig config = assignment.config();
         WorkerSet workers = config.isJoint() ? config.nextVoters() : config.voters();

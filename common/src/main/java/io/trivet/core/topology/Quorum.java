@@ -1,10 +1,10 @@
 package io.trivet.core.topology;
 
 /**
- * Counts answers into a verdict.
+ * Decides whether enough voters have agreed.
  *
- * <p>A loss is told as soon as the yes that are missing cannot come any more, so that nobody waits for a timeout to
- * learn it. A worker that answered both ways counts as yes, and answers of workers that have no vote count as nothing.
+ * <p>A vote is lost as soon as the outstanding responses cannot win it, so callers need not wait for a timeout. A voter
+ * that responded both ways counts as yes. Responses from other workers are ignored.
  */
 public sealed interface Quorum {
 
@@ -14,7 +14,7 @@ public sealed interface Quorum {
         return verdict(yes, WorkerSet.empty()) == Verdict.WON;
     }
 
-    /** The quorum of a config: joint from the beginning of a change to its end. */
+    /** Returns the quorum of a config. It is joint for the whole duration of a replica change. */
     static Quorum of(PartitionConfig config) {
         Quorum current = new Majority(config.voters());
         return config.isJoint() ? new Joint(current, new Majority(config.nextVoters())) : current;
@@ -25,7 +25,7 @@ public sealed interface Quorum {
 
         public Majority {
             if (voters.isEmpty()) {
-                throw new IllegalArgumentException("a majority of nobody");
+                throw new IllegalArgumentException("a majority needs at least one voter");
             }
         }
 
@@ -46,7 +46,7 @@ public sealed interface Quorum {
         }
     }
 
-    /** Won only when both are won, lost as soon as either is lost. */
+    /** Requires both quorums, and is lost as soon as either is lost. */
     record Joint(Quorum first, Quorum second) implements Quorum {
 
         @Override
@@ -60,7 +60,7 @@ public sealed interface Quorum {
         }
     }
 
-    /** What the answers so far amount to; neither {@link #WON} nor {@link #LOST} is ever taken back by further answers. */
+    /** The state of a vote. {@link #WON} and {@link #LOST} are final. */
     enum Verdict {
         PENDING,
         WON,

@@ -4,37 +4,39 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * A worker as the cluster map knows it.
+ * A worker's entry in the cluster map.
  *
- * <p>Whether it is alive is not in the map: that changes too often, and nothing that safety depends on may rest on it.
+ * <p>The map does not say whether a worker is up. Health changes too often, and safety must not depend on it.
  *
- * @param number given by the map, never used again for another worker
- * @param identity made together with the worker's database; a lost or restored database is another worker
- * @param incarnation the newest start of the process that was seen
- * @param beat the highest durable beat that was seen; a database that shows a lower one has been restored
+ * @param number assigned by the map and never reused
+ * @param identity created with the worker's database. A worker whose database was lost or restored must join as a new
+ *     worker.
+ * @param incarnation the highest start count that the worker has reported
+ * @param beat the highest commit count that the worker has reported. A database with a lower count was restored from a
+ *     backup.
  */
 public record WorkerInfo(
         int number, UUID identity, String name, long incarnation, long beat, State state, String address, String zone) {
 
-    /** What is planned for a worker. */
+    /** The administrative state, which is independent of health. */
     public enum State {
-        /** Replicas may be placed here. */
+        /** The worker may receive replicas. */
         ACTIVE,
-        /** Keeps serving while its replicas are moved elsewhere. */
+        /** The worker keeps serving while its replicas move elsewhere. */
         DRAINING,
-        /** Gone for good; remembered so that its database is recognized if it comes back. */
+        /** The worker has left permanently. Its entry stays so that its database is recognized if it returns. */
         REMOVED
     }
 
-    /** Names, addresses and zones are at most this many bytes of UTF-8. */
+    /** The maximum length of a name, address or zone in UTF-8. */
     public static final int MAX_TEXT_BYTES = 255;
 
     public WorkerInfo {
         if (number < 0 || number > WorkerSet.MAX_NUMBER || WorkerSet.isController(number)) {
-            throw new IllegalArgumentException("not a worker's number: " + number);
+            throw new IllegalArgumentException("invalid worker number: " + number);
         }
         if (incarnation < 0 || beat < 0) {
-            throw new IllegalArgumentException("negative incarnation or beat: " + incarnation + ", " + beat);
+            throw new IllegalArgumentException("negative incarnation or commit count: " + incarnation + ", " + beat);
         }
         requireText(name);
         requireText(address);
@@ -45,7 +47,7 @@ public record WorkerInfo(
         return new WorkerInfo(number, identity, name, incarnation, beat, newState, address, zone);
     }
 
-    /** What was seen of this worker's database; neither number ever goes back. */
+    /** Records the counters that the worker has reported. Neither counter ever decreases. */
     public WorkerInfo withLineage(long seenIncarnation, long seenBeat) {
         long newest = Math.max(incarnation, seenIncarnation);
         return new WorkerInfo(number, identity, name, newest, Math.max(beat, seenBeat), state, address, zone);
@@ -54,10 +56,11 @@ public record WorkerInfo(
     private static void requireText(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_TEXT_BYTES) {
-            throw new IllegalArgumentException("longer than " + MAX_TEXT_BYTES + " bytes: " + text);
+            throw new IllegalArgumentException(
+                    "name, address or zone is longer than " + MAX_TEXT_BYTES + " bytes: " + text);
         }
         if (!text.equals(new String(bytes, StandardCharsets.UTF_8))) {
-            throw new IllegalArgumentException("a lone surrogate cannot be stored: " + text);
+            throw new IllegalArgumentException("name, address or zone is not valid Unicode: " + text);
         }
     }
 }

@@ -7,12 +7,12 @@ import java.util.stream.IntStream;
 /**
  * An immutable set of worker numbers, in ascending order.
  *
- * <p>Every answer of every member is counted with these, so it is a plain sorted array: sets have three to seven
- * elements nearly always, and nothing is boxed.
+ * <p>Every replica response is counted with these sets, which rarely exceed seven elements. A sorted array avoids
+ * boxing.
  */
 public final class WorkerSet {
 
-    /** Numbers with this bit set belong to controllers, which propose but never store. */
+    /** Numbers with this bit belong to controllers, which propose cluster maps but hold no replicas. */
     public static final int CONTROLLER_BIT = 0x8000;
 
     public static final int MAX_NUMBER = 0xFFFF;
@@ -30,7 +30,7 @@ public final class WorkerSet {
         return EMPTY;
     }
 
-    /** The set of these numbers, in whatever order and however often they are given. */
+    /** Creates a set. The numbers may be unsorted and may contain duplicates. */
     public static WorkerSet of(int... numbers) {
         for (int number : numbers) {
             requireValid(number);
@@ -38,7 +38,6 @@ public final class WorkerSet {
         return wrap(numbers.clone());
     }
 
-    /** The set of these numbers: for instance of those who have answered. */
     public static WorkerSet copyOf(Collection<Integer> numbers) {
         int[] array = new int[numbers.size()];
         int size = 0;
@@ -50,12 +49,12 @@ public final class WorkerSet {
 
     private static int requireValid(int number) {
         if (number < 0 || number > MAX_NUMBER) {
-            throw new IllegalArgumentException("not a worker number: " + number);
+            throw new IllegalArgumentException("invalid worker number: " + number);
         }
         return number;
     }
 
-    /** Of an array that nobody else has. */
+    /** Takes ownership of the array, and sorts and deduplicates it in place. */
     private static WorkerSet wrap(int[] numbers) {
         Arrays.sort(numbers);
         int size = 0;
@@ -142,7 +141,6 @@ public final class WorkerSet {
         return numbers.length == 0;
     }
 
-    /** The number at a position of the ascending order. */
     public int get(int index) {
         return numbers[index];
     }

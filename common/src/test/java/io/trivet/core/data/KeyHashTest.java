@@ -25,7 +25,7 @@ class KeyHashTest {
         "Nobody inspects the spammish repetition, FBCEA83C8A378BF1",
         "The quick brown fox jumps over the lazy dog, 0B242D361FDA71BC"
     })
-    void hashesWhatIsPublished(String text, String expected) {
+    void matchesPublishedVectors(String text, String expected) {
         assertEquals(Long.parseUnsignedLong(expected, 16), KeyHash.hash(text.getBytes(UTF_8)));
     }
 
@@ -106,7 +106,7 @@ class KeyHashTest {
     }
 
     @Test
-    void refusesToPartitionIntoNothing() {
+    void rejectsZeroPartitions() {
         assertThrows(IllegalArgumentException.class, () -> KeyHash.partition(new byte[0], 0));
     }
 

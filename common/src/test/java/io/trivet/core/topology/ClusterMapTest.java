@@ -59,7 +59,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void neverGivesANumberTwice() {
+    void neverReusesAWorkerNumber() {
         ClusterMap grown = map.withWorker(SampleClusterMaps.worker(4));
         ClusterMap shrunk = grown.nextVersion().forgetWorker(4).build();
 
@@ -70,7 +70,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void remembersTheHighestThatWasSeenOfAWorker() {
+    void keepsTheHighestReportedLineage() {
         WorkerInfo worker = SampleClusterMaps.worker(1).withLineage(4, 70).withLineage(3, 60);
 
         assertEquals(4, worker.incarnation());
@@ -79,7 +79,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void replacesAConfigByANewerOneOnly() {
+    void aChangedConfigNeedsAHigherEpoch() {
         ClusterMap next = map.withPartition(0, map.config(0).withNextEpoch(), 0);
 
         assertThrows(IllegalArgumentException.class, () -> next.withPartition(0, map.config(0), 0));
@@ -90,26 +90,26 @@ class ClusterMapTest {
     }
 
     @Test
-    void refusesMembersThatItDoesNotKnow() {
-        PartitionConfig stranger = PartitionConfig.of(1, WorkerSet.of(0, 1, 9));
+    void rejectsReplicasOnUnknownWorkers() {
+        PartitionConfig withUnknownWorker = PartitionConfig.of(1, WorkerSet.of(0, 1, 9));
 
-        assertThrows(IllegalArgumentException.class, () -> map.withPartition(0, stranger, 0));
-        assertThrows(IllegalArgumentException.class, () -> map.withMapVoters(stranger));
+        assertThrows(IllegalArgumentException.class, () -> map.withPartition(0, withUnknownWorker, 0));
+        assertThrows(IllegalArgumentException.class, () -> map.withMapVoters(withUnknownWorker));
         assertThrows(
                 IllegalArgumentException.class,
                 () -> map.nextVersion().forgetWorker(0).build());
-        assertThrows(IllegalArgumentException.class, () -> new ClusterMap.Assignment(stranger, 2));
+        assertThrows(IllegalArgumentException.class, () -> new ClusterMap.Assignment(withUnknownWorker, 2));
     }
 
     @Test
-    void refusesTwoWorkersThatAreOne() {
-        WorkerInfo twin = new WorkerInfo(4, new UUID(7, 1), "twin", 1, 0, WorkerInfo.State.ACTIVE, "", "");
+    void rejectsDuplicateIdentities() {
+        WorkerInfo duplicate = new WorkerInfo(4, new UUID(7, 1), "twin", 1, 0, WorkerInfo.State.ACTIVE, "", "");
 
-        assertThrows(IllegalArgumentException.class, () -> map.withWorker(twin));
+        assertThrows(IllegalArgumentException.class, () -> map.withWorker(duplicate));
     }
 
     @Test
-    void doesNotChangeWithTheListsItIsMadeOf() {
+    void copiesItsLists() {
         List<WorkerInfo> workers = new ArrayList<>(map.workers());
         ClusterMap copy = ClusterMap.initial(map.clusterId(), 3, workers, map.partitions(), map.mapVoters());
         workers.clear();
@@ -118,7 +118,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void aPartitionInAChangeIsPlacedWhereItGoes() {
+    void aMovingPartitionIsPlacedOnItsNextVoters() {
         ClusterMap next = map.withPartition(0, map.config(0).beginChange(WorkerSet.of(1, 2, 3)), 0);
 
         assertEquals(

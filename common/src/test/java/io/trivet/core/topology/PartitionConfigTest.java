@@ -12,8 +12,8 @@ class PartitionConfigTest {
     private static final WorkerSet OLD = WorkerSet.of(1, 2, 3);
     private static final WorkerSet NEW = WorkerSet.of(1, 2, 4);
 
-    private final PartitionConfig atRest = PartitionConfig.of(7, OLD);
-    private final PartitionConfig changing = atRest.beginChange(NEW);
+    private final PartitionConfig stable = PartitionConfig.of(7, OLD);
+    private final PartitionConfig changing = stable.beginChange(NEW);
 
     @Test
     void keepsTheOldVotersUntilTheChangeIsComplete() {
@@ -31,40 +31,40 @@ class PartitionConfigTest {
 
     @Test
     void recoversFromSurvivorsOnly() {
-        assertEquals(PartitionConfig.of(8, WorkerSet.of(3)), atRest.recoverFrom(WorkerSet.of(3)));
+        assertEquals(PartitionConfig.of(8, WorkerSet.of(3)), stable.recoverFrom(WorkerSet.of(3)));
         assertEquals(PartitionConfig.of(9, WorkerSet.of(1, 2)), changing.recoverFrom(WorkerSet.of(1, 2)));
-        assertThrows(IllegalArgumentException.class, () -> atRest.recoverFrom(WorkerSet.of(3, 4)));
-        assertThrows(IllegalArgumentException.class, () -> atRest.recoverFrom(WorkerSet.empty()));
+        assertThrows(IllegalArgumentException.class, () -> stable.recoverFrom(WorkerSet.of(3, 4)));
+        assertThrows(IllegalArgumentException.class, () -> stable.recoverFrom(WorkerSet.empty()));
     }
 
     @Test
-    void membersAreThoseOfBothSets() {
+    void replicasIncludeBothVoterSets() {
         assertEquals(WorkerSet.of(1, 2, 3, 4), changing.replicas());
         assertTrue(changing.isReplica(3) && changing.isReplica(4));
         assertFalse(changing.isReplica(5));
-        assertEquals(OLD, atRest.replicas());
+        assertEquals(OLD, stable.replicas());
     }
 
     @Test
-    void onlyWhoIsNewJoins() {
+    void onlyNewVotersAreJoining() {
         assertEquals(WorkerSet.of(4), changing.joiningReplicas());
         assertTrue(changing.isJoining(4));
         assertFalse(changing.isJoining(1));
         assertFalse(changing.isJoining(3));
-        assertTrue(atRest.joiningReplicas().isEmpty());
+        assertTrue(stable.joiningReplicas().isEmpty());
     }
 
     @Test
-    void hasNoTransitionButTheNamedOnes() {
+    void rejectsIllegalTransitions() {
         assertThrows(IllegalStateException.class, () -> changing.beginChange(OLD));
-        assertThrows(IllegalStateException.class, atRest::completeChange);
-        assertThrows(IllegalStateException.class, atRest::abortChange);
-        assertThrows(IllegalStateException.class, () -> atRest.redirectChange(NEW));
-        assertThrows(IllegalArgumentException.class, () -> atRest.beginChange(WorkerSet.empty()));
+        assertThrows(IllegalStateException.class, stable::completeChange);
+        assertThrows(IllegalStateException.class, stable::abortChange);
+        assertThrows(IllegalStateException.class, () -> stable.redirectChange(NEW));
+        assertThrows(IllegalArgumentException.class, () -> stable.beginChange(WorkerSet.empty()));
     }
 
     @Test
-    void refusesWhatABallotCannotHoldOrNobodyCanServe() {
+    void rejectsInvalidEpochsAndVoters() {
         assertThrows(IllegalArgumentException.class, () -> PartitionConfig.of(-1, OLD));
         assertThrows(
                 IllegalArgumentException.class,
@@ -74,8 +74,8 @@ class PartitionConfigTest {
     }
 
     @Test
-    void readsWell() {
-        assertEquals("7:{1,2,3}", atRest.toString());
+    void printsEpochAndVoters() {
+        assertEquals("7:{1,2,3}", stable.toString());
         assertEquals("8:{1,2,3}>{1,2,4}", changing.toString());
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class QuorumTest {
 
-    /** Workers of the exhaustive comparison; every voter set, yes and no are subsets of them. */
+    /** The number of workers in the exhaustive comparison. */
     private static final int WORKERS = 5;
 
     @ParameterizedTest(name = "{1} yes and {2} no of {0}: {3}")
@@ -69,24 +69,24 @@ class QuorumTest {
     void isJointFromTheBeginningOfAChangeToItsEnd() {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
         PartitionConfig changing = config.beginChange(WorkerSet.of(1, 4, 5));
-        WorkerSet oldOnes = WorkerSet.of(1, 2, 3);
+        WorkerSet oldVoters = WorkerSet.of(1, 2, 3);
 
-        assertTrue(Quorum.of(config).isReachedBy(oldOnes));
-        assertEquals(PENDING, Quorum.of(changing).verdict(oldOnes, WorkerSet.empty()));
-        assertEquals(LOST, Quorum.of(changing).verdict(oldOnes, WorkerSet.of(4, 5)));
+        assertTrue(Quorum.of(config).isReachedBy(oldVoters));
+        assertEquals(PENDING, Quorum.of(changing).verdict(oldVoters, WorkerSet.empty()));
+        assertEquals(LOST, Quorum.of(changing).verdict(oldVoters, WorkerSet.of(4, 5)));
         assertEquals(WON, Quorum.of(changing).verdict(WorkerSet.of(1, 2, 4), WorkerSet.of(3, 5)));
         assertEquals(new Quorum.Majority(WorkerSet.of(1, 4, 5)), Quorum.of(changing.completeChange()));
     }
 
     @Test
-    void answersOfStrangersCountForNothing() {
+    void ignoresNonVoters() {
         Quorum quorum = new Quorum.Majority(WorkerSet.of(1, 2, 3));
 
         assertEquals(PENDING, quorum.verdict(WorkerSet.of(1, 8, 9), WorkerSet.of(7)));
     }
 
     @Test
-    void whoAnsweredBothWaysCountsAsYes() {
+    void aVoterThatRespondedBothWaysCountsAsYes() {
         Quorum quorum = new Quorum.Majority(WorkerSet.of(1, 2, 3));
 
         assertEquals(PENDING, quorum.verdict(WorkerSet.of(1), WorkerSet.of(1, 2)));
@@ -94,12 +94,12 @@ class QuorumTest {
     }
 
     @Test
-    void nobodyHasNoMajority() {
+    void rejectsAnEmptyVoterSet() {
         assertThrows(IllegalArgumentException.class, () -> new Quorum.Majority(WorkerSet.empty()));
     }
 
     @Test
-    void agreesWithADumbVersionForAllSetsAndWithItsHalvesSwapped() {
+    void agreesWithBruteForceForAllSetsInBothOrders() {
         for (int first = 1; first < 1 << WORKERS; first++) {
             for (int second = 1; second < 1 << WORKERS; second++) {
                 compareForAllAnswers(first, second);
@@ -107,22 +107,22 @@ class QuorumTest {
         }
     }
 
-    /** Each worker has answered yes, no or nothing: as many cases as numbers with so many digits to the base of 3. */
+    /** Each worker has responded yes, no or not at all, which is one digit of a base-3 number. */
     private static void compareForAllAnswers(int first, int second) {
         Quorum one = new Quorum.Majority(ofBits(first));
         Quorum two = new Quorum.Majority(ofBits(second));
         for (int answers = 0; answers < Math.pow(3, WORKERS); answers++) {
             int yes = answersEqualTo(1, answers);
             int no = answersEqualTo(2, answers);
-            Quorum.Verdict expected = dumb(first, second, yes, no);
+            Quorum.Verdict expected = bruteForce(first, second, yes, no);
 
             assertEquals(expected, new Quorum.Joint(one, two).verdict(ofBits(yes), ofBits(no)));
             assertEquals(expected, new Quorum.Joint(two, one).verdict(ofBits(yes), ofBits(no)));
         }
     }
 
-    /** Tries every way in which the silent ones may still answer. */
-    private static Quorum.Verdict dumb(int first, int second, int yes, int no) {
+    /** Tries every way in which the remaining workers could respond. */
+    private static Quorum.Verdict bruteForce(int first, int second, int yes, int no) {
         boolean always = true;
         boolean ever = false;
         for (int finallyYes = 0; finallyYes < 1 << WORKERS; finallyYes++) {

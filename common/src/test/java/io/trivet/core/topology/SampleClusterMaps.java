@@ -5,7 +5,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Cluster maps for tests: small and readable, or random. */
+/** Builds small or random cluster maps for tests. */
 final class SampleClusterMaps {
 
     private SampleClusterMaps() {}
@@ -34,13 +34,13 @@ final class SampleClusterMaps {
                 new UUID(1, 2), 3, workers, assignments, PartitionConfig.of(0, WorkerSet.of(0, 1, 2)));
     }
 
-    static ClusterMap random(Random random, int mostWorkers, int mostPartitions) {
-        int workers = 1 + random.nextInt(mostWorkers);
+    static ClusterMap random(Random random, int maxWorkers, int maxPartitions) {
+        int workers = 1 + random.nextInt(maxWorkers);
         int step = 1 + random.nextInt(3);
         List<WorkerInfo> known = IntStream.range(0, workers)
                 .mapToObj(i -> randomWorker(random, i * step))
                 .toList();
-        List<ClusterMap.Assignment> partitions = IntStream.range(0, 1 + random.nextInt(mostPartitions))
+        List<ClusterMap.Assignment> partitions = IntStream.range(0, 1 + random.nextInt(maxPartitions))
                 .mapToObj(p -> randomAssignment(random, workers, step))
                 .toList();
         long version = 1 + (random.nextLong() >>> 1 + random.nextInt(60));

@@ -27,7 +27,7 @@ class WorkerSetTest {
     }
 
     @Test
-    void doesNotChangeWithTheArraysItIsMadeOfAndGivesAway() {
+    void copiesArraysInAndOut() {
         int[] numbers = {1, 2, 3};
         WorkerSet set = WorkerSet.of(numbers);
         numbers[0] = 9;
@@ -37,7 +37,7 @@ class WorkerSetTest {
     }
 
     @Test
-    void refusesWhatIsNoWorkerNumber() {
+    void rejectsInvalidWorkerNumbers() {
         assertThrows(IllegalArgumentException.class, () -> WorkerSet.of(-1));
         assertThrows(IllegalArgumentException.class, () -> WorkerSet.of(0x10000));
         assertThrows(IllegalArgumentException.class, () -> WorkerSet.empty().with(-1));
@@ -51,7 +51,7 @@ class WorkerSetTest {
     }
 
     @Test
-    void givesItselfWhereNothingChanges() {
+    void returnsTheSameInstanceIfNothingChanges() {
         WorkerSet set = WorkerSet.of(1, 2);
 
         assertSame(set, set.with(1));
@@ -62,7 +62,7 @@ class WorkerSetTest {
     }
 
     @Test
-    void agreesWithTheSetsOfTheLibrary() {
+    void agreesWithTreeSet() {
         Random random = new Random(1);
         for (int i = 0; i < 2_000; i++) {
             WorkerSet one = randomSet(random);
