@@ -2,27 +2,27 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.WorkerSet;
 
-/** What an operator tells the keeper of the map to do. Given twice it does nothing more. */
+/** An operator's command to the active controller. All commands are idempotent. */
 public sealed interface AdminCommand {
-    /** Move everything away from this worker, which goes on serving meanwhile. */
+    /** Moves all replicas off a worker, which keeps serving meanwhile. */
     record Drain(int worker) implements AdminCommand {}
 
-    /** Take it back. */
+    /** Cancels a drain, so that the worker receives replicas again. */
     record Undrain(int worker) implements AdminCommand {}
 
-    /** It is gone for good: one that is down, or holds nothing any more. */
+    /** Removes a worker permanently. The worker must be down or empty. */
     record Remove(int worker) implements AdminCommand {}
 
-    /** Look now at what is to be moved, and wait no longer for those that are down. */
+    /** Plans replica moves now, and stops waiting for workers that are down. */
     record Rebalance() implements AdminCommand {}
 
     /**
-     * The operator's last resort: these workers never come back, and what no survivor has is given up. Makes a new
-     * epoch from the survivors wherever a quorum is gone, the map's own partition included.
+     * Declares workers permanently lost, as a last resort. Every partition that has no quorum without them continues
+     * from its survivors, and so does the cluster map. Writes that no survivor has are lost.
      */
     record Recover(WorkerSet lost) implements AdminCommand {}
 
-    /** Nothing was changed, and the message is a sentence that says why not. */
+    /** The command was refused and has changed nothing. The message is shown to the operator. */
     final class RefusedException extends RuntimeException {
         public RefusedException(String message) {
             super(message, null, false, false);

@@ -1,12 +1,13 @@
 package io.trivet.core.planning;
 
+import io.trivet.core.planning.AdminCommand.RefusedException;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 
-/** What an order makes of a map. */
+/** Checks an admin command and computes the cluster map that results from it. */
 public final class AdminCommandPlanner {
 
     private final ClusterMap map;
@@ -17,7 +18,11 @@ public final class AdminCommandPlanner {
         this.health = health;
     }
 
-    /** The next map, or the same when there is nothing to do; {@link AdminCommand.RefusedException} when it must not be done. */
+    /**
+     * Returns the next map, or {@code map} itself if the command changes nothing.
+     *
+     * @throws RefusedException if the command is invalid or unsafe
+     */
     public static ClusterMap apply(AdminCommand command, ClusterMap map, ClusterHealth health) {
         AdminCommandPlanner planner = new AdminCommandPlanner(map, health);
         if (command instanceof AdminCommand.Drain drain) {
@@ -33,11 +38,11 @@ public final class AdminCommandPlanner {
             recover.lost().stream().mapToObj(planner::worker).forEach(planner::refuseUnlessDown);
             return new QuorumRecovery(map, health, recover.lost()).run();
         }
-        return map; // to rebalance is to plan now, and planning is the planner's
+        return map; // Rebalance only makes the controller run the planner.
     }
 
     private ClusterMap drain(WorkerInfo worker) {
-        refuseIfRemoved(worker);
+        refuseIfRemoved("drain", worker);
         if (worker.state() == WorkerInfo.State.DRAINING) {
             return map;
         }
@@ -46,15 +51,16 @@ public final class AdminCommandPlanner {
                 .filter(each -> !health.lost().contains(each.number()))
                 .count();
         if (others < map.replicationFactor()) {
-            throw new AdminCommand.RefusedException(
-                    "Without " + worker.name() + " there would be " + others + " workers for " + map.replicationFactor()
-                            + " copies of each key: add a worker first, or make REPLICAS smaller.");
+            throw refusal(
+                    "Cannot drain " + worker.name() + ": that would leave " + count(others, "active worker")
+                            + ", but each partition needs " + count(map.replicationFactor(), "replica"),
+                    "Add a worker first, or lower REPLICAS");
         }
         return map.withWorker(worker.withState(WorkerInfo.State.DRAINING));
     }
 
     private ClusterMap undrain(WorkerInfo worker) {
-        refuseIfRemoved(worker);
+        refuseIfRemoved("undrain", worker);
         return worker.state() == WorkerInfo.State.ACTIVE
                 ? map
                 : map.withWorker(worker.withState(WorkerInfo.State.ACTIVE));
@@ -74,25 +80,25 @@ public final class AdminCommandPlanner {
     private void refuseIfHoldingReplicas(WorkerInfo worker) {
         if (!map.holdsNothing(worker.number())) {
             int held = map.replicaCount(worker.number());
-            String duty = held > 0 ? "still holds " + partitions(held) : "is still one of those who keep the map";
-            String remedy =
-                    worker.state() == WorkerInfo.State.DRAINING ? "wait until it is drained." : "drain it first.";
-            throw new AdminCommand.RefusedException(
-                    worker.name() + " " + presence(worker) + " and " + duty + ": " + remedy);
+            String role = held > 0 ? "still holds " + count(held, "replica") : "is still a map voter";
+            throw refusal(
+                    "Cannot remove " + worker.name() + ": it " + describeHealth(worker) + " and " + role,
+                    worker.state() == WorkerInfo.State.DRAINING ? "Wait until it is drained" : "Drain it first");
         }
     }
 
-    /** With those removed before it, it may be the last that makes a majority: it must be able to come back. */
+    /** A removed worker can never return, so every partition must keep a majority of voters that are not removed. */
     private void refuseIfNeededForQuorum(WorkerInfo worker) {
         WorkerSet gone = map.removedWorkers().with(worker.number());
         int affected = (int) map.partitions().stream()
                 .filter(assignment -> isNeededForQuorum(worker, assignment.config(), gone))
                 .count();
         if (affected > 0 || isNeededForQuorum(worker, map.mapVoters(), gone)) {
-            String what =
-                    affected > 0 ? partitions(affected) + " could never be served" : "The map could never be changed";
-            throw new AdminCommand.RefusedException(what + " again without " + worker.name()
-                    + ": bring it back with its own database or, if it is lost for good, recover.");
+            String subject = affected > 0 ? count(affected, "partition") : "the cluster map";
+            throw refusal(
+                    "Cannot remove " + worker.name() + ": " + subject + " would never have a quorum again",
+                    "Restart the worker with its database. If that database is lost, use POST /v1/recover,"
+                            + " which can lose data");
         }
     }
 
@@ -101,36 +107,42 @@ public final class AdminCommandPlanner {
         return voters.contains(worker.number()) && !new Quorum.Majority(voters).isReachedBy(voters.minus(gone));
     }
 
-    private void refuseIfRemoved(WorkerInfo worker) {
+    private void refuseIfRemoved(String verb, WorkerInfo worker) {
         if (worker.state() == WorkerInfo.State.REMOVED) {
-            throw new AdminCommand.RefusedException(
-                    worker.name() + " was removed for good: it can only come back as a new worker.");
+            throw refusal(
+                    "Cannot " + verb + " " + worker.name() + ": it was removed permanently",
+                    "To use it again, start it with an empty database, so that it joins as a new worker");
         }
     }
 
     private void refuseUnlessDown(WorkerInfo worker) {
         if (!isDown(worker)) {
-            throw new AdminCommand.RefusedException(worker.name() + " " + presence(worker)
-                    + ", so nothing of it is lost: stop it first, if it is never to come back.");
+            throw refusal(
+                    "Cannot declare " + worker.name() + " lost: it " + describeHealth(worker),
+                    "To give up its data, stop it and retry once it is shown as down");
         }
     }
 
-    /** Only who is known to be dead counts as such: who was heard a moment ago may be there. */
+    /** A suspect worker does not count as down, because it may still be running. */
     private boolean isDown(WorkerInfo worker) {
         return health.down().contains(worker.number()) || health.lost().contains(worker.number());
     }
 
-    private String presence(WorkerInfo worker) {
-        return health.up().contains(worker.number()) ? "is up" : "was heard a moment ago";
+    private String describeHealth(WorkerInfo worker) {
+        return health.up().contains(worker.number()) ? "is up" : "may be up";
     }
 
-    private static String partitions(int number) {
-        return number == 1 ? "1 partition" : number + " partitions";
+    private static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     private WorkerInfo worker(int number) {
         return map.worker(number)
-                .orElseThrow(
-                        () -> new AdminCommand.RefusedException("There is no worker with the number " + number + "."));
+                .orElseThrow(() ->
+                        refusal("Worker number " + number + " does not exist", "GET /v1/workers lists the workers"));
+    }
+
+    private static RefusedException refusal(String problem, String remedy) {
+        return new RefusedException(problem + ". Nothing was changed. " + remedy + ".");
     }
 }

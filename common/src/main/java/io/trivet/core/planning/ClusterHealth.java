@@ -6,14 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is known of the cluster beside its map. A worker that is neither up nor down is silent only since a moment ago:
- * nothing is begun with it, and nothing is broken off because of it.
+ * The health of the workers and the progress of replica changes, as reported in heartbeats.
  *
- * @param up heard lately, vouched for, and on good terms with its database
- * @param down not heard for so long that it is taken to be dead
- * @param lost those of the down whose time to come back is over, or in whose place another worker has come: their
- *     replicas are to be made anew
- * @param synced partition to the epoch in which every joiner holds every row, the map's own partition among them
+ * <p>A worker that is neither up nor down is <em>suspect</em>, usually because its heartbeats have only just stopped.
+ * The planner starts no change that needs a suspect worker, and aborts none because of it.
+ *
+ * @param up workers that send heartbeats, have passed the lineage check and can use their database
+ * @param down workers whose heartbeats have been missing long enough to assume a failure
+ * @param lost down workers whose replicas must be rebuilt, because their grace period has ended or they were replaced
+ * @param syncedEpochs by partition, the epoch in which all joining replicas hold every row; includes the map's
+ *     partition
  */
 public record ClusterHealth(WorkerSet up, WorkerSet down, WorkerSet lost, Map<Integer, Integer> syncedEpochs) {
     public ClusterHealth {

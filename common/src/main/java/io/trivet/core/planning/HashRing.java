@@ -6,23 +6,25 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * The circle of consistent hashing, with many points for each worker of a crew.
+ * A consistent-hashing ring with many points per worker.
  *
- * <p>It gives every partition an order of preference among the workers that hardly depends on who else is there. Loads
- * are bounded tightly, so the ring decides only between workers that have room.
+ * <p>It gives each partition an order of preference among the workers that barely changes when workers join or leave.
+ * {@link LoadBounds} take priority, so the ring only chooses among workers that have room.
  */
 final class HashRing {
 
     private static final int POINTS_PER_WORKER = 64;
 
-    /** The low bits of a point tell whose it is. */
+    /** The low bits of a point hold the index of its worker. */
     private static final long OWNER_MASK = 0xFFFF;
 
     private static final int PARTITION_SALT = -1;
 
     private final long[] points;
 
-    /** A ring of some workers of the crew, which are named by their index. */
+    /**
+     * @param workers the indexes of the candidates to put on the ring
+     */
     HashRing(PlacementCandidates candidates, int... workers) {
         points = new long[workers.length * POINTS_PER_WORKER];
         int at = 0;
@@ -34,14 +36,14 @@ final class HashRing {
         Arrays.sort(points);
     }
 
-    /** Where partitions are on every ring. */
+    /** Returns the point of each partition, which is the same on every ring. */
     static long[] partitionPoints(int partitions) {
         long[] points = new long[partitions];
         Arrays.setAll(points, partition -> hash(PARTITION_SALT, partition));
         return points;
     }
 
-    /** The first worker clockwise from a point that is accepted; there has to be one. */
+    /** Returns the first accepted worker clockwise from a point. At least one worker must be accepted. */
     int find(long from, IntPredicate accepted) {
         int index = successor(from);
         while (!accepted.test(owner(index))) {
@@ -50,7 +52,7 @@ final class HashRing {
         return owner(index);
     }
 
-    /** How far it is, clockwise from a point, to the next point of the ring; halved, so that it is never negative. */
+    /** Returns the clockwise distance to the next worker point, halved so that it is never negative. */
     long distance(long from) {
         return points[successor(from)] - from >>> 1;
     }

@@ -3,14 +3,14 @@ package io.trivet.core.planning;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * How many replicas each worker should have.
+ * Computes how many replicas each worker should hold.
  *
- * <p>Three numbers. The cap is what is promised: no worker is above it. Low and high are what is aimed at, and they are
- * as close together as can be: within one of the fair share. Aiming at the cap itself would be fewer moves today and
- * more of them on the day when a worker joins and the cap of everybody goes down by one.
+ * <p>The <em>cap</em> is a hard limit. The balancer aims for a load between <em>low</em> and <em>high</em>, which are
+ * the fair load rounded down and up. Filling workers to the cap would save moves now, but would cost more when a new
+ * worker lowers the cap.
  *
- * <p>The fair share is the same for all while zones are equal. A zone need not hold a partition twice as long as the
- * others have room below the cap, so the workers of a large zone get less and those of small ones more.
+ * <p>With zones of equal size, all workers have the same fair load. Otherwise workers in small zones hold more, up to
+ * the cap, so that partitions stay spread over the zones.
  */
 final class LoadBounds {
 
@@ -36,7 +36,7 @@ final class LoadBounds {
         computeTargets(spreadLoad, partitions * (double) replicas);
     }
 
-    /** The most replicas that a worker holds when so many are placed on so many workers. */
+    /** Returns the hard limit per worker, given the total numbers of replicas and workers. */
     static int cap(long replicas, int workers) {
         double mean = replicas / (double) workers;
         return (int) Math.floor(Math.max(MAX_LOAD_FACTOR * mean, mean + 1) + EPSILON);
@@ -54,7 +54,12 @@ final class LoadBounds {
         return high[candidates.zoneOf(worker)];
     }
 
-    /** Water flows into all workers alike, first up to what spreads the zones, then, if some is left, up to the cap. */
+    /**
+     * Finds by bisection the common load level at which all replicas fit.
+     *
+     * @param spreadLoad by zone, the highest load per worker that keeps partitions spread. It is exceeded only if the
+     *     replicas do not fit otherwise.
+     */
     private void computeTargets(double[] spreadLoad, double replicas) {
         boolean canSpread = total(zone -> spreadLoad[zone]) + EPSILON >= replicas;
         double lower = 0;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The next map in the making, as one step of the planner leaves it to the next. */
+/** The next cluster map while the planner's steps work on it. */
 final class MapDraft {
 
     private final PlannerInput input;
@@ -39,20 +39,20 @@ final class MapDraft {
         return get(partition).config();
     }
 
-    /** Whether this partition gets a new config already; a second one in the same map would leave one out. */
+    /** Whether the draft already changes this partition's config. A second change in one map would skip an epoch. */
     boolean hasNewConfig(int partition) {
         return !config(partition).equals(base.config(partition));
     }
 
     /**
-     * How many partitions are on their way to other workers. Those without their majorities are not: they can neither
-     * go on nor be broken off, and must not keep others from being repaired.
+     * Counts the replica changes in progress. Changes without a quorum are left out: they cannot proceed, and must not
+     * block the repair of other partitions.
      */
     int movingCount() {
         return movingCount;
     }
 
-    /** Of how many partitions a worker is the primary. */
+    /** Counts the partitions that have this worker as their preferred leader. */
     int leaderCount(int worker) {
         return leaderCount[worker];
     }
@@ -82,7 +82,7 @@ final class MapDraft {
         }
     }
 
-    /** The next map, unless it would be the same. */
+    /** Returns the next map, or empty if nothing has changed. */
     Optional<ClusterMap> build() {
         return changed ? Optional.of(builder.build()) : Optional.empty();
     }

@@ -10,9 +10,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * Who keeps the map: electors that are gone or are to go are replaced, one at a time, as any partition's voters are.
- * Fewer than three, because a cluster began small or was recovered from survivors, become three when there are as many
- * workers: the map must survive what its partitions survive. For that they are spread over the zones, too.
+ * Chooses the map voters, and replaces those that are lost, draining or removed, one at a time.
+ *
+ * <p>The map must survive the same failures as the data. So its voters are spread over the zones, and grow to three
+ * after a small bootstrap or a recovery.
  */
 final class MapVoterPlanner {
 
@@ -36,7 +37,7 @@ final class MapVoterPlanner {
         return input.isChangeStuck(config) ? config.abortChange() : config;
     }
 
-    /** The most urgent of the changes that can be made now; from its beginning a change needs both majorities. */
+    /** Returns the most urgent change that can begin now. A change needs both majorities from its start. */
     private WorkerSet target(WorkerSet voters) {
         return Stream.of(replaceOne(voters), dropOne(voters), grow(voters), spreadOverZones(voters))
                 .filter(target -> !target.equals(voters))
@@ -54,8 +55,8 @@ final class MapVoterPlanner {
     }
 
     /**
-     * Who is drained or removed goes without another one if all that stay are electors already: a worker that keeps the
-     * map could never be left. But not while it holds anything, for it may be needed to recover that.
+     * Drops a draining or removed voter if no worker can replace it. Otherwise its drain could never finish. The voter
+     * stays while it holds data replicas, because a recovery of that data may need it.
      */
     private WorkerSet dropOne(WorkerSet voters) {
         WorkerSet eligible = WorkerSet.of(input.eligibleWorkers().toArray());
@@ -66,7 +67,7 @@ final class MapVoterPlanner {
                 .orElse(voters);
     }
 
-    /** An even number becomes odd, since it survives no more than one elector fewer would. */
+    /** Grows to an odd number of at least three. Four voters tolerate no more failures than three. */
     private WorkerSet grow(WorkerSet voters) {
         int wanted = Math.max(MIN_VOTERS, voters.size() | 1);
         WorkerSet grown = voters;
@@ -76,7 +77,7 @@ final class MapVoterPlanner {
         return grown.size() == wanted ? grown : voters;
     }
 
-    /** One of two in a zone makes room for a zone that has none, when all are there and nothing else is to be done. */
+    /** Moves one voter from a shared zone to a zone without voters, provided that all voters are healthy. */
     private WorkerSet spreadOverZones(WorkerSet voters) {
         OptionalInt inSharedZone = voters.stream()
                 .filter(worker -> input.countInSameZone(worker, voters) > 1)
@@ -91,7 +92,7 @@ final class MapVoterPlanner {
                 .orElse(voters);
     }
 
-    /** Of those that are to go: first who is lost, then who is away. */
+    /** Picks a lost voter first, then a voter that is not up. */
     private Optional<Integer> pickLeaving(WorkerSet voters, IntPredicate mustLeave) {
         return voters.stream()
                 .filter(mustLeave)
@@ -101,7 +102,7 @@ final class MapVoterPlanner {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
-    /** Whoever is up and no elector yet, rather in a zone that has none. */
+    /** Picks a healthy worker that is not yet a voter, from the zone with the fewest remaining voters. */
     private Optional<Integer> pickJoining(WorkerSet voters, WorkerSet rest) {
         return input.eligibleAndUpWorkers()
                 .filter(worker -> !voters.contains(worker))

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The workers that replicas may be placed on, in the order of their numbers, and the zones they are in.
+ * The workers that may hold replicas and their zones, both indexed from 0.
  *
- * <p>Inside a placement workers and zones go by their index here: loads are then plain arrays, and the order in which
- * the caller happened to name the workers is forgotten.
+ * <p>The placement classes refer to workers and zones by these indexes, so loads fit into plain arrays. The indexes
+ * follow the sort order, which makes the result independent of the caller's order.
  */
 final class PlacementCandidates {
 
@@ -24,7 +24,7 @@ final class PlacementCandidates {
                 .toList();
         numbers = sorted.stream().mapToInt(Placement.Candidate::number).toArray();
         if (Arrays.stream(numbers).distinct().count() < numbers.length) {
-            throw new IllegalArgumentException("two candidates with one number");
+            throw new IllegalArgumentException("two candidates have the same worker number");
         }
         List<String> zones = sorted.stream()
                 .map(Placement.Candidate::zone)
@@ -50,7 +50,7 @@ final class PlacementCandidates {
         return numbers[worker];
     }
 
-    /** The worker of a number; negative if it is none of the crew. */
+    /** Returns the index for a worker number, or a negative value if that worker is not a candidate. */
     int indexOf(int number) {
         return Arrays.binarySearch(numbers, number);
     }

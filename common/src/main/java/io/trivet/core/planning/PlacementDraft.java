@@ -6,10 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * A placement in the making: which workers of the crew hold which partition. It is the one mutable thing that the steps
- * of a placement hand to each other, and it knows where it started from.
- */
+/** A mutable placement that the balancers work on. Workers are indexes into {@link PlacementCandidates}. */
 final class PlacementDraft {
 
     private final PlacementCandidates candidates;
@@ -20,7 +17,7 @@ final class PlacementDraft {
     private final int[] load;
     private int moveCount;
 
-    /** What is left of the present replicas when those that nothing may be placed on are gone. */
+    /** Starts from the previous placement, without surplus replicas and without workers that are not candidates. */
     PlacementDraft(PlacementCandidates candidates, List<PartitionPlacement> previous, int replicationFactor) {
         this.candidates = candidates;
         this.previous = previous;
@@ -40,12 +37,10 @@ final class PlacementDraft {
         return workersOf.length;
     }
 
-    /** How many replicas each partition is to have. */
     int replicationFactor() {
         return replicationFactor;
     }
 
-    /** The place of a partition on the ring. */
     long ringPoint(int partition) {
         return ringPoints[partition];
     }
@@ -58,12 +53,11 @@ final class PlacementDraft {
         return workersOf[partition].length == replicationFactor;
     }
 
-    /** Whether nothing is missing anywhere. */
     boolean isFull() {
         return Arrays.stream(workersOf).allMatch(held -> held.length == replicationFactor);
     }
 
-    /** The workers that hold a partition; not to be changed, and valid until the next move. */
+    /** The caller must not modify the array, which is valid only until the next move. */
     int[] workersOf(int partition) {
         return workersOf[partition];
     }
@@ -77,12 +71,13 @@ final class PlacementDraft {
         return false;
     }
 
-    /** Whether a worker held a partition before this placement began; what it did not hold costs nothing to move. */
+    /**
+     * Whether the replica existed before this draft. If not, moving it is free, because no data has been copied yet.
+     */
     boolean heldBefore(int worker, int partition) {
         return previous.get(partition).workers().contains(candidates.number(worker));
     }
 
-    /** Whether the same workers hold a partition as before this placement began. */
     boolean isUnchanged(int partition) {
         boolean same =
                 workersOf[partition].length == previous.get(partition).workers().size();
@@ -100,7 +95,7 @@ final class PlacementDraft {
         return count;
     }
 
-    /** Whether a move leaves the partition spread over the zones at least as well as it is. */
+    /** Whether a move leaves the partition at least as well spread over the zones. */
     boolean keepsSpread(int partition, int from, int to) {
         int source = candidates.zoneOf(from);
         int target = candidates.zoneOf(to);
@@ -126,7 +121,6 @@ final class PlacementDraft {
         moveCount++;
     }
 
-    /** How many moves there were so far. */
     int moveCount() {
         return moveCount;
     }

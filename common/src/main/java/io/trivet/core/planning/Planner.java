@@ -2,15 +2,13 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
-import io.trivet.core.topology.PartitionPlacement;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The next step from a map towards the placement that the present workers call for. It remembers nothing, so any
- * controller can go on where another one stopped.
+ * Computes the next cluster map on the way to the target {@link Placement}.
  *
- * <p>A partition gets one new config in a map at most, and has its next turn in the next map.
+ * <p>Each map changes a partition's config at most once. The planner is stateless, so any controller can continue where
+ * another one stopped.
  */
 public final class Planner {
 
@@ -20,33 +18,31 @@ public final class Planner {
         this.settings = settings;
     }
 
-    /** The next map, if there is anything to do now. */
+    /** Returns the next map, or empty if nothing can be done now. */
     public Optional<ClusterMap> nextMap(ClusterMap map, ClusterHealth health) {
         PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
-        List<PartitionPlacement> targets = Placing.of(input);
-        PreferredLeaderPlanner leads = new PreferredLeaderPlanner(input, targets);
-        Moves moves = new Moves(input, new ReplicaMovePlanner(input, targets), leads);
+        PreferredLeaderPlanner leaders = new PreferredLeaderPlanner(input);
+        ReplicaMovePlanner moves = new ReplicaMovePlanner(input, leaders);
         MapDraft draft = new MapDraft(input);
         draft.setReplicationFactor(settings.replicationFactor());
         draft.setMapVoters(new MapVoterPlanner(input).nextConfig());
-        moves.end(draft);
-        leads.plan(draft);
-        moves.begin(draft, settings.maxConcurrentMoves());
+        moves.advanceMoves(draft);
+        leaders.plan(draft);
+        moves.beginMoves(draft, settings.maxConcurrentMoves());
         return draft.build();
     }
 
     public RebalanceProgress progress(ClusterMap map, ClusterHealth health) {
         PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
-        ReplicaMovePlanner replacing = new ReplicaMovePlanner(input, Placing.of(input));
+
         int moving = 0;
         int waiting = 0;
         int underReplicated = 0;
         int unavailable = 0;
         for (int partition = 0; partition < map.partitions().size(); partition++) {
-            ClusterMap.Assignment assignment = map.assignment(partition);
-            PartitionConfig config = assignment.config();
+            PartitionConfig config = map.config(partition);
             moving += config.isJoint() ? 1 : 0;
-            waiting += !config.isJoint() && replacing.isNeeded(partition, config.voters()) ? 1 : 0;
+            waiting += input.isWaitingToMove(partition, config) ? 1 : 0;
             underReplicated += input.countNotDown(config.voters()) < settings.replicationFactor() ? 1 : 0;
             unavailable += input.isAvailable(config) ? 0 : 1;
         }
@@ -54,16 +50,16 @@ public final class Planner {
     }
 
     /**
-     * What an operator may settle.
+     * The planner's settings.
      *
-     * @param replicas how many workers a partition should have
-     * @param movesAtOnce how many partitions may be on their way to other workers at a time
+     * @param replicationFactor the number of replicas that each partition should have
+     * @param maxConcurrentMoves the number of partitions that may change their replicas at the same time
      */
     public record Settings(int replicationFactor, int maxConcurrentMoves) {
         public Settings {
             if (replicationFactor < 1 || maxConcurrentMoves < 1) {
-                throw new IllegalArgumentException(
-                        "not a plan: " + replicationFactor + " replicas, " + maxConcurrentMoves + " moves");
+                throw new IllegalArgumentException("planner settings must be positive: " + replicationFactor
+                        + " replicas, " + maxConcurrentMoves + " moves");
             }
         }
     }

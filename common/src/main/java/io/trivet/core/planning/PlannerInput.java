@@ -2,6 +2,7 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.PartitionPlacement;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import java.util.BitSet;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** A map and a situation, as one asks them of a worker by its number, many thousand times for one plan. */
+/** The cluster map, worker health and target placement, indexed for the thousands of lookups in one planner run. */
 final class PlannerInput {
 
     private final ClusterMap map;
@@ -21,6 +22,7 @@ final class PlannerInput {
     private final BitSet active = new BitSet();
     private final BitSet removed = new BitSet();
     private final String[] zones;
+    private final List<PartitionPlacement> targets;
 
     PlannerInput(ClusterMap map, ClusterHealth health, int replicationFactor) {
         this.map = map;
@@ -35,13 +37,46 @@ final class PlannerInput {
             active.set(worker.number(), worker.state() == WorkerInfo.State.ACTIVE);
             removed.set(worker.number(), worker.state() == WorkerInfo.State.REMOVED);
         }
+        List<PartitionPlacement> expected =
+                map.partitions().stream().map(this::expectedPlacement).toList();
+        targets = Placement.rebalance(expected, candidates(), replicationFactor);
+    }
+
+    /** Returns the placement after the current replica change, without joining replicas that cannot be filled. */
+    private PartitionPlacement expectedPlacement(ClusterMap.Assignment assignment) {
+        PartitionConfig config = assignment.config();
+        if (!config.isJoint()) {
+            return PartitionPlacement.of(assignment);
+        }
+        WorkerSet workers = config.nextVoters();
+        for (int joining : config.joiningReplicas().toArray()) {
+            workers = cannotJoin(joining) ? workers.without(joining) : workers;
+        }
+        int leader = assignment.preferredLeader();
+        return new PartitionPlacement(workers, workers.contains(leader) ? leader : PartitionPlacement.NO_LEADER);
+    }
+
+    /** Returns where the partition should end up. Getting there may take several replica changes. */
+    PartitionPlacement target(int partition) {
+        return targets.get(partition);
+    }
+
+    /**
+     * Whether the partition needs a replica change that has not begun. A replica on a draining worker counts even if no
+     * worker can take it. Otherwise the drain would look finished.
+     */
+    boolean isWaitingToMove(int partition, PartitionConfig config) {
+        WorkerSet voters = config.voters();
+        return !config.isJoint()
+                && (voters.size() > replicationFactor
+                        || !voters.containsAll(target(partition).workers())
+                        || !voters.stream().allMatch(this::isActive));
     }
 
     ClusterMap map() {
         return map;
     }
 
-    /** How many workers a partition should have. */
     int replicationFactor() {
         return replicationFactor;
     }
@@ -58,22 +93,21 @@ final class PlannerInput {
         return lost.get(worker);
     }
 
-    /** Whether a worker is dead and was removed, so that it never comes back. */
     boolean isRemovedAndDown(int worker) {
         return removed.get(worker) && isDown(worker);
     }
 
-    /** Whether a worker is neither drained nor removed. */
+    /** Whether the worker is neither draining nor removed. */
     boolean isActive(int worker) {
         return active.get(worker);
     }
 
-    /** Whether a worker may go on holding what it has: one that is only down may, since it comes back. */
+    /** Whether the worker may keep its replicas. A worker that is down but not lost may, because it should return. */
     boolean isEligible(int worker) {
         return active.get(worker) && !lost.get(worker);
     }
 
-    /** Whether a worker can be given something now. */
+    /** Whether the worker can receive a replica now. */
     boolean isEligibleAndUp(int worker) {
         return isEligible(worker) && isUp(worker);
     }
@@ -86,23 +120,20 @@ final class PlannerInput {
         return active.stream().filter(this::isEligible);
     }
 
-    List<Placement.Candidate> candidates() {
+    private List<Placement.Candidate> candidates() {
         return eligibleWorkers()
                 .mapToObj(worker -> new Placement.Candidate(worker, zones[worker]))
                 .toList();
     }
 
-    /** How many of these workers are in one zone with this one. */
     int countInSameZone(int worker, WorkerSet workers) {
         return count(workers, each -> zones[each].equals(zones[worker]));
     }
 
-    /** How many of these workers are up. */
     int countUp(WorkerSet workers) {
         return count(workers, this::isUp);
     }
 
-    /** How many of these workers are not known to be down. */
     int countNotDown(WorkerSet workers) {
         return count(workers, worker -> !isDown(worker));
     }
@@ -111,15 +142,15 @@ final class PlannerInput {
         return isMajority(voters, this::isUp);
     }
 
-    /** Whether somebody may serve this partition, for all that is known. */
+    /** Whether the partition has a quorum of workers that are not known to be down. */
     boolean isAvailable(PartitionConfig config) {
         return isMajority(config.voters(), worker -> !isDown(worker))
                 && (!config.isJoint() || isMajority(config.nextVoters(), worker -> !isDown(worker)));
     }
 
     /**
-     * Whether a change can be ended. That the joiners have everything is known from the leader; that a majority of the
-     * voters to come is there has to be looked at, since they are on their own from then on.
+     * Whether a replica change is ready to complete. The leader must have reported the joining replicas as synced. A
+     * majority of the next voters must be up, because they alone form the quorum afterwards.
      */
     boolean canCompleteChange(int partition, PartitionConfig config) {
         return health.isSynced(partition, config.epoch())
@@ -128,8 +159,8 @@ final class PlannerInput {
     }
 
     /**
-     * Whether a change has no future: a joiner that nobody waits for, or voters to come that cannot agree while the
-     * present ones could. As long as it goes on, every write needs both.
+     * Whether a replica change should be abandoned. Either a joining replica cannot be filled, or only the next voters
+     * lack a majority. The latter blocks all writes, which need both majorities during the change.
      */
     boolean isChangeStuck(PartitionConfig config) {
         return config.joiningReplicas().stream().anyMatch(this::cannotJoin)
@@ -137,17 +168,16 @@ final class PlannerInput {
     }
 
     /**
-     * Whether a change that brings nobody leaves enough copies, or takes away none that is there. A copy that was one
-     * too many when the change began is needed when others have died since.
+     * Returns false if a change only drops a working replica and leaves too few. A replica that was surplus when the
+     * change began is needed again if others have failed since.
      *
-     * @param staying how many copies of those to come are there
+     * @param staying the number of next voters that count as working
      */
     boolean leavesEnoughReplicas(PartitionConfig config, int staying) {
         WorkerSet leaving = config.voters().minus(config.nextVoters());
         return staying >= replicationFactor || !config.joiningReplicas().isEmpty() || countNotDown(leaving) == 0;
     }
 
-    /** Whether it is no use to fill this worker. */
     boolean cannotJoin(int worker) {
         return isDown(worker) || !isEligible(worker);
     }

@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Chooses a primary among the replicas of each partition, so that every worker leads about as many.
+ * Chooses the preferred leaders of a target placement, so that all workers lead about equally many partitions.
  *
- * <p>Primaries that can stay do. What is uneven then is evened out along chains: one worker hands a partition to
- * another, which hands one to the next, until one is reached that has too few. The shortest chain moves fewest.
+ * <p>Current preferred leaders stay where possible. A busy worker may share no partition with an idle worker, so
+ * leadership can also move along a chain of workers.
  */
 final class PreferredLeaderBalancer {
 
@@ -34,7 +34,7 @@ final class PreferredLeaderBalancer {
         }
     }
 
-    /** The worker that leads each partition. */
+    /** Returns the index of each partition's preferred leader. */
     int[] balance() {
         for (int partition = 0; partition < leaderOf.length; partition++) {
             if (leaderOf[partition] == NONE) {
@@ -43,33 +43,33 @@ final class PreferredLeaderBalancer {
         }
         int fewest = leaderOf.length / candidates.size();
         int most = (leaderOf.length + candidates.size() - 1) / candidates.size();
-        evenOut(most, most);
-        evenOut(fewest, fewest);
+        evenOut(most);
+        evenOut(fewest);
         return leaderOf;
     }
 
-    /** Hands over from workers that lead more than the one number to workers that lead fewer than the other. */
-    private void evenOut(int above, int below) {
+    /** Moves leadership from workers with more than {@code limit} partitions to workers with fewer. */
+    private void evenOut(int limit) {
         for (int partition = 0; partition < leaderOf.length; partition++) {
             int other = leastBusy(partition);
-            if (leaderCount[leaderOf[partition]] > above && leaderCount[other] < below) {
+            if (leaderCount[leaderOf[partition]] > limit && leaderCount[other] < limit) {
                 assign(partition, other);
             }
         }
         boolean found = true;
         while (found) {
-            found = handOverAlongChain(above, below);
+            found = handOverAlongChain(limit);
         }
     }
 
-    /** A breadth-first search over who could hand what to whom. */
-    private boolean handOverAlongChain(int above, int below) {
+    /** Applies the shortest chain of handovers, found by breadth-first search. Returns false if none exists. */
+    private boolean handOverAlongChain(int limit) {
         int[][] leads = partitionsByLeader();
         int[] received = new int[candidates.size()];
         Arrays.fill(received, NONE);
         boolean[] seen = new boolean[candidates.size()];
         ArrayDeque<Integer> queue = new ArrayDeque<>();
-        candidates.workers().filter(worker -> leaderCount[worker] > above).forEach(worker -> {
+        candidates.workers().filter(worker -> leaderCount[worker] > limit).forEach(worker -> {
             seen[worker] = true;
             queue.add(worker);
         });
@@ -79,7 +79,7 @@ final class PreferredLeaderBalancer {
                     if (!seen[worker]) {
                         seen[worker] = true;
                         received[worker] = partition;
-                        if (leaderCount[worker] < below) {
+                        if (leaderCount[worker] < limit) {
                             handOver(worker, received);
                             return true;
                         }
@@ -91,7 +91,7 @@ final class PreferredLeaderBalancer {
         return false;
     }
 
-    /** Walks a chain back from its end. */
+    /** Applies a chain backwards from its last worker. */
     private void handOver(int end, int[] received) {
         int worker = end;
         while (received[worker] != NONE) {

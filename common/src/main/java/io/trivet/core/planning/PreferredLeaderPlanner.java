@@ -2,43 +2,42 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
-import io.trivet.core.topology.PartitionPlacement;
 import io.trivet.core.topology.WorkerSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Who is to lead. A worker that is only down stays primary: it comes back, and somebody leads in its place meanwhile
- * without the map saying so.
+ * Decides when the map switches a partition to another preferred leader.
+ *
+ * <p>A worker that is down but not lost remains the preferred leader. Until it returns, another replica leads by
+ * failover, which needs no map change.
  */
 final class PreferredLeaderPlanner {
 
     private final PlannerInput input;
-    private final List<PartitionPlacement> targets;
 
-    PreferredLeaderPlanner(PlannerInput input, List<PartitionPlacement> targets) {
+    PreferredLeaderPlanner(PlannerInput input) {
         this.input = input;
-        this.targets = targets;
     }
 
-    /** The primary of a partition that gets another config: the present one if it still can be. */
+    /** Returns the preferred leader for a new config. The current one stays if it is still a replica. */
     int leaderFor(MapDraft draft, int partition, PartitionConfig config) {
         int current = draft.get(partition).preferredLeader();
         return config.isReplica(current) ? current : successor(draft, partition, config);
     }
 
-    /** Hands over what its primary should not keep; then what evens out how much each worker leads. */
+    /** Replaces preferred leaders that are lost, draining or removed, and then evens out the rest. */
     void plan(MapDraft draft) {
         List<Integer> uneven = new ArrayList<>();
         boolean settled = true;
         for (int partition = 0; partition < draft.partitionCount(); partition++) {
             ClusterMap.Assignment assignment = draft.get(partition);
             if (input.isEligible(assignment.preferredLeader())) {
-                boolean wanted = targets.get(partition).preferredLeader() == assignment.preferredLeader();
+                boolean onTarget = input.target(partition).preferredLeader() == assignment.preferredLeader();
                 boolean possible = canHandOver(partition, assignment);
-                settled &= isAtTarget(partition, assignment) && (wanted || possible);
-                if (!wanted && possible) {
+                settled &= isAtTarget(partition, assignment) && (onTarget || possible);
+                if (!onTarget && possible) {
                     uneven.add(partition);
                 }
             } else {
@@ -48,7 +47,7 @@ final class PreferredLeaderPlanner {
         evenOut(draft, uneven, settled);
     }
 
-    /** During a change a drained primary goes on if it is up, since another leader would begin the filling anew. */
+    /** A draining leader that is up stays during a replica change, because a new leader would restart the copying. */
     private void replace(MapDraft draft, int partition, ClusterMap.Assignment assignment) {
         PartitionConfig config = assignment.config();
         boolean absent = !input.isUp(assignment.preferredLeader());
@@ -60,13 +59,13 @@ final class PreferredLeaderPlanner {
     }
 
     /**
-     * Placement evens out along chains, of which a part alone helps nobody: they are followed where all of them can be.
-     * Otherwise, since somebody is down or still to be filled, only what is better by itself is done.
+     * The target may require a chain of handovers, and half a chain improves nothing. Unless all handovers are possible
+     * ({@code settled}), only those are made that improve the balance on their own.
      */
     private void evenOut(MapDraft draft, List<Integer> uneven, boolean settled) {
         for (int partition : uneven) {
             int from = draft.get(partition).preferredLeader();
-            int to = targets.get(partition).preferredLeader();
+            int to = input.target(partition).preferredLeader();
             if (settled || draft.leaderCount(from) > draft.leaderCount(to) + 1) {
                 draft.set(partition, draft.config(partition), to);
             }
@@ -74,7 +73,7 @@ final class PreferredLeaderPlanner {
     }
 
     private boolean canHandOver(int partition, ClusterMap.Assignment assignment) {
-        int wanted = targets.get(partition).preferredLeader();
+        int wanted = input.target(partition).preferredLeader();
         return !assignment.config().isJoint()
                 && assignment.config().voters().contains(wanted)
                 && input.isUp(wanted)
@@ -84,13 +83,13 @@ final class PreferredLeaderPlanner {
     private boolean isAtTarget(int partition, ClusterMap.Assignment assignment) {
         PartitionConfig config = assignment.config();
         return !config.isJoint()
-                && config.voters().equals(targets.get(partition).workers());
+                && config.voters().equals(input.target(partition).workers());
     }
 
-    /** Whom placement wants if that one is there, otherwise who is up, stays, and leads least. */
+    /** Prefers voters that are up and will stay. Among them it picks the target's leader, or else the least busy. */
     private int successor(MapDraft draft, int partition, PartitionConfig config) {
         WorkerSet voters = config.voters();
-        int wanted = targets.get(partition).preferredLeader();
+        int wanted = input.target(partition).preferredLeader();
         return voters.stream()
                 .boxed()
                 .min(Comparator.comparing((Integer worker) -> !input.isUp(worker))

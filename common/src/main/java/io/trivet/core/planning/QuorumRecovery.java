@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A new epoch from the survivors, wherever a quorum is gone for good. What no survivor has is given up, and the map
- * says so from then on. Where nobody survives others begin anew, with nothing: the operator was told that these keys
- * are given up, and to refuse them for ever would bring none of them back.
+ * Carries out {@link AdminCommand.Recover}: restarts each partition that has permanently lost its quorum from its
+ * surviving replicas.
  *
- * <p>Partitions that still have a quorum stay as they are; the planner repairs them.
+ * <p>Writes that no survivor has are lost, and the map records the recovery. A partition without survivors restarts
+ * empty on other workers, because keeping it unavailable would not bring its keys back. Partitions that still have a
+ * quorum are left to the {@link Planner}.
  */
 final class QuorumRecovery {
 
@@ -23,7 +24,9 @@ final class QuorumRecovery {
 
     private final ClusterMap map;
     private final WorkerSet lost;
+    /** The workers that will never return: declared lost now or removed earlier, and not up. */
     private final WorkerSet gone;
+
     private final WorkerSet up;
     private final List<Integer> recipients;
     private final ClusterMapBuilder builder;
@@ -71,14 +74,18 @@ final class QuorumRecovery {
         });
     }
 
-    /** If only those to come are gone, nobody but the present ones can break their own change off; nothing is lost. */
+    /**
+     * If only the next map voters lack a quorum, this aborts their change, which loses nothing. The planner cannot do
+     * that, because choosing its map would need the missing quorum.
+     */
     private void recoverMapVoters(PartitionConfig config) {
         if (config.isJoint() && hasQuorum(config.voters()) && !hasQuorum(config.nextVoters())) {
             builder.mapVoters(config.abortChange());
             changed = true;
             return;
         }
-        // Others may be found only where everybody is: where some are cut off, they might be given the same order.
+        // Entirely new map voters require all remaining workers to be up. Otherwise both sides of a network partition
+        // could receive this command and pick different voters.
         if (!gone.containsAll(config.replicas()) || allRemainingWorkersUp()) {
             recoveredConfig(config, 0, MAP_VOTER_COUNT).ifPresent(next -> {
                 builder.mapVoters(next);
@@ -101,7 +108,7 @@ final class QuorumRecovery {
                 : survivors(config).map(config::recoverFrom);
     }
 
-    /** Whoever is up takes its turn: the planner has better places for them later. */
+    /** Picks workers round-robin. The planner finds better places later. */
     private Optional<WorkerSet> pickRecipients(int partition, int replicas) {
         int[] picked = IntStream.range(0, Math.min(replicas, recipients.size()))
                 .map(i -> recipients.get((partition + i) % recipients.size()))
@@ -121,10 +128,11 @@ final class QuorumRecovery {
     }
 
     /**
-     * Whom to go on with: all that are not gone. Nobody if there is none, or if one of them is silent, since it may
-     * have what no other has: its turn comes when it is up. Nobody either if a majority of the voters is
-     * not gone: a change of which only the voters to come are gone is broken off by the planner, and nothing is lost by
-     * that. A joiner may be half filled, so it counts only where no voter is left at all.
+     * Returns the replicas to continue with, or empty to leave the partition unchanged.
+     *
+     * <p>A partition whose voters keep a majority needs no recovery: the planner aborts a stuck change without loss.
+     * Recovery waits until all survivors are up, because each may have writes that the others lack. Joining replicas
+     * may be incomplete, so they count only if no voter is left.
      */
     private Optional<WorkerSet> survivors(PartitionConfig config) {
         WorkerSet voters = config.voters().minus(gone);

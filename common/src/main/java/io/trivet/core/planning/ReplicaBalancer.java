@@ -8,73 +8,189 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Moves replicas from workers that have too many to workers that have too few.
- *
- * <p>A single move is always enough where zones do not matter: of two workers the one with more replicas has a
- * partition that the other has not. So within a zone, and for the cap, no chains of moves have to be searched. Between
- * zones a move must not put two replicas of a partition into one zone; only the cap is worth that.
+ * Completes a placement in three steps: it adds missing replicas, spreads them over the zones and evens out the load.
  */
 final class ReplicaBalancer {
 
-    private static final int NOTHING = -1;
+    private static final int NONE = -1;
 
-    /** To sort partitions by distance, the high bits of a long take the distance and these name the partition. */
-    private static final long PARTITION = ClusterMap.MAX_PARTITIONS - 1;
+    /** A sort key holds a ring distance in its high bits and the partition in these bits. */
+    private static final long PARTITION_MASK = ClusterMap.MAX_PARTITIONS - 1;
 
-    private final PlacementDraft layout;
-    private final PlacementCandidates crew;
+    private final PlacementDraft draft;
+    private final PlacementCandidates candidates;
     private final LoadBounds bounds;
 
-    ReplicaBalancer(PlacementDraft layout, LoadBounds bounds) {
-        this.layout = layout;
-        this.crew = layout.candidates();
-        this.bounds = bounds;
+    ReplicaBalancer(PlacementDraft draft) {
+        this.draft = draft;
+        this.candidates = draft.candidates();
+        this.bounds = new LoadBounds(candidates, draft.partitionCount(), draft.replicationFactor());
     }
 
-    void run() {
-        crew.workers().forEach(worker -> takeIn(worker, holder -> bounds.cap()));
-        crew.workers().forEach(this::obeyCap);
+    void balance() {
+        // Building the ring is expensive, and usually no replica is missing.
+        if (!draft.isFull()) {
+            addMissingReplicas();
+        }
+        // Evening out can make room for more spreading. Neither step undoes the other, so the loop ends.
         int before;
         do {
-            before = layout.moveCount();
-            crew.workers().forEach(worker -> takeIn(worker, bounds::high));
-            crew.workers().forEach(worker -> takeIn(worker, bounds::low));
-            crew.workers().forEach(this::giveAway);
-        } while (layout.moveCount() > before);
+            before = draft.moveCount();
+            spreadOverZones();
+            evenOutLoad();
+        } while (draft.moveCount() > before);
     }
 
-    private void obeyCap(int worker) {
-        while (layout.load(worker) > bounds.cap()) {
-            boolean moved = give(worker, true, other -> layout.load(other) < bounds.high(other))
-                    || give(worker, true, other -> layout.load(other) < bounds.cap())
-                    || give(worker, false, other -> layout.load(other) < bounds.cap());
-            if (!moved) {
-                throw new IllegalStateException("nobody below the cap can take over from a worker above it");
+    private void addMissingReplicas() {
+        HashRing ring = new HashRing(candidates, candidates.workers().toArray());
+        for (int partition = 0; partition < draft.partitionCount(); partition++) {
+            while (!draft.isFull(partition)) {
+                draft.add(partition, pickForNewReplica(ring, partition));
             }
         }
     }
 
-    private void giveAway(int worker) {
-        boolean moved = true;
-        while (moved && layout.load(worker) > bounds.high(worker)) {
-            moved = give(worker, true, other -> layout.load(other) < bounds.high(other));
+    /** Prefers the zones with the fewest replicas of the partition, and within them workers below their fair load. */
+    private int pickForNewReplica(HashRing ring, int partition) {
+        for (int inZone = 0; inZone < draft.replicationFactor(); inZone++) {
+            int found = nextOnRing(ring, partition, inZone, worker -> draft.load(worker) < bounds.low(worker));
+            if (found == NONE) {
+                found = nextOnRing(ring, partition, inZone, worker -> draft.load(worker) < bounds.high(worker));
+            }
+            if (found != NONE) {
+                return found;
+            }
+        }
+        return leastLoaded(partition);
+    }
+
+    /** Returns the next worker on the ring that has room and whose zone has exactly {@code inZone} replicas. */
+    private int nextOnRing(HashRing ring, int partition, int inZone, IntPredicate hasRoom) {
+        IntPredicate accepted = worker -> hasRoom.test(worker)
+                && !draft.holds(worker, partition)
+                && draft.countInZone(partition, candidates.zoneOf(worker)) == inZone;
+        // Checking the zones first is cheaper than walking the whole ring in vain.
+        return anyInZones(partition, inZone, accepted) ? ring.find(draft.ringPoint(partition), accepted) : NONE;
+    }
+
+    private boolean anyInZones(int partition, int inZone, IntPredicate accepted) {
+        for (int zone = 0; zone < candidates.zoneCount(); zone++) {
+            if (draft.countInZone(partition, zone) == inZone
+                    && Arrays.stream(candidates.inZone(zone)).anyMatch(accepted)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int leastLoaded(int partition) {
+        int least = NONE;
+        for (int worker = 0; worker < candidates.size(); worker++) {
+            if (!draft.holds(worker, partition) && (least == NONE || draft.load(worker) < draft.load(least))) {
+                least = worker;
+            }
+        }
+        return least;
+    }
+
+    /** Zones matter more than even load, so this step may fill a worker up to the cap. */
+    private void spreadOverZones() {
+        for (int partition = 0; partition < draft.partitionCount(); partition++) {
+            while (spreadOneReplica(partition)) {
+                // Each round moves one replica out of the most crowded zone.
+            }
         }
     }
 
-    /** Moves one replica from a worker to the least loaded of the others that can take one of its partitions. */
-    private boolean give(int from, boolean keepSpread, IntPredicate hasRoom) {
-        int[] held = IntStream.range(0, layout.partitionCount())
-                .filter(partition -> layout.holds(from, partition))
+    private boolean spreadOneReplica(int partition) {
+        int from = pickFromCrowdedZone(partition);
+        int inZone = draft.countInZone(partition, candidates.zoneOf(from));
+        int to = inZone > 1 ? pickInEmptierZone(partition, inZone - 1) : NONE;
+        if (to != NONE) {
+            draft.move(partition, from, to);
+        }
+        return to != NONE;
+    }
+
+    /** Picks a replica in the most crowded zone. Prefers a replica that is free to move, then the fullest worker. */
+    private int pickFromCrowdedZone(int partition) {
+        int best = NONE;
+        long most = -1;
+        for (int replica : draft.workersOf(partition)) {
+            long inZone = draft.countInZone(partition, candidates.zoneOf(replica));
+            long free = draft.heldBefore(replica, partition) ? 0 : 1;
+            long rank = inZone << 40 | free << 32 | draft.load(replica);
+            best = rank > most ? replica : best;
+            most = Math.max(most, rank);
+        }
+        return best;
+    }
+
+    /** Picks the least loaded worker below the cap whose zone has fewer than {@code inZone} of the replicas. */
+    private int pickInEmptierZone(int partition, int inZone) {
+        int best = NONE;
+        for (int zone = 0; zone < candidates.zoneCount(); zone++) {
+            if (draft.countInZone(partition, zone) < inZone) {
+                for (int worker : candidates.inZone(zone)) {
+                    best = hasMoreRoom(worker, best) && !draft.holds(worker, partition) ? worker : best;
+                }
+            }
+        }
+        return best;
+    }
+
+    private boolean hasMoreRoom(int worker, int best) {
+        return draft.load(worker) < (best == NONE ? bounds.cap() : draft.load(best));
+    }
+
+    /**
+     * Direct moves are enough within a zone and for the cap: a fuller worker always has a partition that an emptier
+     * worker lacks. Only the cap justifies a move that worsens the spread over the zones.
+     */
+    private void evenOutLoad() {
+        candidates.workers().forEach(worker -> pullReplicas(worker, replica -> bounds.cap()));
+        candidates.workers().forEach(this::enforceCap);
+        int before;
+        do {
+            before = draft.moveCount();
+            candidates.workers().forEach(worker -> pullReplicas(worker, bounds::high));
+            candidates.workers().forEach(worker -> pullReplicas(worker, bounds::low));
+            candidates.workers().forEach(this::pushSurplus);
+        } while (draft.moveCount() > before);
+    }
+
+    private void enforceCap(int worker) {
+        while (draft.load(worker) > bounds.cap()) {
+            boolean moved = pushReplica(worker, true, other -> draft.load(other) < bounds.high(other))
+                    || pushReplica(worker, true, other -> draft.load(other) < bounds.cap())
+                    || pushReplica(worker, false, other -> draft.load(other) < bounds.cap());
+            if (!moved) {
+                throw new IllegalStateException("a worker exceeds the cap, but no other worker can take a replica");
+            }
+        }
+    }
+
+    private void pushSurplus(int worker) {
+        boolean moved = true;
+        while (moved && draft.load(worker) > bounds.high(worker)) {
+            moved = pushReplica(worker, true, other -> draft.load(other) < bounds.high(other));
+        }
+    }
+
+    /** Moves one replica to the least loaded worker that can take it. Returns false if no worker can. */
+    private boolean pushReplica(int from, boolean keepSpread, IntPredicate hasRoom) {
+        int[] held = IntStream.range(0, draft.partitionCount())
+                .filter(partition -> draft.holds(from, partition))
                 .toArray();
         for (int to : byLoad(hasRoom)) {
-            int partition = gift(
+            int partition = cheapestToMove(
                     from,
                     to,
                     Arrays.stream(held)
                             .filter(each ->
-                                    !layout.holds(to, each) && (!keepSpread || layout.keepsSpread(each, from, to))));
-            if (partition != NOTHING) {
-                layout.move(partition, from, to);
+                                    !draft.holds(to, each) && (!keepSpread || draft.keepsSpread(each, from, to))));
+            if (partition != NONE) {
+                draft.move(partition, from, to);
                 return true;
             }
         }
@@ -82,60 +198,61 @@ final class ReplicaBalancer {
     }
 
     private int[] byLoad(IntPredicate accepted) {
-        return crew.workers()
+        return candidates
+                .workers()
                 .filter(accepted)
                 .boxed()
-                .sorted(Comparator.comparingInt(layout::load))
+                .sorted(Comparator.comparingInt(draft::load))
                 .mapToInt(Integer::intValue)
                 .toArray();
     }
 
-    /** What costs least: rather what the giver did not hold before, then what is near the receiver on the ring. */
-    private int gift(int from, int to, IntStream partitions) {
-        HashRing ring = new HashRing(crew, to);
+    /** Prefers a replica that is free to move, then the partition closest to the receiver on the ring. */
+    private int cheapestToMove(int from, int to, IntStream partitions) {
+        HashRing ring = new HashRing(candidates, to);
         return partitions
                 .boxed()
-                .min(Comparator.comparing((Integer partition) -> layout.heldBefore(from, partition))
-                        .thenComparing(partition -> ring.distance(layout.ringPoint(partition))))
-                .orElse(NOTHING);
+                .min(Comparator.comparing((Integer partition) -> draft.heldBefore(from, partition))
+                        .thenComparing(partition -> ring.distance(draft.ringPoint(partition))))
+                .orElse(NONE);
     }
 
-    /** A worker that has too few takes what is nearest to it on the ring, of workers that have more than they keep. */
-    private void takeIn(int worker, IntUnaryOperator keeps) {
-        if (layout.load(worker) >= bounds.low(worker)) {
+    /** Fills an underloaded worker with replicas from workers whose load exceeds {@code donorLimit}. */
+    private void pullReplicas(int worker, IntUnaryOperator donorLimit) {
+        if (draft.load(worker) >= bounds.low(worker)) {
             return;
         }
-        for (int partition : nearest(worker, keeps)) {
-            int from = layout.load(worker) < bounds.low(worker) ? giver(partition, worker, keeps) : NOTHING;
-            if (from != NOTHING) {
-                layout.move(partition, from, worker);
+        for (int partition : pullablePartitions(worker, donorLimit)) {
+            int from = draft.load(worker) < bounds.low(worker) ? pickDonor(partition, worker, donorLimit) : NONE;
+            if (from != NONE) {
+                draft.move(partition, from, worker);
             }
         }
     }
 
-    /** The holder with most above what it keeps. */
-    private int giver(int partition, int to, IntUnaryOperator keeps) {
-        int giver = NOTHING;
+    /** Picks the partition's worker that is furthest above its limit. */
+    private int pickDonor(int partition, int to, IntUnaryOperator donorLimit) {
+        int donor = NONE;
         int most = 0;
-        for (int holder : layout.workersOf(partition)) {
-            int surplus = layout.load(holder) - keeps.applyAsInt(holder);
-            if (surplus > most && layout.keepsSpread(partition, holder, to)) {
-                giver = holder;
+        for (int replica : draft.workersOf(partition)) {
+            int surplus = draft.load(replica) - donorLimit.applyAsInt(replica);
+            if (surplus > most && draft.keepsSpread(partition, replica, to)) {
+                donor = replica;
                 most = surplus;
             }
         }
-        return giver;
+        return donor;
     }
 
-    /** The partitions that a worker could take, the nearest on the ring first. */
-    private int[] nearest(int worker, IntUnaryOperator keeps) {
-        HashRing ring = new HashRing(crew, worker);
-        long[] keys = IntStream.range(0, layout.partitionCount())
-                .filter(partition -> !layout.holds(worker, partition))
-                .filter(partition -> giver(partition, worker, keeps) != NOTHING)
-                .mapToLong(partition -> ring.distance(layout.ringPoint(partition)) & ~PARTITION | partition)
+    /** Returns the partitions that the worker could take, closest on the ring first. */
+    private int[] pullablePartitions(int worker, IntUnaryOperator donorLimit) {
+        HashRing ring = new HashRing(candidates, worker);
+        long[] keys = IntStream.range(0, draft.partitionCount())
+                .filter(partition -> !draft.holds(worker, partition))
+                .filter(partition -> pickDonor(partition, worker, donorLimit) != NONE)
+                .mapToLong(partition -> ring.distance(draft.ringPoint(partition)) & ~PARTITION_MASK | partition)
                 .toArray();
         Arrays.sort(keys);
-        return Arrays.stream(keys).mapToInt(key -> (int) (key & PARTITION)).toArray();
+        return Arrays.stream(keys).mapToInt(key -> (int) (key & PARTITION_MASK)).toArray();
     }
 }

@@ -1,138 +1,203 @@
 package io.trivet.core.planning;
 
-import io.trivet.core.topology.PartitionPlacement;
+import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import java.util.Comparator;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
- * The next voters of a partition: one replacement further towards its place. With one at a time, the old voters and the
- * new differ by one worker, so that one worker that fails does not stop a partition because it is being moved.
+ * Begins and ends the replica changes that move partitions towards their target placement.
+ *
+ * <p>A change replaces one replica at a time. The old and next voters then differ so little that a single failure
+ * cannot stop a moving partition.
  */
 final class ReplicaMovePlanner {
 
-    /** Why a partition is moved; what comes first is begun first. */
-    enum Reason {
-        /** It has too few copies. */
+    /** The reasons for a move, most urgent first. */
+    private enum Reason {
+        /** The partition is under-replicated. */
         REPAIR,
-        /** A worker is to be left. */
-        LEAVE,
-        /** Workers hold unequally many, zones are crowded, or there are more copies than wanted. */
-        LEVEL
+        /** A replica is on a draining or removed worker. */
+        DRAIN,
+        /** Load or zones are uneven, or the partition has surplus replicas. */
+        BALANCE
     }
 
-    private final PlannerInput outlook;
-    private final List<PartitionPlacement> places;
-    private final Spares spares;
+    /** A sort key holds the partition in this many low bits. */
+    private static final int PARTITION_BITS = 20;
 
-    ReplicaMovePlanner(PlannerInput outlook, List<PartitionPlacement> places) {
-        this.outlook = outlook;
-        this.places = places;
-        this.spares = new Spares(outlook, places);
-    }
+    private static final int MAX_UP_COUNT = 0xFF;
 
-    /**
-     * Whether a partition with these voters has to be moved, now or later. What a drained worker has waits even while
-     * nobody can take it: else all would look done.
-     */
-    boolean isNeeded(int partition, WorkerSet voters) {
-        return voters.size() > outlook.replicationFactor()
-                || !voters.containsAll(place(partition))
-                || !voters.stream().allMatch(outlook::isActive);
-    }
+    private final PlannerInput input;
+    private final PreferredLeaderPlanner leaders;
+    /** By worker number, the replicas in the target placement plus those assigned as spares. */
+    private final int[] plannedLoad;
 
-    Reason reason(int partition, WorkerSet voters) {
-        WorkerSet leavers = voters.minus(place(partition));
-        if (voters.size() > outlook.replicationFactor()) {
-            return Reason.LEVEL;
+    ReplicaMovePlanner(PlannerInput input, PreferredLeaderPlanner leaders) {
+        this.input = input;
+        this.leaders = leaders;
+        this.plannedLoad = new int[input.map().nextWorkerNumber()];
+        for (int partition = 0; partition < input.map().partitions().size(); partition++) {
+            for (int worker : targetWorkers(partition).toArray()) {
+                plannedLoad[worker]++;
+            }
         }
-        if (voters.size() < outlook.replicationFactor() || leavers.stream().anyMatch(outlook::isLost)) {
+    }
+
+    /** Completes, redirects or aborts the replica changes in progress. */
+    void advanceMoves(MapDraft draft) {
+        for (int partition = 0; partition < draft.partitionCount(); partition++) {
+            PartitionConfig config = draft.config(partition);
+            if (config.isJoint()) {
+                set(draft, partition, advance(partition, config));
+            }
+        }
+    }
+
+    /** Begins the most urgent replica changes, until {@code maxMoves} are in progress. */
+    void beginMoves(MapDraft draft, int maxMoves) {
+        long[] urgent = draft.movingCount() < maxMoves
+                ? waitingPartitions(draft).sorted().toArray()
+                : new long[0];
+        for (int i = 0; i < urgent.length && draft.movingCount() < maxMoves; i++) {
+            int partition = (int) (urgent[i] & (1 << PARTITION_BITS) - 1);
+            WorkerSet voters = draft.config(partition).voters();
+            WorkerSet next = nextVoters(partition, voters);
+            if (!next.equals(voters)) {
+                set(draft, partition, draft.config(partition).beginChange(next));
+            }
+        }
+    }
+
+    /** Returns a sort key for each partition that waits to move: its priority, followed by its number. */
+    private LongStream waitingPartitions(MapDraft draft) {
+        return IntStream.range(0, draft.partitionCount())
+                .filter(partition -> !draft.hasNewConfig(partition))
+                .filter(partition -> input.isWaitingToMove(partition, draft.config(partition)))
+                .mapToLong(partition ->
+                        priority(partition, draft.config(partition).voters()) << PARTITION_BITS | partition);
+    }
+
+    /** Lower is more urgent. The reason decides first, then the number of replicas that are up. */
+    private long priority(int partition, WorkerSet voters) {
+        int up = Math.min(input.countUp(voters), MAX_UP_COUNT);
+        return (long) reason(partition, voters).ordinal() * (MAX_UP_COUNT + 1) + up;
+    }
+
+    private PartitionConfig advance(int partition, PartitionConfig config) {
+        if (input.canCompleteChange(partition, config)
+                && input.leavesEnoughReplicas(config, input.countUp(config.nextVoters()))) {
+            return config.completeChange();
+        }
+        // Wait for suspect workers. Only workers that are known to be down end a change.
+        if (!input.isChangeStuck(config)
+                && input.leavesEnoughReplicas(config, input.countNotDown(config.nextVoters()))) {
+            return config;
+        }
+        WorkerSet next = nextVoters(partition, config.voters());
+        return next.equals(config.voters()) ? config.abortChange() : config.redirectChange(next);
+    }
+
+    private void set(MapDraft draft, int partition, PartitionConfig config) {
+        draft.set(partition, config, leaders.leaderFor(draft, partition, config));
+    }
+
+    private Reason reason(int partition, WorkerSet voters) {
+        WorkerSet leaving = voters.minus(targetWorkers(partition));
+        if (voters.size() > input.replicationFactor()) {
+            return Reason.BALANCE;
+        }
+        if (voters.size() < input.replicationFactor() || leaving.stream().anyMatch(input::isLost)) {
             return Reason.REPAIR;
         }
-        return leavers.stream().allMatch(outlook::isEligible) ? Reason.LEVEL : Reason.LEAVE;
+        return leaving.stream().allMatch(input::isEligible) ? Reason.BALANCE : Reason.DRAIN;
     }
 
-    /** The next voters; the same if nothing can be done now. */
-    WorkerSet target(int partition, WorkerSet voters) {
-        WorkerSet target;
-        if (voters.size() > outlook.replicationFactor()) {
-            target = withoutOne(partition, voters);
-        } else if (voters.containsAll(place(partition))) {
-            target = withoutGone(voters);
+    /** Returns the voters after the next change, or the current voters if no change can begin now. */
+    private WorkerSet nextVoters(int partition, WorkerSet voters) {
+        WorkerSet next;
+        if (voters.size() > input.replicationFactor()) {
+            next = dropSurplus(partition, voters);
+        } else if (voters.containsAll(targetWorkers(partition))) {
+            next = dropRemoved(voters);
         } else {
-            target = voters.size() < outlook.replicationFactor()
-                    ? withMore(partition, voters)
-                    : replaced(partition, voters);
+            next = voters.size() < input.replicationFactor() ? grow(partition, voters) : replaceOne(partition, voters);
         }
-        // from its beginning a change needs both majorities
-        return outlook.isMajorityUp(voters) && outlook.isMajorityUp(target) ? target : voters;
+        // A change needs both majorities from its start.
+        return input.isMajorityUp(voters) && input.isMajorityUp(next) ? next : voters;
     }
 
-    /** A copy too many goes: one on a dead worker if there is one, even if placement would keep that. */
-    private WorkerSet withoutOne(int partition, WorkerSet voters) {
-        OptionalInt dead = voters.stream()
-                .filter(outlook::isDown)
-                .boxed()
-                .min(Comparator.comparing((Integer worker) -> !outlook.isLost(worker)))
-                .map(OptionalInt::of)
-                .orElse(OptionalInt.empty());
-        boolean spareable = outlook.countUp(voters) > outlook.replicationFactor();
-        OptionalInt leaver = dead.isPresent() || !spareable ? dead : leaver(partition, voters);
-        return leaver.isPresent() ? voters.without(leaver.getAsInt()) : voters;
+    /** Drops one surplus replica. A replica that is down goes first, even if the target placement keeps it. */
+    private WorkerSet dropSurplus(int partition, WorkerSet voters) {
+        OptionalInt down =
+                first(voters.stream().filter(input::isDown), Comparator.comparing(worker -> !input.isLost(worker)));
+        boolean hasSurplusUp = input.countUp(voters) > input.replicationFactor();
+        OptionalInt leaving = down.isPresent() || !hasSurplusUp ? down : pickLeaving(partition, voters);
+        return leaving.isPresent() ? voters.without(leaving.getAsInt()) : voters;
     }
 
-    /** Where there is nobody to replace it, a voter that never comes back only makes majorities harder to reach. */
-    private WorkerSet withoutGone(WorkerSet voters) {
-        OptionalInt gone = voters.stream().filter(outlook::isRemovedAndDown).findFirst();
-        return gone.isPresent() ? voters.without(gone.getAsInt()) : voters;
+    /** Drops a removed voter that has no replacement, because it only makes a majority harder to reach. */
+    private WorkerSet dropRemoved(WorkerSet voters) {
+        OptionalInt removed = voters.stream().filter(input::isRemovedAndDown).findFirst();
+        return removed.isPresent() ? voters.without(removed.getAsInt()) : voters;
     }
 
-    /** From one voter it goes to three at once if it can: a partition of two stops when either of them does. */
-    private WorkerSet withMore(int partition, WorkerSet voters) {
-        WorkerSet more = withOneMore(partition, voters);
-        return voters.size() == 1 && outlook.replicationFactor() > 2 ? withOneMore(partition, more) : more;
+    /** Grows from one voter straight to three if possible, because two voters stop when either fails. */
+    private WorkerSet grow(int partition, WorkerSet voters) {
+        WorkerSet more = addOne(partition, voters);
+        return voters.size() == 1 && input.replicationFactor() > 2 ? addOne(partition, more) : more;
     }
 
-    private WorkerSet withOneMore(int partition, WorkerSet voters) {
-        OptionalInt joiner = joiner(partition, voters, voters);
-        return joiner.isPresent() ? voters.with(joiner.getAsInt()) : voters;
+    private WorkerSet addOne(int partition, WorkerSet voters) {
+        OptionalInt joining = pickJoining(partition, voters, voters);
+        return joining.isPresent() ? voters.with(joining.getAsInt()) : voters;
     }
 
-    /** Nobody goes before another one has come. */
-    private WorkerSet replaced(int partition, WorkerSet voters) {
-        int leaver = leaver(partition, voters).orElseThrow();
-        WorkerSet rest = voters.without(leaver);
-        boolean urgent = !outlook.isEligible(leaver);
-        if (!urgent && outlook.countUp(rest) < rest.size()) {
-            return voters; // to even out loads is not worth it while another copy is missing
+    /** Swaps one voter for another. The voter stays if no replacement is available. */
+    private WorkerSet replaceOne(int partition, WorkerSet voters) {
+        int leaving = pickLeaving(partition, voters).orElseThrow();
+        WorkerSet rest = voters.without(leaving);
+        boolean urgent = !input.isEligible(leaving);
+        if (!urgent && input.countUp(rest) < rest.size()) {
+            return voters; // Balancing is not worth the risk while another replica is unavailable.
         }
-        OptionalInt joiner = urgent ? joiner(partition, voters, rest) : wanted(partition, voters, rest);
-        return joiner.isPresent() ? rest.with(joiner.getAsInt()) : voters;
+        OptionalInt joining = urgent ? pickJoining(partition, voters, rest) : pickFromTarget(partition, voters, rest);
+        return joining.isPresent() ? rest.with(joining.getAsInt()) : voters;
     }
 
-    /** Of those that are to go: first who is lost, then who is drained or removed, then who shares its zone. */
-    private OptionalInt leaver(int partition, WorkerSet voters) {
+    /** Prefers voters that are lost, then draining or removed, then not up, then in a crowded zone. */
+    private OptionalInt pickLeaving(int partition, WorkerSet voters) {
         return first(
-                voters.minus(place(partition)).stream(),
-                Comparator.comparing((Integer worker) -> !outlook.isLost(worker))
-                        .thenComparing(outlook::isEligible)
-                        .thenComparing(outlook::isUp)
-                        .thenComparing(worker -> -outlook.countInSameZone(worker, voters)));
+                voters.minus(targetWorkers(partition)).stream(),
+                Comparator.comparing((Integer worker) -> !input.isLost(worker))
+                        .thenComparing(input::isEligible)
+                        .thenComparing(input::isUp)
+                        .thenComparing(worker -> -input.countInSameZone(worker, voters)));
     }
 
-    /** Who is to come, or a spare one where all of these are down. Who is only silent is waited for. */
-    private OptionalInt joiner(int partition, WorkerSet voters, WorkerSet rest) {
-        boolean nobody = place(partition).minus(voters).stream().allMatch(outlook::isDown);
-        return nobody ? spares.find(voters, rest) : wanted(partition, voters, rest);
+    /** Picks a worker of the target placement, or a spare if all of those are down. Waits for suspect workers. */
+    private OptionalInt pickJoining(int partition, WorkerSet voters, WorkerSet rest) {
+        boolean allDown = targetWorkers(partition).minus(voters).stream().allMatch(input::isDown);
+        return allDown ? pickSpare(voters, rest) : pickFromTarget(partition, voters, rest);
     }
 
-    /** Of those that are to come, one that is up, rather in a zone of its own. */
-    private OptionalInt wanted(int partition, WorkerSet voters, WorkerSet rest) {
+    /** Picks a worker of the target placement that is up, from the zone with the fewest remaining voters. */
+    private OptionalInt pickFromTarget(int partition, WorkerSet voters, WorkerSet rest) {
         return first(
-                place(partition).minus(voters).stream().filter(outlook::isEligibleAndUp),
-                Comparator.comparing(worker -> outlook.countInSameZone(worker, rest)));
+                targetWorkers(partition).minus(voters).stream().filter(input::isEligibleAndUp),
+                Comparator.comparing(worker -> input.countInSameZone(worker, rest)));
+    }
+
+    /** Picks a substitute for a target worker that is down. Balancing can wait, but a repair or drain should not. */
+    private OptionalInt pickSpare(WorkerSet voters, WorkerSet rest) {
+        OptionalInt spare = first(
+                input.eligibleAndUpWorkers().filter(worker -> !voters.contains(worker)),
+                Comparator.comparing((Integer worker) -> input.countInSameZone(worker, rest))
+                        .thenComparing(worker -> plannedLoad[worker]));
+        spare.ifPresent(worker -> plannedLoad[worker]++);
+        return spare;
     }
 
     private static OptionalInt first(IntStream workers, Comparator<Integer> order) {
@@ -142,7 +207,7 @@ final class ReplicaMovePlanner {
                 .orElse(OptionalInt.empty());
     }
 
-    private WorkerSet place(int partition) {
-        return places.get(partition).workers();
+    private WorkerSet targetWorkers(int partition) {
+        return input.target(partition).workers();
     }
 }

@@ -14,137 +14,136 @@ import org.junit.jupiter.api.Test;
 class AdminCommandPlannerTest {
 
     private final ClusterMap map = PlannerFixtures.map(5, "0:ABC", "0:ABC", "0:BCD", "3:ACD>CDE");
-    private final ClusterHealth calm = PlannerFixtures.allUp(map);
+    private final ClusterHealth allUp = PlannerFixtures.allUp(map);
 
     @Test
-    void aDrainedWorkerIsTakenBack() {
-        ClusterMap drained = AdminCommandPlanner.apply(new AdminCommand.Drain(0), map, calm);
+    void undrainReversesDrain() {
+        ClusterMap drained = AdminCommandPlanner.apply(new AdminCommand.Drain(0), map, allUp);
         assertEquals(WorkerInfo.State.DRAINING, state(drained, 0));
-        assertSame(drained, AdminCommandPlanner.apply(new AdminCommand.Drain(0), drained, calm));
+        assertSame(drained, AdminCommandPlanner.apply(new AdminCommand.Drain(0), drained, allUp));
 
-        ClusterMap back = AdminCommandPlanner.apply(new AdminCommand.Undrain(0), drained, calm);
+        ClusterMap back = AdminCommandPlanner.apply(new AdminCommand.Undrain(0), drained, allUp);
         assertEquals(WorkerInfo.State.ACTIVE, state(back, 0));
-        assertSame(back, AdminCommandPlanner.apply(new AdminCommand.Undrain(0), back, calm));
+        assertSame(back, AdminCommandPlanner.apply(new AdminCommand.Undrain(0), back, allUp));
     }
 
     @Test
-    void asManyWorkersStayAsThereAreToBeCopies() {
+    void drainMustLeaveAWorkerForEachReplica() {
         ClusterMap drained = AdminCommandPlanner.apply(
                 new AdminCommand.Drain(1),
                 PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set("A")),
-                calm);
+                allUp);
         assertEquals(WorkerInfo.State.DRAINING, state(drained, 1));
 
         assertEquals(
-                "Without w2 there would be 2 workers for 3 copies of each key: add a worker first, or make REPLICAS"
-                        + " smaller.",
-                refusal(new AdminCommand.Drain(2), drained, calm));
+                "Cannot drain w2: that would leave 2 active workers, but each partition needs 3 replicas."
+                        + " Nothing was changed. Add a worker first, or lower REPLICAS.",
+                refusal(new AdminCommand.Drain(2), drained, allUp));
     }
 
     @Test
-    void whoIsLostDoesNotCountAsStaying() {
+    void drainDoesNotCountOnLostWorkers() {
         assertEquals(
-                "Without w2 there would be 2 workers for 3 copies of each key: add a worker first, or make REPLICAS"
-                        + " smaller.",
+                "Cannot drain w2: that would leave 2 active workers, but each partition needs 3 replicas."
+                        + " Nothing was changed. Add a worker first, or lower REPLICAS.",
                 refusal(new AdminCommand.Drain(2), map, PlannerFixtures.lost(map, "AB")));
 
-        ClusterMap drained = AdminCommandPlanner.apply(new AdminCommand.Drain(2), map, situation("CDE", "AB"));
-        assertEquals(WorkerInfo.State.DRAINING, state(drained, 2), "who is only down comes back");
+        ClusterMap drained = AdminCommandPlanner.apply(new AdminCommand.Drain(2), map, health("CDE", "AB"));
+        assertEquals(WorkerInfo.State.DRAINING, state(drained, 2), "workers that are down but not lost still count");
     }
 
     @Test
-    void nothingIsOrderedOfAWorkerThatIsNotThere() {
-        assertEquals("There is no worker with the number 9.", refusal(new AdminCommand.Drain(9), map, calm));
-        assertEquals("There is no worker with the number 9.", refusal(new AdminCommand.Undrain(9), map, calm));
-        assertEquals("There is no worker with the number 9.", refusal(new AdminCommand.Remove(9), map, calm));
-        assertEquals(
-                "There is no worker with the number 9.", refusal(new AdminCommand.Recover(WorkerSet.of(9)), map, calm));
+    void refusesUnknownWorkers() {
+        String expected = "Worker number 9 does not exist. Nothing was changed. GET /v1/workers lists the workers.";
+        assertEquals(expected, refusal(new AdminCommand.Drain(9), map, allUp));
+        assertEquals(expected, refusal(new AdminCommand.Undrain(9), map, allUp));
+        assertEquals(expected, refusal(new AdminCommand.Remove(9), map, allUp));
+        assertEquals(expected, refusal(new AdminCommand.Recover(WorkerSet.of(9)), map, allUp));
     }
 
     @Test
     void aRemovedWorkerStaysRemoved() {
         ClusterMap removed = PlannerFixtures.with(map, WorkerInfo.State.REMOVED, PlannerFixtures.set("E"));
 
-        assertSame(removed, AdminCommandPlanner.apply(new AdminCommand.Remove(4), removed, calm));
-        assertEquals(
-                "w4 was removed for good: it can only come back as a new worker.",
-                refusal(new AdminCommand.Undrain(4), removed, calm));
-        assertEquals(
-                "w4 was removed for good: it can only come back as a new worker.",
-                refusal(new AdminCommand.Drain(4), removed, calm));
+        assertSame(removed, AdminCommandPlanner.apply(new AdminCommand.Remove(4), removed, allUp));
+        String reason = "it was removed permanently. Nothing was changed."
+                + " To use it again, start it with an empty database, so that it joins as a new worker.";
+        assertEquals("Cannot undrain w4: " + reason, refusal(new AdminCommand.Undrain(4), removed, allUp));
+        assertEquals("Cannot drain w4: " + reason, refusal(new AdminCommand.Drain(4), removed, allUp));
     }
 
     @Test
-    void whoHoldsSomethingIsNotRemovedUnlessItIsDown() {
+    void removesAWorkerWithReplicasOnlyIfItIsDown() {
         assertEquals(
-                "w2 is up and still holds 3 partitions: drain it first.",
-                refusal(new AdminCommand.Remove(2), map, calm));
+                "Cannot remove w2: it is up and still holds 3 replicas. Nothing was changed. Drain it first.",
+                refusal(new AdminCommand.Remove(2), map, allUp));
         assertEquals(
-                "w4 is up and still holds 1 partition: drain it first.",
-                refusal(new AdminCommand.Remove(4), map, calm));
+                "Cannot remove w4: it is up and still holds 1 replica. Nothing was changed. Drain it first.",
+                refusal(new AdminCommand.Remove(4), map, allUp));
         assertEquals(
-                "w2 was heard a moment ago and still holds 3 partitions: drain it first.",
-                refusal(new AdminCommand.Remove(2), map, situation("ABDE", "")));
+                "Cannot remove w2: it may be up and still holds 3 replicas. Nothing was changed. Drain it first.",
+                refusal(new AdminCommand.Remove(2), map, health("ABDE", "")));
         ClusterMap draining = PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set("C"));
         assertEquals(
-                "w2 is up and still holds 3 partitions: wait until it is drained.",
-                refusal(new AdminCommand.Remove(2), draining, calm));
+                "Cannot remove w2: it is up and still holds 3 replicas."
+                        + " Nothing was changed. Wait until it is drained.",
+                refusal(new AdminCommand.Remove(2), draining, allUp));
 
         assertEquals(
                 WorkerInfo.State.REMOVED,
-                state(AdminCommandPlanner.apply(new AdminCommand.Remove(2), map, situation("ABDE", "C")), 2));
+                state(AdminCommandPlanner.apply(new AdminCommand.Remove(2), map, health("ABDE", "C")), 2));
     }
 
     @Test
-    void whoKeepsTheMapIsNotRemovedUnlessItIsDown() {
-        ClusterMap elector = PlannerFixtures.map(5, "0:ABE", "0:ABC");
+    void removesAMapVoterOnlyIfItIsDown() {
+        ClusterMap withMapVoter = PlannerFixtures.map(5, "0:ABE", "0:ABC");
 
         assertEquals(
-                "w4 is up and is still one of those who keep the map: drain it first.",
-                refusal(new AdminCommand.Remove(4), elector, calm));
+                "Cannot remove w4: it is up and is still a map voter. Nothing was changed. Drain it first.",
+                refusal(new AdminCommand.Remove(4), withMapVoter, allUp));
         assertEquals(
                 WorkerInfo.State.REMOVED,
-                state(AdminCommandPlanner.apply(new AdminCommand.Remove(3), elector, calm), 3));
+                state(AdminCommandPlanner.apply(new AdminCommand.Remove(3), withMapVoter, allUp), 3));
     }
 
     @Test
-    void whoIsTheLastOfAMajorityIsNotRemoved() {
-        ClusterMap torn = PlannerFixtures.with(map, WorkerInfo.State.REMOVED, PlannerFixtures.set("A"));
+    void refusesToRemoveAWorkerThatAQuorumNeeds() {
+        ClusterMap oneRemoved = PlannerFixtures.with(map, WorkerInfo.State.REMOVED, PlannerFixtures.set("A"));
+        String remedy = " Nothing was changed. Restart the worker with its database."
+                + " If that database is lost, use POST /v1/recover, which can lose data.";
         assertEquals(
-                "2 partitions could never be served again without w2: bring it back with its own database or, if it is"
-                        + " lost for good, recover.",
-                refusal(new AdminCommand.Remove(2), torn, situation("BDE", "AC")));
+                "Cannot remove w2: 2 partitions would never have a quorum again." + remedy,
+                refusal(new AdminCommand.Remove(2), oneRemoved, health("BDE", "AC")));
         assertEquals(
-                "The map could never be changed again without w1: bring it back with its own database or, if it is lost"
-                        + " for good, recover.",
+                "Cannot remove w1: the cluster map would never have a quorum again." + remedy,
                 refusal(
                         new AdminCommand.Remove(1),
                         PlannerFixtures.with(
                                 PlannerFixtures.map(5, "0:ABC", "0:BDE"),
                                 WorkerInfo.State.REMOVED,
                                 PlannerFixtures.set("A")),
-                        situation("CDE", "AB")));
-        ClusterHealth down = situation("ABC", "DE");
-        ClusterMap without = AdminCommandPlanner.apply(new AdminCommand.Remove(4), torn, down);
-        assertEquals(WorkerInfo.State.REMOVED, state(without, 4), "it is no voter anywhere");
+                        health("CDE", "AB")));
+        ClusterHealth down = health("ABC", "DE");
+        ClusterMap without = AdminCommandPlanner.apply(new AdminCommand.Remove(4), oneRemoved, down);
+        assertEquals(WorkerInfo.State.REMOVED, state(without, 4), "w4 is not a voter of any partition");
     }
 
     @Test
     void rebalancingChangesNothingByItself() {
-        assertSame(map, AdminCommandPlanner.apply(new AdminCommand.Rebalance(), map, calm));
+        assertSame(map, AdminCommandPlanner.apply(new AdminCommand.Rebalance(), map, allUp));
     }
 
     @Test
-    void aRefusalIsOneSentence() {
-        assertTrue(refusal(new AdminCommand.Remove(2), map, calm).endsWith("."));
+    void aRefusalEndsWithAFullStop() {
+        assertTrue(refusal(new AdminCommand.Remove(2), map, allUp).endsWith("."));
     }
 
-    private static ClusterHealth situation(String up, String down) {
+    private static ClusterHealth health(String up, String down) {
         return new ClusterHealth(PlannerFixtures.set(up), PlannerFixtures.set(down), WorkerSet.empty(), Map.of());
     }
 
-    private static String refusal(AdminCommand order, ClusterMap map, ClusterHealth situation) {
-        return assertThrows(AdminCommand.RefusedException.class, () -> AdminCommandPlanner.apply(order, map, situation))
+    private static String refusal(AdminCommand command, ClusterMap map, ClusterHealth health) {
+        return assertThrows(AdminCommand.RefusedException.class, () -> AdminCommandPlanner.apply(command, map, health))
                 .getMessage();
     }
 

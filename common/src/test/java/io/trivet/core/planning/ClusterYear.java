@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A cluster in virtual time, in milliseconds: processes that die and come back or do not, a controller that looks and
- * plans and is frozen now and then. What the workers really hold is the business of {@link ClusterYearReplicas}.
+ * Simulates failing workers and a controller that plans and sometimes freezes, in virtual milliseconds. {@link
+ * ClusterYearReplicas} tracks the data that the workers really hold.
  */
 final class ClusterYear {
 
@@ -28,23 +28,23 @@ final class ClusterYear {
     private static final long SUSPECTED = 2 * SECOND;
     private static final long DOWN = 6 * SECOND;
     private static final long GRACE = 15 * MINUTE;
-    private static final long LOOK = SECOND / 2;
+    private static final long TICK = SECOND / 2;
 
-    /** What is to happen, in the order in which it was settled where times are equal. */
-    private record Event(long at, int order, Runnable what) {}
+    /** Events with the same time run in the order in which they were scheduled. */
+    private record Event(long at, int order, Runnable action) {}
 
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparing(Event::order));
-    private final TreeSet<Long> looks = new TreeSet<>();
+    private final TreeSet<Long> scheduledPlans = new TreeSet<>();
     private final Map<Integer, Long> diedAt = new TreeMap<>();
     private final Map<Integer, Long> cameBackAt = new TreeMap<>();
     private final Planner.Settings settings;
     private final Planner planner;
-    private final ClusterYearReplicas copies;
+    private final ClusterYearReplicas replicas;
     private final int zones;
     final ClusterYearStatistics counts = new ClusterYearStatistics();
     private ClusterMap map;
-    private int settled;
+    private int eventCount;
     private long now;
     private long awakeSince;
     private long frozenUntil;
@@ -54,34 +54,34 @@ final class ClusterYear {
         this.zones = zones;
         this.settings = settings;
         this.planner = new Planner(settings);
-        this.copies = new ClusterYearReplicas(this, random, counts);
+        this.replicas = new ClusterYearReplicas(this, random, counts);
     }
 
     ClusterMap map() {
         return map;
     }
 
-    ClusterYearReplicas copies() {
-        return copies;
+    ClusterYearReplicas replicas() {
+        return replicas;
     }
 
     long now() {
         return now;
     }
 
-    void at(long time, Runnable what) {
-        events.add(new Event(time, settled++, what));
+    void at(long time, Runnable action) {
+        events.add(new Event(time, eventCount++, action));
     }
 
-    void in(long delay, Runnable what) {
-        at(now + delay, what);
+    void in(long delay, Runnable action) {
+        at(now + delay, action);
     }
 
     void runUntil(long end) {
         while (!events.isEmpty() && events.peek().at() <= end) {
             Event next = events.remove();
             now = next.at();
-            next.what().run();
+            next.action().run();
         }
         now = end;
     }
@@ -90,13 +90,13 @@ final class ClusterYear {
         return !diedAt.containsKey(worker);
     }
 
-    /** When a dead worker died; later than now for one that lives. */
+    /** Returns {@code Long.MAX_VALUE} for a live worker. */
     long diedAt(int worker) {
         return diedAt.getOrDefault(worker, Long.MAX_VALUE);
     }
 
-    /** When a worker last came back; 0 if it never was away. */
-    long lastBack(int worker) {
+    /** Returns 0 if the worker has never failed. */
+    long lastRestartAt(int worker) {
         return cameBackAt.getOrDefault(worker, 0L);
     }
 
@@ -108,27 +108,27 @@ final class ClusterYear {
 
     void die(int worker) {
         diedAt.put(worker, now);
-        copies.died(worker);
-        List.of(SUSPECTED, DOWN, GRACE).forEach(this::lookIn);
+        replicas.died(worker);
+        List.of(SUSPECTED, DOWN, GRACE).forEach(this::planIn);
     }
 
     void comeBack(int worker) {
         long absent = now - diedAt.remove(worker);
         cameBackAt.put(worker, now);
-        copies.cameBack(worker, absent);
-        lookIn(0);
+        replicas.cameBack(worker, absent);
+        planIn(0);
     }
 
     void join() {
         map = map.withWorker(PlannerFixtures.worker(map.nextWorkerNumber(), "z" + map.nextWorkerNumber() % zones));
-        lookIn(0);
+        planIn(0);
     }
 
-    /** Whether it was carried out. */
-    boolean order(AdminCommand order) {
+    /** Returns false if the command was refused. */
+    boolean execute(AdminCommand command) {
         try {
-            map = AdminCommandPlanner.apply(order, map, situation());
-            lookIn(0);
+            map = AdminCommandPlanner.apply(command, map, health());
+            planIn(0);
             return true;
         } catch (AdminCommand.RefusedException refused) {
             return false;
@@ -138,49 +138,49 @@ final class ClusterYear {
     void freezeController(long duration) {
         frozenUntil = Math.max(frozenUntil, now + duration);
         awakeSince = frozenUntil;
-        at(frozenUntil, () -> List.of(0L, DOWN, GRACE).forEach(this::lookIn));
+        at(frozenUntil, () -> List.of(0L, DOWN, GRACE).forEach(this::planIn));
     }
 
-    /** The controller looks around twice a second; what is not looked at is when nothing can have changed. */
-    void lookIn(long delay) {
-        long time = (now + delay) / LOOK * LOOK + LOOK;
-        if (looks.add(time)) {
-            at(time, this::look);
+    /** Schedules a planner run on the controller's half-second tick. Ticks without any change are skipped. */
+    void planIn(long delay) {
+        long time = (now + delay) / TICK * TICK + TICK;
+        if (scheduledPlans.add(time)) {
+            at(time, this::plan);
         }
     }
 
-    private void look() {
-        looks.remove(now);
+    private void plan() {
+        scheduledPlans.remove(now);
         if (now < frozenUntil) {
-            return; // it looks when it wakes
+            return; // The controller plans again when it resumes.
         }
-        ClusterHealth situation = situation();
-        Optional<ClusterMap> next = planner.nextMap(map, situation);
+        ClusterHealth health = health();
+        Optional<ClusterMap> next = planner.nextMap(map, health);
         counts.plans++;
         next.ifPresent(newer -> {
-            new MapTransitionChecker(map, newer, situation, settings).check();
+            new MapTransitionChecker(map, newer, health, settings).check();
             ClusterMap older = map;
             map = newer;
-            copies.replaced(older, newer);
-            lookIn(0);
+            replicas.onNewMap(older, newer);
+            planIn(0);
         });
     }
 
-    ClusterHealth situation() {
-        WorkerSet up = known(silence -> silence < SUSPECTED);
-        WorkerSet down = known(silence -> silence >= DOWN);
-        WorkerSet lost = known(silence -> silence >= GRACE);
-        return new ClusterHealth(up, down, lost, copies.synced());
+    ClusterHealth health() {
+        WorkerSet up = workersWhere(silence -> silence < SUSPECTED);
+        WorkerSet down = workersWhere(silence -> silence >= DOWN);
+        WorkerSet lost = workersWhere(silence -> silence >= GRACE);
+        return new ClusterHealth(up, down, lost, replicas.synced());
     }
 
-    private WorkerSet known(Predicate<Long> silence) {
+    private WorkerSet workersWhere(Predicate<Long> silence) {
         return WorkerSet.of(map.workers().stream()
                 .mapToInt(WorkerInfo::number)
                 .filter(worker -> silence.test(silence(worker)))
                 .toArray());
     }
 
-    /** A controller that has slept has heard nobody, and begins to count when it wakes. */
+    /** A frozen controller receives no heartbeats, so it measures silence from the moment it resumes. */
     private long silence(int worker) {
         if (isAlive(worker)) {
             return 0;
@@ -190,11 +190,10 @@ final class ClusterYear {
     }
 
     RebalanceProgress progress() {
-        return planner.progress(map, situation());
+        return planner.progress(map, health());
     }
 
-    /** How many partitions a worker is a member of. */
-    long held(int worker) {
+    long replicaCount(int worker) {
         return IntStream.range(0, map.partitions().size())
                 .filter(partition -> map.config(partition).isReplica(worker))
                 .count();

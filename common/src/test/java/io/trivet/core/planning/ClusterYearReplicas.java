@@ -11,9 +11,10 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Who really holds everything of which partition. All partitions are written all the time, so a copy that was away is
- * no full one before it has caught up, and a joiner is none before it is filled. A majority of voters has everything
- * between them, even if none of them has it alone.
+ * Tracks which replicas of a {@link ClusterYear} are complete.
+ *
+ * <p>All partitions are written constantly, so a returning or joining replica is incomplete until it has caught up. A
+ * majority of the voters together has every row, even if no single voter does.
  */
 final class ClusterYearReplicas {
 
@@ -24,7 +25,7 @@ final class ClusterYearReplicas {
     private final ClusterYearStatistics counts;
     private final WorkerSet[] full;
     private final Map<Integer, Integer> synced = new TreeMap<>();
-    /** Which worker has said that a partition is synced: with it that goes, and its successor looks again. */
+    /** The leader that reported each partition as synced. If it fails, its successor must check again. */
     private final Map<Integer, Integer> leaders = new TreeMap<>();
 
     ClusterYearReplicas(ClusterYear year, Random random, ClusterYearStatistics counts) {
@@ -60,8 +61,8 @@ final class ClusterYearReplicas {
     }
 
     void cameBack(int worker, long absent) {
-        long effort = 2 * ClusterYear.SECOND + absent / 20 + random.nextInt(10_000);
-        year.in(effort, () -> catchUp(worker, year.now() - effort));
+        long copyMillis = 2 * ClusterYear.SECOND + absent / 20 + random.nextInt(10_000);
+        year.in(copyMillis, () -> catchUp(worker, year.now() - copyMillis));
     }
 
     private void catchUp(int worker, long since) {
@@ -81,7 +82,7 @@ final class ClusterYearReplicas {
         }
     }
 
-    void replaced(ClusterMap older, ClusterMap newer) {
+    void onNewMap(ClusterMap older, ClusterMap newer) {
         for (int partition = ClusterMap.MAP_PARTITION; partition < full.length; partition++) {
             PartitionConfig from = older.config(partition);
             PartitionConfig to = newer.config(partition);
@@ -97,7 +98,7 @@ final class ClusterYearReplicas {
         }
     }
 
-    /** The point of it all: what a plan drops must not be what keeps a partition alive. */
+    /** The central check: the planner must never drop a replica that a partition depends on. */
     private void drop(int partition, PartitionConfig from, PartitionConfig to) {
         int before = live(partition);
         full[partition] = full[partition].minus(from.replicas().minus(to.replicas()));
@@ -108,25 +109,25 @@ final class ClusterYearReplicas {
         boolean unnoticed = to.replicas().stream().anyMatch(this::diedUnnoticed);
         assertTrue(
                 enough || unnoticed,
-                () -> "partition " + partition + " had " + before + " full copies, and " + from + " became " + to
-                        + ", which leaves " + full[partition] + "; " + year.situation());
+                () -> "partition " + partition + " had " + before + " complete replicas, and " + from + " became " + to
+                        + ", which leaves " + full[partition] + "; " + year.health());
         counts.unnoticed += enough ? 0 : 1;
     }
 
     private boolean diedUnnoticed(int worker) {
-        return !year.isAlive(worker) && year.situation().up().contains(worker);
+        return !year.isAlive(worker) && year.health().up().contains(worker);
     }
 
     private void fill(int partition, PartitionConfig config) {
         if (config.isJoint()) {
             long begun = year.now();
             int epoch = config.epoch();
-            year.in(effort(partition), () -> filled(partition, epoch, begun));
+            year.in(copyMillis(partition), () -> filled(partition, epoch, begun));
         }
     }
 
-    /** Partitions differ in size. Those that are filled together are full together, which saves the test many plans. */
-    private long effort(int partition) {
+    /** Partitions differ in size. Copies end on whole minutes, which saves many planner runs. */
+    private long copyMillis(int partition) {
         long end = year.now() + ClusterYear.MINUTE + partition * 37L % 600 * ClusterYear.SECOND;
         return end / ClusterYear.MINUTE * ClusterYear.MINUTE + ClusterYear.MINUTE - year.now();
     }
@@ -136,11 +137,11 @@ final class ClusterYearReplicas {
         if (config.epoch() != epoch) {
             return;
         }
-        boolean there = config.joiningReplicas().stream().allMatch(year::isAlive) && hasQuorum(config);
-        boolean throughout = config.joiningReplicas().stream().noneMatch(joiner -> restarted(joiner, begun));
-        if (!there || !throughout) {
-            long again = there ? year.now() : begun;
-            year.in(there ? effort(partition) : RETRY, () -> filled(partition, epoch, again));
+        boolean available = config.joiningReplicas().stream().allMatch(year::isAlive) && hasQuorum(config);
+        boolean throughout = config.joiningReplicas().stream().noneMatch(joining -> restarted(joining, begun));
+        if (!available || !throughout) {
+            long again = available ? year.now() : begun;
+            year.in(available ? copyMillis(partition) : RETRY, () -> filled(partition, epoch, again));
             return;
         }
         if (partition >= 0) {
@@ -149,11 +150,11 @@ final class ClusterYearReplicas {
         finish(partition, epoch);
     }
 
-    private boolean restarted(int joiner, long begun) {
-        return year.lastBack(joiner) > begun;
+    private boolean restarted(int joining, long begun) {
+        return year.lastRestartAt(joining) > begun;
     }
 
-    /** A leader says so when a majority of those to come has everything, and goes on saying so. */
+    /** The leader reports a partition as synced once a majority of the next voters is complete. */
     private void finish(int partition, int epoch) {
         PartitionConfig config = year.map().config(partition);
         if (config.epoch() != epoch || synced.containsKey(partition)) {
@@ -167,7 +168,7 @@ final class ClusterYearReplicas {
                 && next.size() > config.nextVoters().size() / 2) {
             synced.put(partition, epoch);
             leaders.put(partition, living(voters).get(0));
-            year.lookIn(0);
+            year.planIn(0);
         } else if (having.containsAll(config.joiningReplicas())) {
             year.in(RETRY, () -> finish(partition, epoch));
         } else {

@@ -2,7 +2,7 @@ package io.trivet.core.planning;
 
 import java.util.TreeMap;
 
-/** What happened in a year. */
+/** Counts the events of a {@link ClusterYear}. */
 final class ClusterYearStatistics {
 
     int transientFailures;
@@ -19,12 +19,12 @@ final class ClusterYearStatistics {
     int unnoticed;
     int lowest = Integer.MAX_VALUE;
 
-    /** Number of live full copies to how many times a failure left a partition with so many. */
+    /** A histogram of the complete replicas that a partition had left after each failure. */
     final TreeMap<Integer, Integer> left = new TreeMap<>();
 
-    void left(int copies) {
-        left.merge(copies, 1, Integer::sum);
-        lowest = Math.min(lowest, copies);
+    void left(int replicas) {
+        left.merge(replicas, 1, Integer::sum);
+        lowest = Math.min(lowest, replicas);
     }
 
     @Override
@@ -33,7 +33,7 @@ final class ClusterYearStatistics {
                 + " of several workers of a zone; drains: " + drains + ", additions: " + additions
                 + ", controller pauses: " + pauses + "\nplans: " + plans + "; changes begun: " + begun
                 + ", completed: " + completed + ", aborted: " + aborted + ", redirected: " + redirected
-                + "\nlive full copies left by failures: " + left + ", lowest: " + lowest
-                + "; changes completed with somebody whose death was not noticed yet: " + unnoticed;
+                + "\ncomplete replicas left by failures: " + left + ", lowest: " + lowest
+                + "; changes completed with an undetected failure: " + unnoticed;
     }
 }

@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A year of a cluster of 100 workers in 3 zones: what its planner does must never be what endangers a partition. */
+/** Simulates one year of 100 workers in 3 zones, and checks that the planner never endangers a partition. */
 class ClusterYearTest {
 
     private static final int WORKERS = 100;
@@ -32,7 +32,7 @@ class ClusterYearTest {
         Planner.Settings settings = new Planner.Settings(3, 16);
         ClusterYear year =
                 new ClusterYear(random, PlannerFixtures.placed(WORKERS, ZONES, PARTITIONS, 3), ZONES, settings);
-        new Misfortunes(year, random).settle();
+        new FaultSchedule(year, random).schedule();
 
         year.runUntil(YEAR);
 
@@ -41,31 +41,31 @@ class ClusterYearTest {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             PartitionConfig config = year.map().config(partition);
             assertEquals(3, config.voters().size());
-            assertEquals(3, year.copies().live(partition), "full copies of partition " + partition + ": " + config);
+            assertEquals(
+                    3, year.replicas().live(partition), "complete replicas of partition " + partition + ": " + config);
         }
-        assertTrue(year.counts.completed > 1_000, "too little happened");
+        assertTrue(year.counts.completed > 1_000, "too few replica changes for a meaningful test");
     }
 
-    /** When what happens to whom. */
-    private record Misfortunes(ClusterYear year, Random random) {
+    private record FaultSchedule(ClusterYear year, Random random) {
 
-        void settle() {
-            often(600, this::transientFailure);
-            often(25, () -> withOthers(this::permanentFailure));
-            often(12, () -> withOthers(this::zoneFailure));
-            often(12, () -> withOthers(this::drain));
-            often(12, () -> withOthers(this::addition));
-            often(100, this::pause);
+        void schedule() {
+            atRandomTimes(600, this::transientFailure);
+            atRandomTimes(25, () -> withMoreFailures(this::permanentFailure));
+            atRandomTimes(12, () -> withMoreFailures(this::zoneFailure));
+            atRandomTimes(12, () -> withMoreFailures(this::drain));
+            atRandomTimes(12, () -> withMoreFailures(this::addition));
+            atRandomTimes(100, this::pause);
         }
 
-        private void often(int times, Runnable what) {
+        private void atRandomTimes(int times, Runnable action) {
             for (int i = 0; i < times; i++) {
-                year.at(between(0, YEAR - QUIET), what);
+                year.at(between(0, YEAR - QUIET), action);
             }
         }
 
-        /** Misfortunes seldom come alone, and those that come while something is being moved are what is looked for. */
-        private void withOthers(Runnable first) {
+        /** Adds more failures within the next hour, because failures during a move are the interesting case. */
+        private void withMoreFailures(Runnable first) {
             first.run();
             for (int i = 0; i < 10; i++) {
                 year.in(between(SECOND, HOUR), this::transientFailure);
@@ -93,10 +93,10 @@ class ClusterYearTest {
         private void zoneFailure() {
             year.counts.zoneFailures++;
             String zone = "z" + random.nextInt(ZONES);
-            List<WorkerInfo> there =
+            List<WorkerInfo> available =
                     shuffled(year.workers(worker -> worker.zone().equals(zone)));
             long duration = between(10 * SECOND, random.nextInt(3) == 0 ? HOUR : 10 * MINUTE);
-            for (WorkerInfo worker : there.subList(0, 2 + random.nextInt(there.size() - 2))) {
+            for (WorkerInfo worker : available.subList(0, 2 + random.nextInt(available.size() - 2))) {
                 year.in(between(0, 5 * SECOND), () -> fail(worker, between(duration, duration + MINUTE)));
             }
         }
@@ -113,13 +113,13 @@ class ClusterYearTest {
                 year.counts.permanentFailures++;
                 year.die(worker.number());
                 year.in(HOUR, year::join);
-                year.in(DAY, () -> year.order(new AdminCommand.Remove(worker.number())));
+                year.in(DAY, () -> year.execute(new AdminCommand.Remove(worker.number())));
             });
         }
 
         private void drain() {
             any().forEach(worker -> {
-                if (year.order(new AdminCommand.Drain(worker.number()))) {
+                if (year.execute(new AdminCommand.Drain(worker.number()))) {
                     year.counts.drains++;
                     year.in(HOUR, () -> removeWhenEmpty(worker));
                 }
@@ -127,7 +127,7 @@ class ClusterYearTest {
         }
 
         private void removeWhenEmpty(WorkerInfo worker) {
-            if (year.held(worker.number()) > 0 || !year.order(new AdminCommand.Remove(worker.number()))) {
+            if (year.replicaCount(worker.number()) > 0 || !year.execute(new AdminCommand.Remove(worker.number()))) {
                 year.in(HOUR, () -> removeWhenEmpty(worker));
             } else if (year.isAlive(worker.number())) {
                 year.die(worker.number());
@@ -135,8 +135,8 @@ class ClusterYearTest {
         }
 
         private List<WorkerInfo> any() {
-            List<WorkerInfo> there = year.workers(worker -> worker.state() == WorkerInfo.State.ACTIVE);
-            return List.of(there.get(random.nextInt(there.size())));
+            List<WorkerInfo> available = year.workers(worker -> worker.state() == WorkerInfo.State.ACTIVE);
+            return List.of(available.get(random.nextInt(available.size())));
         }
 
         private List<WorkerInfo> shuffled(List<WorkerInfo> workers) {
@@ -145,8 +145,8 @@ class ClusterYearTest {
             return shuffled;
         }
 
-        private long between(long least, long most) {
-            return least + random.nextLong(most - least);
+        private long between(long min, long max) {
+            return min + random.nextLong(max - min);
         }
     }
 }

@@ -9,18 +9,18 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
 
-/** What has to hold between a map and the next one, whatever the situation is. */
+/** Checks the invariants between a cluster map and the planner's next map. */
 final class MapTransitionChecker {
 
     private final ClusterMap older;
     private final ClusterMap newer;
-    private final ClusterHealth situation;
+    private final ClusterHealth health;
     private final Planner.Settings settings;
 
-    MapTransitionChecker(ClusterMap older, ClusterMap newer, ClusterHealth situation, Planner.Settings settings) {
+    MapTransitionChecker(ClusterMap older, ClusterMap newer, ClusterHealth health, Planner.Settings settings) {
         this.older = older;
         this.newer = newer;
-        this.situation = situation;
+        this.health = health;
         this.settings = settings;
     }
 
@@ -32,15 +32,17 @@ final class MapTransitionChecker {
             PartitionConfig from = older.config(partition);
             PartitionConfig to = newer.config(partition);
             if (!from.equals(to)) {
-                String what = "partition " + partition + ": " + from + " to " + to + " in " + situation;
-                assertEquals(from.epoch() + 1, to.epoch(), what);
-                assertTrue(isLegal(partition, from, to), what);
+                String description = "partition " + partition + ": " + from + " to " + to + " in " + health;
+                assertEquals(from.epoch() + 1, to.epoch(), description);
+                assertTrue(isLegal(partition, from, to), description);
             }
         }
         for (int partition = 0; partition < older.partitions().size(); partition++) {
-            checkPrimary(older.assignment(partition), newer.assignment(partition));
+            checkPreferredLeader(older.assignment(partition), newer.assignment(partition));
         }
-        assertTrue(goingOn(newer) <= Math.max(moving(older), settings.maxConcurrentMoves()), "too many moves at once");
+        assertTrue(
+                movingWithQuorum(newer) <= Math.max(moving(older), settings.maxConcurrentMoves()),
+                "too many moves at once");
     }
 
     private boolean isLegal(int partition, PartitionConfig from, PartitionConfig to) {
@@ -51,16 +53,16 @@ final class MapTransitionChecker {
         boolean replaces = to.voters().size() == 1
                 || to.joiningReplicas().size() <= 1
                         && to.voters().minus(to.nextVoters()).size() <= 1;
-        boolean there = situation.up().containsAll(to.joiningReplicas());
+        boolean joiningUp = health.up().containsAll(to.joiningReplicas());
         boolean quorum = isMajorityUp(to.voters()) && isMajorityUp(to.nextVoters());
         boolean needed = !from.isJoint()
-                || !from.joiningReplicas().minus(situation.up()).isEmpty()
+                || !from.joiningReplicas().minus(health.up()).isEmpty()
                 || !isMajorityUp(from.nextVoters())
                 || !active(from.joiningReplicas())
                 || leavesTooFew(from);
         return kept
                 && replaces
-                && there
+                && joiningUp
                 && quorum
                 && needed
                 && active(to.joiningReplicas())
@@ -69,21 +71,21 @@ final class MapTransitionChecker {
 
     private boolean isEnd(int partition, PartitionConfig from, WorkerSet voters) {
         boolean completed = voters.equals(from.nextVoters())
-                && situation.isSynced(partition, from.epoch())
-                && situation.up().containsAll(from.joiningReplicas())
+                && health.isSynced(partition, from.epoch())
+                && health.up().containsAll(from.joiningReplicas())
                 && isMajorityUp(voters)
                 && (partition < 0 || keepsEnough(partition, from));
-        boolean hopeless = from.joiningReplicas().intersects(situation.down())
+        boolean stuck = from.joiningReplicas().intersects(health.down())
                 || !active(from.joiningReplicas())
                 || leavesTooFew(from)
-                || from.nextVoters().minus(situation.down()).size()
+                || from.nextVoters().minus(health.down()).size()
                         <= from.nextVoters().size() / 2;
-        return from.isJoint() && (completed || voters.equals(from.voters()) && hopeless);
+        return from.isJoint() && (completed || voters.equals(from.voters()) && stuck);
     }
 
     /**
-     * Nobody who lives goes without another one coming, unless there are more than wanted. Who keeps the map goes so
-     * only if it was drained or removed.
+     * A live replica may leave without a replacement only if it is surplus. A map voter may do so only if it is
+     * draining or removed.
      */
     private boolean keepsEnough(int partition, PartitionConfig to) {
         if (to.nextVoters().size() >= to.voters().size()) {
@@ -94,19 +96,21 @@ final class MapTransitionChecker {
                 : live(to.nextVoters()) >= Math.min(live(to.voters()), settings.replicationFactor());
     }
 
-    /** Whether a copy that was one too many is needed, since others have died. */
+    /** Whether a formerly surplus replica is needed because others have failed. */
     private boolean leavesTooFew(PartitionConfig change) {
         return change.joiningReplicas().isEmpty()
-                && change.nextVoters().minus(situation.down()).size() < settings.replicationFactor();
+                && change.nextVoters().minus(health.down()).size() < settings.replicationFactor();
     }
 
-    private void checkPrimary(ClusterMap.Assignment from, ClusterMap.Assignment to) {
+    private void checkPreferredLeader(ClusterMap.Assignment from, ClusterMap.Assignment to) {
         boolean taken = from.preferredLeader() != to.preferredLeader();
-        boolean member = to.config().isReplica(from.preferredLeader());
+        boolean stillReplica = to.config().isReplica(from.preferredLeader());
         boolean onlyDown =
-                active(WorkerSet.of(from.preferredLeader())) && !situation.up().contains(from.preferredLeader());
-        boolean lost = situation.lost().contains(from.preferredLeader());
-        assertTrue(!(taken && member && onlyDown && !lost), () -> "taken from a worker that comes back: " + from + to);
+                active(WorkerSet.of(from.preferredLeader())) && !health.up().contains(from.preferredLeader());
+        boolean lost = health.lost().contains(from.preferredLeader());
+        assertTrue(
+                !(taken && stillReplica && onlyDown && !lost),
+                () -> "replaced a preferred leader that is only down: " + from + to);
     }
 
     private boolean active(WorkerSet workers) {
@@ -121,15 +125,15 @@ final class MapTransitionChecker {
     }
 
     private int live(WorkerSet workers) {
-        return workers.size() - workers.minus(situation.up()).size();
+        return workers.size() - workers.minus(health.up()).size();
     }
 
-    /** Without those that wait for workers to come back. */
-    private long goingOn(ClusterMap map) {
-        PlannerInput outlook = new PlannerInput(map, situation, settings.replicationFactor());
+    /** Counts the replica changes that have a quorum. */
+    private long movingWithQuorum(ClusterMap map) {
+        PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
         return map.partitions().stream()
                 .map(ClusterMap.Assignment::config)
-                .filter(config -> config.isJoint() && outlook.isAvailable(config))
+                .filter(config -> config.isJoint() && input.isAvailable(config))
                 .count();
     }
 

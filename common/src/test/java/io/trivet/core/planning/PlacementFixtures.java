@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What tests measure of a placement, and the crews they place on. */
+/** Builds candidates and measures placements for tests. */
 final class PlacementFixtures {
 
     static final int PARTITIONS = 128;
@@ -18,8 +18,8 @@ final class PlacementFixtures {
 
     private PlacementFixtures() {}
 
-    /** Workers 0, 1, 2, … in so many zones by turns. */
-    static List<Placement.Candidate> crew(int workers, int zones) {
+    /** Returns workers numbered from 0 and assigned to the zones round-robin. */
+    static List<Placement.Candidate> candidates(int workers, int zones) {
         return IntStream.range(0, workers)
                 .mapToObj(number -> candidate(number, number % zones))
                 .toList();
@@ -39,20 +39,20 @@ final class PlacementFixtures {
         return loads(placement).getOrDefault(worker, 0);
     }
 
-    static int fullest(List<PartitionPlacement> placement) {
+    static int maxLoad(List<PartitionPlacement> placement) {
         return loads(placement).values().stream()
                 .mapToInt(Integer::intValue)
                 .max()
                 .orElse(0);
     }
 
-    static Map<Integer, Long> primaries(List<PartitionPlacement> placement) {
+    static Map<Integer, Long> leaderCounts(List<PartitionPlacement> placement) {
         return placement.stream()
                 .collect(Collectors.groupingBy(
                         PartitionPlacement::preferredLeader, TreeMap::new, Collectors.counting()));
     }
 
-    /** How many replicas have to be made anew. */
+    /** Counts the replicas that must be copied. */
     static int moves(List<PartitionPlacement> from, List<PartitionPlacement> to) {
         return IntStream.range(0, from.size())
                 .map(p -> to.get(p).workers().minus(from.get(p).workers()).size())
@@ -63,18 +63,19 @@ final class PlacementFixtures {
         return placement.size() * (double) Math.min(REPLICAS, workers) / workers;
     }
 
-    static int mostAllowed(List<PartitionPlacement> placement, int workers) {
+    static int loadCap(List<PartitionPlacement> placement, int workers) {
         double mean = mean(placement, workers);
         return (int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9);
     }
 
-    static int movesAllowed(double ideal) {
+    static int maxMoves(double ideal) {
         return (int) Math.floor(Math.max(1.3 * ideal, ideal + 2) + 1e-9);
     }
 
     /** Partitions that have two replicas in one zone. */
-    static List<PartitionPlacement> crowded(List<PartitionPlacement> placement, Collection<Placement.Candidate> crew) {
-        Map<Integer, String> zones = zones(crew);
+    static List<PartitionPlacement> crowded(
+            List<PartitionPlacement> placement, Collection<Placement.Candidate> candidates) {
+        Map<Integer, String> zones = zones(candidates);
         return placement.stream()
                 .filter(each ->
                         each.workers().stream().mapToObj(zones::get).distinct().count()
@@ -82,13 +83,16 @@ final class PlacementFixtures {
                 .toList();
     }
 
-    static Map<Integer, String> zones(Collection<Placement.Candidate> crew) {
+    static Map<Integer, String> zones(Collection<Placement.Candidate> candidates) {
         Map<Integer, String> zones = new HashMap<>();
-        crew.forEach(each -> zones.put(each.number(), each.zone()));
+        candidates.forEach(each -> zones.put(each.number(), each.zone()));
         return zones;
     }
 
-    static Placement.Candidate any(Collection<Placement.Candidate> crew, Random random) {
-        return crew.stream().skip(random.nextInt(crew.size())).findFirst().orElseThrow();
+    static Placement.Candidate any(Collection<Placement.Candidate> candidates, Random random) {
+        return candidates.stream()
+                .skip(random.nextInt(candidates.size()))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -15,28 +15,28 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Long random walks of joins and leaves, one at a time: no bound may wear off. */
+/** Checks that the placement bounds still hold after hundreds of random joins and leaves. */
 class PlacementRandomWalkTest {
 
     private static final int STEPS = 500;
 
     @ParameterizedTest(name = "{1} to {2} workers, seed {0}")
     @CsvSource({"1, 3, 100", "2, 3, 100", "3, 4, 30", "4, 90, 100", "5, 90, 100", "6, 60, 100"})
-    void boundsHoldWithoutZones(long seed, int fewest, int most) {
-        Walk walk = new Walk(seed, fewest, most, 1);
+    void boundsHoldWithoutZones(long seed, int minWorkers, int maxWorkers) {
+        Walk walk = new Walk(seed, minWorkers, maxWorkers, 1);
         for (int i = 0; i < STEPS; i++) {
             walk.step();
             walk.assertLoads();
             walk.assertMoves();
-            walk.assertPrimaries();
+            walk.assertLeaders();
             walk.assertSettled();
         }
     }
 
     @ParameterizedTest(name = "{1} to {2} workers in 3 zones, seed {0}")
     @CsvSource({"1, 6, 100", "2, 6, 40", "3, 90, 100"})
-    void boundsHoldWithThreeZonesThatAreAboutEqual(long seed, int fewest, int most) {
-        Walk walk = new Walk(seed, fewest, most, 3);
+    void boundsHoldWithThreeZonesThatAreAboutEqual(long seed, int minWorkers, int maxWorkers) {
+        Walk walk = new Walk(seed, minWorkers, maxWorkers, 3);
         for (int i = 0; i < STEPS; i++) {
             walk.evenStep();
             walk.assertLoads();
@@ -46,15 +46,15 @@ class PlacementRandomWalkTest {
         }
     }
 
-    /** Where zones get unequal, keeping partitions spread may cost moves; but the load is bounded all the same. */
+    /** Unequal zones may need extra moves to keep partitions spread, but the load stays bounded. */
     @ParameterizedTest(name = "{1} to {2} workers in {3} zones, seed {0}")
     @CsvSource({"1, 4, 40, 2", "2, 4, 40, 3", "3, 4, 40, 4", "4, 5, 40, 5", "5, 4, 40, 10", "6, 90, 100, 3"})
-    void loadsAndSpreadHoldWithUnequalZones(long seed, int fewest, int most, int zones) {
-        Walk walk = new Walk(seed, fewest, most, zones);
+    void loadsAndSpreadHoldWithUnequalZones(long seed, int minWorkers, int maxWorkers, int zones) {
+        Walk walk = new Walk(seed, minWorkers, maxWorkers, zones);
         for (int i = 0; i < STEPS; i++) {
             walk.step();
             walk.assertLoads();
-            walk.assertPrimaries();
+            walk.assertLeaders();
             walk.assertSpread();
             walk.assertSettled();
         }
@@ -63,32 +63,32 @@ class PlacementRandomWalkTest {
     private static final class Walk {
 
         private final Random random;
-        private final int fewest;
-        private final int most;
+        private final int minWorkers;
+        private final int maxWorkers;
         private final int zones;
         private final String name;
-        private final List<Placement.Candidate> crew;
+        private final List<Placement.Candidate> candidates;
         private int nextNumber;
         private List<PartitionPlacement> before;
         private List<PartitionPlacement> after;
         private double ideal;
 
-        Walk(long seed, int fewest, int most, int zones) {
+        Walk(long seed, int minWorkers, int maxWorkers, int zones) {
             this.random = new Random(seed);
-            this.fewest = fewest;
-            this.most = most;
+            this.minWorkers = minWorkers;
+            this.maxWorkers = maxWorkers;
             this.zones = zones;
             this.name = "seed " + seed + ", step ";
-            this.nextNumber = fewest + random.nextInt(most - fewest + 1);
-            this.crew = new ArrayList<>(PlacementFixtures.crew(nextNumber, zones));
-            this.after = Placement.initial(PARTITIONS, crew, REPLICAS);
+            this.nextNumber = minWorkers + random.nextInt(maxWorkers - minWorkers + 1);
+            this.candidates = new ArrayList<>(PlacementFixtures.candidates(nextNumber, zones));
+            this.after = Placement.initial(PARTITIONS, candidates, REPLICAS);
         }
 
         void step() {
             if (isJoin()) {
                 join(random.nextInt(zones));
             } else {
-                leave(PlacementFixtures.any(crew, random));
+                leave(PlacementFixtures.any(candidates, random));
             }
         }
 
@@ -96,12 +96,14 @@ class PlacementRandomWalkTest {
         void evenStep() {
             Comparator<Placement.Candidate> byZoneSize = Comparator.comparing(each -> sizeOf(each.zone()));
             if (isJoin()) {
-                String smallest = crew.stream().min(byZoneSize).orElseThrow().zone();
+                String smallest =
+                        candidates.stream().min(byZoneSize).orElseThrow().zone();
                 join(Integer.parseInt(smallest.substring("zone-".length())));
             } else {
-                long size = sizeOf(crew.stream().max(byZoneSize).orElseThrow().zone());
+                long size =
+                        sizeOf(candidates.stream().max(byZoneSize).orElseThrow().zone());
                 leave(PlacementFixtures.any(
-                        crew.stream()
+                        candidates.stream()
                                 .filter(each -> sizeOf(each.zone()) == size)
                                 .toList(),
                         random));
@@ -109,58 +111,58 @@ class PlacementRandomWalkTest {
         }
 
         private boolean isJoin() {
-            return crew.size() <= fewest || crew.size() < most && random.nextBoolean();
+            return candidates.size() <= minWorkers || candidates.size() < maxWorkers && random.nextBoolean();
         }
 
         private void join(int zone) {
-            crew.add(PlacementFixtures.candidate(nextNumber++, zone));
-            ideal = PARTITIONS * (double) Math.min(REPLICAS, crew.size()) / crew.size();
+            candidates.add(PlacementFixtures.candidate(nextNumber++, zone));
+            ideal = PARTITIONS * (double) Math.min(REPLICAS, candidates.size()) / candidates.size();
             place();
         }
 
-        private void leave(Placement.Candidate leaver) {
-            crew.remove(leaver);
-            ideal = PlacementFixtures.load(after, leaver.number());
+        private void leave(Placement.Candidate leaving) {
+            candidates.remove(leaving);
+            ideal = PlacementFixtures.load(after, leaving.number());
             place();
         }
 
         private void place() {
             before = after;
-            after = Placement.rebalance(before, crew, REPLICAS);
+            after = Placement.rebalance(before, candidates, REPLICAS);
         }
 
         private long sizeOf(String zone) {
-            return crew.stream()
+            return candidates.stream()
                     .map(Placement.Candidate::zone)
                     .filter(zone::equals)
                     .count();
         }
 
         void assertLoads() {
-            int bound = PlacementFixtures.mostAllowed(after, crew.size());
-            assertTrue(PlacementFixtures.fullest(after) <= bound, () -> name + nextNumber + ", loads " + describe());
+            int bound = PlacementFixtures.loadCap(after, candidates.size());
+            assertTrue(PlacementFixtures.maxLoad(after) <= bound, () -> name + nextNumber + ", loads " + describe());
             after.forEach(each -> assertEquals(REPLICAS, each.workers().size()));
         }
 
         void assertMoves() {
             int moves = PlacementFixtures.moves(before, after);
-            assertTrue(moves <= PlacementFixtures.movesAllowed(ideal), () -> name + nextNumber + ", moves " + moves);
+            assertTrue(moves <= PlacementFixtures.maxMoves(ideal), () -> name + nextNumber + ", moves " + moves);
         }
 
-        void assertPrimaries() {
-            int fair = (PARTITIONS + crew.size() - 1) / crew.size();
-            PlacementFixtures.primaries(after)
+        void assertLeaders() {
+            int fair = (PARTITIONS + candidates.size() - 1) / candidates.size();
+            PlacementFixtures.leaderCounts(after)
                     .values()
                     .forEach(led -> assertTrue(led <= fair, () -> name + nextNumber));
         }
 
         void assertSpread() {
-            PlacementZonesTest.assertCrowdedOnlyWhereZonesAreFull(after, crew);
+            PlacementZonesTest.assertCrowdedOnlyWhereZonesAreFull(after, candidates);
         }
 
-        /** A placement that has been reached is not left again without a reason. */
+        /** Rebalancing a finished placement must change nothing. */
         void assertSettled() {
-            assertEquals(after, Placement.rebalance(after, crew, REPLICAS), () -> name + nextNumber);
+            assertEquals(after, Placement.rebalance(after, candidates, REPLICAS), () -> name + nextNumber);
         }
 
         private String describe() {

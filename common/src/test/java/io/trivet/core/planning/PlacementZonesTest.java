@@ -2,7 +2,7 @@ package io.trivet.core.planning;
 
 import static io.trivet.core.planning.PlacementFixtures.PARTITIONS;
 import static io.trivet.core.planning.PlacementFixtures.REPLICAS;
-import static io.trivet.core.planning.PlacementFixtures.crew;
+import static io.trivet.core.planning.PlacementFixtures.candidates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,23 +28,25 @@ class PlacementZonesTest {
     @ParameterizedTest(name = "{0} workers in 3 zones")
     @MethodSource("equalZones")
     void withThreeEqualZonesNoTwoReplicasShareOne(int workers) {
-        List<PartitionPlacement> placement = Placement.initial(PARTITIONS, crew(workers, 3), REPLICAS);
+        List<PartitionPlacement> placement = Placement.initial(PARTITIONS, candidates(workers, 3), REPLICAS);
 
-        assertTrue(PlacementFixtures.crowded(placement, crew(workers, 3)).isEmpty());
-        assertTrue(PlacementFixtures.fullest(placement) <= PlacementFixtures.mostAllowed(placement, workers));
+        assertTrue(PlacementFixtures.crowded(placement, candidates(workers, 3)).isEmpty());
+        assertTrue(PlacementFixtures.maxLoad(placement) <= PlacementFixtures.loadCap(placement, workers));
     }
 
     @Test
     void staysSpreadWhileZonesGrowAndShrinkTogether() {
-        List<PartitionPlacement> placement = Placement.initial(PARTITIONS, crew(3, 3), REPLICAS);
+        List<PartitionPlacement> placement = Placement.initial(PARTITIONS, candidates(3, 3), REPLICAS);
         List<Integer> sizes =
                 new ArrayList<>(IntStream.rangeClosed(4, 60).boxed().toList());
         IntStream.rangeClosed(3, 59).map(size -> 62 - size).forEach(sizes::add);
         for (int workers : sizes) {
-            placement = Placement.rebalance(placement, crew(workers, 3), REPLICAS);
+            placement = Placement.rebalance(placement, candidates(workers, 3), REPLICAS);
             if (workers % 3 == 0) {
                 assertTrue(
-                        PlacementFixtures.crowded(placement, crew(workers, 3)).isEmpty(), workers + " workers");
+                        PlacementFixtures.crowded(placement, candidates(workers, 3))
+                                .isEmpty(),
+                        workers + " workers");
             }
         }
     }
@@ -52,23 +54,24 @@ class PlacementZonesTest {
     @Test
     void withMoreZonesThanReplicasNoTwoShareOne() {
         for (int zones : new int[] {4, 5, 7, 30}) {
-            List<PartitionPlacement> placement = Placement.initial(PARTITIONS, crew(30, zones), REPLICAS);
+            List<PartitionPlacement> placement = Placement.initial(PARTITIONS, candidates(30, zones), REPLICAS);
 
-            assertTrue(PlacementFixtures.crowded(placement, crew(30, zones)).isEmpty(), zones + " zones");
+            assertTrue(
+                    PlacementFixtures.crowded(placement, candidates(30, zones)).isEmpty(), zones + " zones");
         }
     }
 
     @Test
     void withTwoZonesEachPartitionIsInBoth() {
-        Map<Integer, String> zones = PlacementFixtures.zones(crew(10, 2));
-        for (PartitionPlacement each : Placement.initial(PARTITIONS, crew(10, 2), REPLICAS)) {
+        Map<Integer, String> zones = PlacementFixtures.zones(candidates(10, 2));
+        for (PartitionPlacement each : Placement.initial(PARTITIONS, candidates(10, 2), REPLICAS)) {
             assertEquals(2, zonesOf(each, zones).size());
         }
     }
 
-    /** 3, 3 and 4 workers: the small zones' share is above the mean but below the bound, so zones come first. */
+    /** With 3, 3 and 4 workers, the load in the small zones is above the mean but below the cap. */
     @Test
-    void smallZonesHoldMoreThanTheirShareWhenTheBoundPermits() {
+    void smallZonesHoldMoreIfTheCapPermits() {
         List<Placement.Candidate> unequal = zones(3, 3, 4);
 
         assertTrue(PlacementFixtures.crowded(Placement.initial(PARTITIONS, unequal, REPLICAS), unequal)
@@ -77,12 +80,12 @@ class PlacementZonesTest {
 
     /** 2, 2 and 10 workers: a zone of two can hold 2 × 34 replicas at most, so 60 partitions are not in it. */
     @Test
-    void theBoundComesBeforeTheZones() {
+    void theCapTakesPriorityOverZones() {
         List<Placement.Candidate> unequal = zones(2, 2, 10);
         List<PartitionPlacement> placement = Placement.initial(PARTITIONS, unequal, REPLICAS);
 
-        assertEquals(34, PlacementFixtures.mostAllowed(placement, 14));
-        assertEquals(34, PlacementFixtures.fullest(placement));
+        assertEquals(34, PlacementFixtures.loadCap(placement, 14));
+        assertEquals(34, PlacementFixtures.maxLoad(placement));
         assertCrowdedOnlyWhereZonesAreFull(placement, unequal);
         for (int worker = 0; worker < 4; worker++) {
             assertEquals(34, PlacementFixtures.load(placement, worker));
@@ -98,7 +101,7 @@ class PlacementZonesTest {
         List<PartitionPlacement> placement =
                 Placement.rebalance(Placement.initial(PARTITIONS, before, REPLICAS), after, REPLICAS);
 
-        assertTrue(PlacementFixtures.fullest(placement) <= PlacementFixtures.mostAllowed(placement, 15));
+        assertTrue(PlacementFixtures.maxLoad(placement) <= PlacementFixtures.loadCap(placement, 15));
         assertCrowdedOnlyWhereZonesAreFull(placement, after);
     }
 
@@ -112,16 +115,17 @@ class PlacementZonesTest {
         assertTrue(PlacementFixtures.crowded(placement, after).isEmpty());
     }
 
-    /** Wherever two replicas share a zone, every worker of every zone without one is at the bound. */
-    static void assertCrowdedOnlyWhereZonesAreFull(List<PartitionPlacement> placement, List<Placement.Candidate> crew) {
-        Map<Integer, String> zones = PlacementFixtures.zones(crew);
+    /** Two replicas may share a zone only if all workers in the unused zones are at the cap. */
+    static void assertCrowdedOnlyWhereZonesAreFull(
+            List<PartitionPlacement> placement, List<Placement.Candidate> candidates) {
+        Map<Integer, String> zones = PlacementFixtures.zones(candidates);
         Map<Integer, Integer> loads = PlacementFixtures.loads(placement);
-        int bound = PlacementFixtures.mostAllowed(placement, crew.size());
-        Set<String> roomy = crew.stream()
+        int bound = PlacementFixtures.loadCap(placement, candidates.size());
+        Set<String> roomy = candidates.stream()
                 .filter(each -> loads.getOrDefault(each.number(), 0) < bound)
                 .map(Placement.Candidate::zone)
                 .collect(Collectors.toSet());
-        for (PartitionPlacement each : PlacementFixtures.crowded(placement, crew)) {
+        for (PartitionPlacement each : PlacementFixtures.crowded(placement, candidates)) {
             Set<String> own = zonesOf(each, zones);
             assertTrue(own.containsAll(roomy) || own.size() == REPLICAS, each + " could be spread to " + roomy);
         }
@@ -131,15 +135,14 @@ class PlacementZonesTest {
         return replicas.workers().stream().mapToObj(zones::get).collect(Collectors.toSet());
     }
 
-    /** Zones of the given sizes. */
     private static List<Placement.Candidate> zones(int... sizes) {
-        List<Placement.Candidate> crew = new ArrayList<>();
+        List<Placement.Candidate> candidates = new ArrayList<>();
         for (int zone = 0; zone < sizes.length; zone++) {
             for (int i = 0; i < sizes[zone]; i++) {
-                crew.add(PlacementFixtures.candidate(
+                candidates.add(PlacementFixtures.candidate(
                         Arrays.stream(sizes, 0, zone).sum() + i, zone));
             }
         }
-        return crew;
+        return candidates;
     }
 }

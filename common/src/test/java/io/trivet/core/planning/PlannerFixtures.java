@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Plans as tests write them: worker 0 is A, worker 1 is B; {@code 5:ABC} is a config at rest in epoch 5, {@code
- * 6:ABC>ABD} one that is being changed.
+ * Builds planner inputs from a short notation. Worker 0 is A, worker 1 is B, and so on. {@code 5:ABC} is a config in
+ * epoch 5, and {@code 6:ABC>ABD} is a replica change.
  */
 final class PlannerFixtures {
 
@@ -23,7 +23,7 @@ final class PlannerFixtures {
 
     private PlannerFixtures() {}
 
-    /** A dash is nobody. */
+    /** A dash stands for the empty set. */
     static WorkerSet set(String letters) {
         return WorkerSet.of(letters.chars()
                 .filter(Character::isLetter)
@@ -50,12 +50,12 @@ final class PlannerFixtures {
         return new WorkerInfo(number, new UUID(7, number), "w" + number, 1, 1, WorkerInfo.State.ACTIVE, host, zone);
     }
 
-    /** So many workers, all of one zone, and partitions that are led by the first of their voters. */
-    static ClusterMap map(int workers, String electors, String... configs) {
-        return map(workers, worker -> "z", electors, configs);
+    /** Builds a map with one zone, in which each partition prefers its first voter as leader. */
+    static ClusterMap map(int workers, String mapVoters, String... configs) {
+        return map(workers, worker -> "z", mapVoters, configs);
     }
 
-    static ClusterMap map(int workers, IntFunction<String> zone, String electors, String... configs) {
+    static ClusterMap map(int workers, IntFunction<String> zone, String mapVoters, String... configs) {
         List<WorkerInfo> known = IntStream.range(0, workers)
                 .mapToObj(number -> worker(number, zone.apply(number)))
                 .toList();
@@ -63,10 +63,10 @@ final class PlannerFixtures {
                 .map(PlannerFixtures::config)
                 .map(config -> new ClusterMap.Assignment(config, config.voters().get(0)))
                 .toList();
-        return ClusterMap.initial(CLUSTER, 3, known, partitions, config(electors));
+        return ClusterMap.initial(CLUSTER, 3, known, partitions, config(mapVoters));
     }
 
-    /** A cluster whose partitions are where placement wants them. */
+    /** Builds a map that is already at its target placement. */
     static ClusterMap placed(int workers, int zones, int partitions, int replicas) {
         List<WorkerInfo> known = IntStream.range(0, workers)
                 .mapToObj(number -> worker(number, "z" + number % zones))
@@ -75,9 +75,9 @@ final class PlannerFixtures {
                 .map(place ->
                         new ClusterMap.Assignment(PartitionConfig.of(0, place.workers()), place.preferredLeader()))
                 .toList();
-        WorkerSet electors =
+        WorkerSet mapVoters =
                 WorkerSet.of(IntStream.range(0, Math.min(3, workers)).toArray());
-        return ClusterMap.initial(CLUSTER, replicas, known, assignments, PartitionConfig.of(0, electors));
+        return ClusterMap.initial(CLUSTER, replicas, known, assignments, PartitionConfig.of(0, mapVoters));
     }
 
     static List<Placement.Candidate> candidates(List<WorkerInfo> workers) {
@@ -95,44 +95,45 @@ final class PlannerFixtures {
         return changed;
     }
 
-    static WorkerSet everybody(ClusterMap map) {
+    static WorkerSet allWorkers(ClusterMap map) {
         return WorkerSet.of(map.workers().stream().mapToInt(WorkerInfo::number).toArray());
     }
 
     static ClusterHealth allUp(ClusterMap map) {
-        return new ClusterHealth(everybody(map), WorkerSet.empty(), WorkerSet.empty(), Map.of());
+        return new ClusterHealth(allWorkers(map), WorkerSet.empty(), WorkerSet.empty(), Map.of());
     }
 
-    /** These are lost, the others up. */
+    /** Reports the given workers as lost and all others as up. */
     static ClusterHealth lost(ClusterMap map, String letters) {
         WorkerSet lost = set(letters);
-        return new ClusterHealth(everybody(map).minus(lost), lost, lost, Map.of());
+        return new ClusterHealth(allWorkers(map).minus(lost), lost, lost, Map.of());
     }
 
-    /** The same, and every change that can be filled with those who are up is. */
-    static ClusterHealth synced(ClusterMap map, ClusterHealth situation) {
+    /** Reports every replica change as synced if its joining replicas are up. */
+    static ClusterHealth synced(ClusterMap map, ClusterHealth health) {
         Map<Integer, Integer> synced = new TreeMap<>();
         for (int partition = ClusterMap.MAP_PARTITION;
                 partition < map.partitions().size();
                 partition++) {
             PartitionConfig config = map.config(partition);
-            if (config.isJoint() && situation.up().containsAll(config.joiningReplicas())) {
+            if (config.isJoint() && health.up().containsAll(config.joiningReplicas())) {
                 synced.put(partition, config.epoch());
             }
         }
-        return new ClusterHealth(situation.up(), situation.down(), situation.lost(), synced);
+        return new ClusterHealth(health.up(), health.down(), health.lost(), synced);
     }
 
-    /** Where it ends when all that is begun succeeds at once. */
-    static ClusterMap settled(Planner planner, ClusterMap map, ClusterHealth situation) {
-        ClusterMap present = map;
+    /** Runs the planner until it has nothing left to do. Joining replicas sync instantly. */
+    static ClusterMap settled(Planner planner, ClusterMap map, ClusterHealth health) {
+        ClusterMap current = map;
         for (int step = 0; step < 20_000; step++) {
-            Optional<ClusterMap> next = planner.nextMap(present, synced(present, situation));
+            Optional<ClusterMap> next = planner.nextMap(current, synced(current, health));
             if (next.isEmpty()) {
-                return present;
+                return current;
             }
-            present = next.get();
+            current = next.get();
         }
-        throw new AssertionError("no end after 20000 steps; " + planner.progress(present, situation));
+        throw new AssertionError(
+                "the planner has not finished after 20000 steps; " + planner.progress(current, health));
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who keeps the map. Workers A and D are in one zone, B and E in another, C and F in a third. */
+/** Tests the choice of map voters. The three zones are AD, BE and CF. */
 class PlannerMapVotersTest {
 
     private final Planner planner = new Planner(new Planner.Settings(3, 8));
@@ -19,7 +19,7 @@ class PlannerMapVotersTest {
 # config      | up     | down | lost | drained | synced | next config
   0:ABC       | ABCDEF | -    | -    | -       | no     | 0:ABC
   0:ABC       | ABDEF  | C    | -    | -       | no     | 0:ABC
-# who is lost, drained or removed is replaced, one at a time, rather by another zone
+# lost, draining and removed voters are replaced one at a time, preferably from an unused zone
   0:ABC       | ABDEF  | -    | C    | -       | no     | 1:ABC>ABF
   0:ABC       | ABDE   | -    | C    | -       | no     | 1:ABC>ABD
   0:ABC       | ABCDEF | -    | -    | B       | no     | 1:ABC>ACE
@@ -33,17 +33,17 @@ class PlannerMapVotersTest {
   0:AB        | ABCDEF | -    | -    | -       | no     | 1:AB>ABC
   0:AB        | ACDEF  | -    | B    | -       | no     | 0:AB
   0:ABCD      | ABCDEF | -    | -    | -       | no     | 1:ABCD>ABCDE
-# nobody who could, or no majority that could agree
+# no replacement, or no majority
   0:ABC       | ABC    | -    | -    | A       | no     | 0:ABC
   0:ABC       | ABC    | DEF  | -    | A       | no     | 0:ABC
   0:ABC       | ADEF   | -    | BC   | -       | no     | 0:ABC
-# who is drained goes all the same when nobody else is left; while somebody may come back it is waited for
+# a draining voter leaves without a replacement only if no other worker can return
   0:ABC       | ABC    | -    | DEF  | A       | no     | 1:ABC>BC
   0:AB        | AB     | -    | CDEF | B       | no     | 1:AB>A
   0:BC        | ABC    | -    | DEF  | A       | no     | 0:BC
   0:ABC       | ABC    | -    | DEF  | ABC     | no     | 0:ABC
   0:ABC       | AB     | -    | CDEF | -       | no     | 0:ABC
-# of two in a zone one makes room for another zone, once all are there
+# a voter moves from a shared zone to an unused zone once all voters are up
   0:ABD       | ABCDEF | -    | -    | -       | no     | 1:ABD>ABC
   0:ABD       | ABDE   | CF   | -    | -       | no     | 0:ABD
   0:ABD       | ABCEF  | D    | -    | -       | no     | 0:ABD
@@ -55,10 +55,10 @@ class PlannerMapVotersTest {
   1:ABC>ABF   | ABDE   | -    | CF   | -       | no     | 2:ABC
   1:ABC>BC    | ABC    | -    | DEF  | A       | yes    | 2:BC
 """)
-    void electors(String config, String up, String down, String lost, String drained, String synced, String next) {
+    void mapVoters(String config, String up, String down, String lost, String drained, String synced, String next) {
         ClusterMap map = PlannerFixtures.map(6, worker -> "z" + worker % 3, config, "0:DEF");
         ClusterMap drain = PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set(drained));
-        ClusterHealth situation = new ClusterHealth(
+        ClusterHealth health = new ClusterHealth(
                 PlannerFixtures.set(up),
                 PlannerFixtures.set(down).union(PlannerFixtures.set(lost)),
                 PlannerFixtures.set(lost),
@@ -69,12 +69,12 @@ class PlannerMapVotersTest {
         assertEquals(
                 next,
                 PlannerFixtures.text(
-                        planner.nextMap(drain, situation).orElse(drain).mapVoters()));
+                        planner.nextMap(drain, health).orElse(drain).mapVoters()));
     }
 
-    /** If the others were lost, it would be the one to recover from. */
+    /** If the other workers were lost, a recovery would need this worker. */
     @Test
-    void whoIsDrainedKeepsTheMapWhileItHoldsAnything() {
+    void aDrainingWorkerStaysAMapVoterWhileItHoldsReplicas() {
         ClusterMap map = PlannerFixtures.with(
                 PlannerFixtures.map(3, "0:ABC", "0:AC"), WorkerInfo.State.DRAINING, PlannerFixtures.set("A"));
 

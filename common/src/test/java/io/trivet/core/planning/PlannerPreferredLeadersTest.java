@@ -18,17 +18,17 @@ class PlannerPreferredLeadersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-# config      | primary | up   | down | lost | drained | synced | next primary
-# who is only down comes back
+# config      | leader  | up   | down | lost | drained | synced | next leader
+# a leader that is down or suspect stays
   1:ABC       | A       | BC   | A    | -    | -       | no     | A
   1:ABC       | A       | BC   | -    | -    | -       | no     | A
-# who is lost or drained does not stay
+# a lost or draining leader is replaced
   1:ABC       | A       | BC   | -    | A    | -       | no     | B
   1:ABC       | A       | AC   | -    | -    | A       | no     | C
   1:ABC       | A       | A    | BC   | -    | A       | no     | A
   1:ABC       | A       | ABC  | -    | -    | ABC     | no     | A
   1:ABC       | A       | BC   | -    | A    | BC      | no     | B
-# a leader that fills somebody goes on to the end of it
+# a leader that is up finishes its replica change first
   2:ABC>BCD   | A       | ABCD | -    | -    | A       | no     | A
   2:ABC>BCD   | A       | BCD  | -    | A    | -       | no     | B
   2:ABC>BCD   | A       | ABCD | -    | -    | A       | yes    | B
@@ -36,9 +36,9 @@ class PlannerPreferredLeadersTest {
   2:ABC>ABD   | A       | ABCD | -    | -    | C       | yes    | A
   2:ABC>ABD   | D       | ABC  | D    | C    | -       | no     | A
 """)
-    void ofOnePartition(
+    void choosesThePreferredLeader(
             String config,
-            String primary,
+            String leader,
             String up,
             String down,
             String lost,
@@ -48,20 +48,20 @@ class PlannerPreferredLeadersTest {
         ClusterMap first = PlannerFixtures.map(4, "0:ABC", config);
         int epoch = first.config(0).epoch();
         ClusterMap led = first.withPartition(
-                0, first.config(0), PlannerFixtures.set(primary).get(0));
+                0, first.config(0), PlannerFixtures.set(leader).get(0));
         ClusterMap map = PlannerFixtures.with(led, WorkerInfo.State.DRAINING, PlannerFixtures.set(drained));
-        ClusterHealth situation = new ClusterHealth(
+        ClusterHealth health = new ClusterHealth(
                 PlannerFixtures.set(up),
                 PlannerFixtures.set(down).union(PlannerFixtures.set(lost)),
                 PlannerFixtures.set(lost),
                 Map.of(0, synced.equals("yes") ? epoch : epoch - 1));
-        ClusterMap after = planner.nextMap(map, situation).orElse(map);
+        ClusterMap after = planner.nextMap(map, health).orElse(map);
 
         assertEquals(next, PlannerFixtures.text(WorkerSet.of(after.assignment(0).preferredLeader())));
     }
 
     @Test
-    void whatIsUnevenIsEvenedOut() {
+    void evensOutPreferredLeaders() {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC", "0:ABC", "0:ABC", "0:ABC", "0:ABC", "0:ABC");
         ClusterMap even = PlannerFixtures.settled(planner, map, PlannerFixtures.allUp(map));
 
@@ -70,7 +70,7 @@ class PlannerPreferredLeadersTest {
         assertEquals(0, even.config(0).epoch());
     }
 
-    /** A leads too much and D nothing, and only a chain of handovers from A over B and C to D would mend that. */
+    /** A leads too many partitions and D none. Only a chain of handovers through B and C can fix that. */
     @Test
     void aChainIsFollowedToItsEndOrNotAtAll() {
         ClusterMap map = PlannerFixtures.map(7, "0:ABC", "0:AB", "0:AG", "0:BC", "0:CD", "0:DE", "0:EF", "0:FG")
@@ -83,25 +83,24 @@ class PlannerPreferredLeadersTest {
         Planner two = new Planner(new Planner.Settings(2, 8));
         WorkerSet down = PlannerFixtures.set("D");
         ClusterHealth withoutD =
-                new ClusterHealth(PlannerFixtures.everybody(map).minus(down), down, WorkerSet.empty(), Map.of());
+                new ClusterHealth(PlannerFixtures.allWorkers(map).minus(down), down, WorkerSet.empty(), Map.of());
 
         assertEquals(Optional.empty(), two.nextMap(map, withoutD));
         assertEquals(1, led(PlannerFixtures.settled(two, map, PlannerFixtures.allUp(map)), 3));
     }
 
     @Test
-    void whoIsOnlyDownGivesNothingToEvenOut() {
+    void takesNoLeadershipFromAWorkerThatIsOnlyDown() {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC", "0:ABC", "0:ABC", "0:ABC");
         WorkerSet down = PlannerFixtures.set("A");
         ClusterHealth withoutA =
-                new ClusterHealth(PlannerFixtures.everybody(map).minus(down), down, WorkerSet.empty(), Map.of());
+                new ClusterHealth(PlannerFixtures.allWorkers(map).minus(down), down, WorkerSet.empty(), Map.of());
 
         assertEquals(Optional.empty(), planner.nextMap(map, withoutA));
     }
 
-    /** Who was lost and comes back leads again, without anybody being filled for it twice. */
     @Test
-    void whoComesBackLeadsAgain() {
+    void aLostWorkerThatReturnsLeadsAgain() {
         ClusterMap map = PlannerFixtures.placed(4, 1, 32, 3);
         ClusterMap without = PlannerFixtures.settled(planner, map, PlannerFixtures.lost(map, "B"));
         ClusterMap again = PlannerFixtures.settled(planner, without, PlannerFixtures.allUp(map));

@@ -13,47 +13,49 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is begun first, how much at once, and where it ends. */
+/** Tests the order of moves, the limit on concurrent moves, and the final placement. */
 class PlannerPriorityTest {
 
-    /** Partition 0 has too many copies, 1 one on a drained worker, 2 and 3 lack one, 4 lacks two. */
+    /**
+     * Partition 0 has a surplus replica and 1 has a draining worker. Partitions 2 and 3 lack one replica, 4 lacks two.
+     */
     private static final List<String> CONFIGS = List.of("0:BCDE", "0:BCF", "0:ABC", "0:BC", "0:B");
 
     @Test
-    void whatHasFewestCopiesIsBegunFirst() {
+    void partitionsWithTheFewestReplicasMoveFirst() {
         ClusterMap map = PlannerFixtures.map(6, "0:BCD", CONFIGS.toArray(String[]::new));
         map = PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set("F"));
 
         assertEquals(List.of(4, 2, 3, 1, 0), order(map, PlannerFixtures.lost(map, "A"), 3));
     }
 
-    private static List<Integer> order(ClusterMap map, ClusterHealth situation, int replicas) {
+    private static List<Integer> order(ClusterMap map, ClusterHealth health, int replicas) {
         List<Integer> order = new ArrayList<>();
-        ClusterMap present = map;
-        for (int atOnce = 1; atOnce <= map.partitions().size(); atOnce++) {
-            ClusterMap next = new Planner(new Planner.Settings(replicas, atOnce))
-                    .nextMap(present, situation)
+        ClusterMap current = map;
+        for (int maxMoves = 1; maxMoves <= map.partitions().size(); maxMoves++) {
+            ClusterMap next = new Planner(new Planner.Settings(replicas, maxMoves))
+                    .nextMap(current, health)
                     .orElseThrow();
             for (int partition = 0; partition < map.partitions().size(); partition++) {
                 if (next.config(partition).isJoint() && !order.contains(partition)) {
                     order.add(partition);
                 }
             }
-            assertEquals(atOnce, order.size());
-            present = next;
+            assertEquals(maxMoves, order.size());
+            current = next;
         }
         return order;
     }
 
     @Test
-    void whatIsEndedMakesRoomInTheSameMap() {
+    void aCompletedMoveFreesItsSlotInTheSameMap() {
         ClusterMap map =
                 PlannerFixtures.map(4, "0:ABC", Collections.nCopies(8, "0:ABC").toArray(String[]::new));
         Planner planner = new Planner(new Planner.Settings(3, 2));
-        ClusterHealth situation = PlannerFixtures.lost(map, "C");
-        ClusterMap first = planner.nextMap(map, situation).orElseThrow();
+        ClusterHealth health = PlannerFixtures.lost(map, "C");
+        ClusterMap first = planner.nextMap(map, health).orElseThrow();
         ClusterMap second =
-                planner.nextMap(first, PlannerFixtures.synced(first, situation)).orElseThrow();
+                planner.nextMap(first, PlannerFixtures.synced(first, health)).orElseThrow();
 
         assertEquals(2, MapTransitionChecker.moving(first));
         assertEquals(2, MapTransitionChecker.moving(second));
@@ -62,7 +64,7 @@ class PlannerPriorityTest {
     }
 
     @Test
-    void aSmallerLimitEndsNothingThatIsUnderWay() {
+    void aLowerLimitAbortsNoMoves() {
         ClusterMap map = PlannerFixtures.map(4, "0:ABC", "1:ABC>ABD", "1:ABC>ABD", "0:ABC");
 
         ClusterMap next = new Planner(new Planner.Settings(3, 1))
@@ -72,9 +74,9 @@ class PlannerPriorityTest {
         assertEquals("[1:ABC>ABD, 1:ABC>ABD, 0:ABC]", configs(next));
     }
 
-    /** Of the first partition only C and the joiner are left: until others come back nobody can do anything for it. */
+    /** Partition 0 has only C and the joining replica left, so its change cannot proceed. */
     @Test
-    void aChangeThatCannotGoOnIsInNobodysWay() {
+    void aMoveWithoutAQuorumDoesNotBlockOthers() {
         ClusterMap map = PlannerFixtures.map(7, "0:CDE", "1:ABC>ABD", "0:ACD");
 
         ClusterMap next = new Planner(new Planner.Settings(3, 1))
@@ -86,7 +88,7 @@ class PlannerPriorityTest {
     }
 
     @Test
-    void aNewWorkerGetsItsShareAndNothingElseMoves() {
+    void aNewWorkerGetsItsFairLoadAndNothingElseMoves() {
         ClusterMap grown = PlannerFixtures.placed(4, 1, 60, 3).withWorker(PlannerFixtures.worker(4, "z0"));
         ClusterMap settled =
                 PlannerFixtures.settled(new Planner(new Planner.Settings(3, 4)), grown, PlannerFixtures.allUp(grown));
@@ -103,17 +105,17 @@ class PlannerPriorityTest {
                 PlannerFixtures.settled(new Planner(new Planner.Settings(3, 4)), map, PlannerFixtures.allUp(map));
 
         assertEquals(0, held(settled, 1));
-        assertTrue(!settled.mapVoters().isReplica(1), "it keeps the map still");
+        assertTrue(!settled.mapVoters().isReplica(1), "the drained worker is still a map voter");
         ClusterMap removed = AdminCommandPlanner.apply(new AdminCommand.Remove(1), settled, PlannerFixtures.allUp(map));
         assertEquals(WorkerInfo.State.REMOVED, removed.worker(1).orElseThrow().state());
     }
 
     @Test
-    void moreReplicasAreMadeAndFewerLeft() {
+    void followsTheReplicationFactorUpAndDown() {
         ClusterMap map = PlannerFixtures.placed(7, 1, 28, 3);
-        ClusterHealth situation = PlannerFixtures.allUp(map);
-        ClusterMap five = PlannerFixtures.settled(new Planner(new Planner.Settings(5, 4)), map, situation);
-        ClusterMap again = PlannerFixtures.settled(new Planner(new Planner.Settings(3, 4)), five, situation);
+        ClusterHealth health = PlannerFixtures.allUp(map);
+        ClusterMap five = PlannerFixtures.settled(new Planner(new Planner.Settings(5, 4)), map, health);
+        ClusterMap again = PlannerFixtures.settled(new Planner(new Planner.Settings(3, 4)), five, health);
 
         assertEquals(5, five.replicationFactor());
         five.partitions().forEach(each -> assertEquals(5, each.config().voters().size()));
@@ -125,15 +127,15 @@ class PlannerPriorityTest {
     @Test
     void theNumberOfReplicasIsRecordedEvenIfNothingCanBeDone() {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
-        ClusterHealth nobody = new ClusterHealth(WorkerSet.empty(), WorkerSet.empty(), WorkerSet.empty(), Map.of());
+        ClusterHealth allSuspect = new ClusterHealth(WorkerSet.empty(), WorkerSet.empty(), WorkerSet.empty(), Map.of());
 
         assertEquals(
                 Optional.of(5),
-                new Planner(new Planner.Settings(5, 4)).nextMap(map, nobody).map(ClusterMap::replicationFactor));
+                new Planner(new Planner.Settings(5, 4)).nextMap(map, allSuspect).map(ClusterMap::replicationFactor));
     }
 
     @Test
-    void sameMapsAndSituationsGiveTheSamePlan() {
+    void isDeterministic() {
         ClusterMap map = PlannerFixtures.placed(12, 3, 128, 3);
         Planner planner = new Planner(new Planner.Settings(3, 16));
 

@@ -13,14 +13,14 @@ class PlannerProgressTest {
     private static final Planner.Settings SETTINGS = new Planner.Settings(3, 4);
 
     @Test
-    void nothingIsLeftWhereEverythingIsInItsPlace() {
+    void isDoneAtTheTargetPlacement() {
         ClusterMap map = PlannerFixtures.placed(5, 1, 20, 3);
 
         assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, PlannerFixtures.allUp(map), SETTINGS));
     }
 
     @Test
-    void whatMovesAndWhatWaitsIsLeft() {
+    void countsMovingAndWaitingPartitionsAsRemaining() {
         ClusterMap map = PlannerFixtures.map(4, "0:ABC", "1:ABC>ABD", "0:ABC", "0:ABD");
         ClusterMap draining = PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set("C"));
         RebalanceProgress progress = RebalanceProgress.of(draining, PlannerFixtures.allUp(map), SETTINGS);
@@ -30,34 +30,33 @@ class PlannerProgressTest {
     }
 
     @Test
-    void copiesOnDeadWorkersAreMissing() {
+    void replicasOnDownWorkersCountAsMissing() {
         ClusterMap map = PlannerFixtures.map(5, "0:ABC", "0:ABC", "0:CDE", "0:ABD", "1:ABD>ABE");
-        ClusterHealth situation =
+        ClusterHealth health =
                 new ClusterHealth(PlannerFixtures.set("ADE"), PlannerFixtures.set("BC"), WorkerSet.empty(), Map.of());
 
-        assertEquals(new RebalanceProgress(1, 0, 4, 1), RebalanceProgress.of(map, situation, SETTINGS));
+        assertEquals(new RebalanceProgress(1, 0, 4, 1), RebalanceProgress.of(map, health, SETTINGS));
     }
 
-    /** It is waited for, and meanwhile nobody is alarmed. */
     @Test
-    void whoIsSilentSinceAMomentCounts() {
+    void replicasOnSuspectWorkersStillCount() {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
-        ClusterHealth nobody = new ClusterHealth(WorkerSet.empty(), WorkerSet.empty(), WorkerSet.empty(), Map.of());
+        ClusterHealth allSuspect = new ClusterHealth(WorkerSet.empty(), WorkerSet.empty(), WorkerSet.empty(), Map.of());
 
-        assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, nobody, SETTINGS));
+        assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, allSuspect, SETTINGS));
     }
 
     @Test
-    void whatNobodyCanTakeDoesNotWait() {
+    void aLostReplicaWithoutADestinationIsNotWaiting() {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
 
         assertEquals(
                 new RebalanceProgress(0, 0, 1, 0), RebalanceProgress.of(map, PlannerFixtures.lost(map, "C"), SETTINGS));
     }
 
-    /** Else a worker that cannot be emptied would look as if nothing were left to do. */
+    /** Otherwise a drain that cannot proceed would look finished. */
     @Test
-    void whatADrainedWorkerHasWaitsEvenIfNobodyCanTakeIt() {
+    void aDrainingReplicaWithoutADestinationIsWaiting() {
         ClusterMap map = PlannerFixtures.with(
                 PlannerFixtures.map(4, "0:ABC", "0:BCD"), WorkerInfo.State.DRAINING, PlannerFixtures.set("D"));
 

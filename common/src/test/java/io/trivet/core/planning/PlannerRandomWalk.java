@@ -15,117 +15,119 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** A cluster to which things happen at random, and a planner that looks after it. */
+/** Runs the planner on a cluster with random failures and admin commands. */
 final class PlannerRandomWalk {
 
-    private static final int MOST_WORKERS = 40;
+    private static final int MAX_WORKERS = 40;
 
     private final Random random;
     private final int zones;
     private Planner.Settings settings;
     private ClusterMap map;
-    private ClusterMap told;
-    private WorkerSet silent = WorkerSet.empty();
+    private ClusterMap mapFromDiffs;
+    private WorkerSet suspect = WorkerSet.empty();
     private WorkerSet down = WorkerSet.empty();
     private WorkerSet lost = WorkerSet.empty();
     private final Map<Integer, Integer> synced = new TreeMap<>();
 
-    PlannerRandomWalk(long seed, ClusterMap map, int zones, int atOnce) {
+    PlannerRandomWalk(long seed, ClusterMap map, int zones, int maxMoves) {
         this.random = new Random(seed);
         this.map = map;
-        this.told = map;
+        this.mapFromDiffs = map;
         this.zones = zones;
-        this.settings = new Planner.Settings(map.replicationFactor(), atOnce);
+        this.settings = new Planner.Settings(map.replicationFactor(), maxMoves);
     }
 
     ClusterMap map() {
         return map;
     }
 
-    ClusterHealth situation() {
-        WorkerSet up = PlannerFixtures.everybody(map).minus(silent).minus(down);
+    ClusterHealth health() {
+        WorkerSet up = PlannerFixtures.allWorkers(map).minus(suspect).minus(down);
         return new ClusterHealth(up, down, lost, synced);
     }
 
-    /** The map of somebody who is told differences, each of several steps. */
-    ClusterMap told() {
-        if (told.version() < map.version()) {
-            told = over(ClusterMapDiff.between(told, map)).applyTo(told).orElseThrow();
+    /** Returns the map of a node that receives only diffs, each spanning several versions. */
+    ClusterMap mapFromDiffs() {
+        if (mapFromDiffs.version() < map.version()) {
+            mapFromDiffs = roundTrip(ClusterMapDiff.between(mapFromDiffs, map))
+                    .applyTo(mapFromDiffs)
+                    .orElseThrow();
         }
-        return told;
+        return mapFromDiffs;
     }
 
-    private static ClusterMapDiff over(ClusterMapDiff difference) {
+    private static ClusterMapDiff roundTrip(ClusterMapDiff difference) {
         return ClusterMapCodec.decodeDiff(ClusterMapCodec.encodeDiff(difference));
     }
 
-    /** Something happens, some of what is being filled is full, and the planner has a few turns. */
+    /** Applies one random event, then runs the planner a few times while some joining replicas sync. */
     void step() {
-        happen();
+        applyRandomEvent();
         for (int turn = random.nextInt(6); turn > 0; turn--) {
-            fill(random.nextDouble());
+            sync(random.nextDouble());
             plan();
         }
     }
 
-    /** Who is silent speaks again, who is down is back or lost for good, and all that is begun comes to its end. */
-    void quiet() {
-        silent = WorkerSet.empty();
+    /** Ends all failures and lets the planner finish. Each worker that is down either returns or is lost. */
+    void settle() {
+        suspect = WorkerSet.empty();
         Optional<WorkerInfo> missing = any(worker -> down.contains(worker.number()));
         while (missing.isPresent() && !hasQuorums()) {
-            back(missing.get().number());
+            restart(missing.get().number());
             missing = any(worker -> down.contains(worker.number()));
         }
         lost = down;
         do {
-            fill(1);
+            sync(1);
         } while (plan());
     }
 
     private boolean hasQuorums() {
-        PlannerInput outlook = new PlannerInput(map, situation(), settings.replicationFactor());
-        return outlook.isAvailable(map.mapVoters())
-                && map.partitions().stream().allMatch(each -> outlook.isAvailable(each.config()));
+        PlannerInput input = new PlannerInput(map, health(), settings.replicationFactor());
+        return input.isAvailable(map.mapVoters())
+                && map.partitions().stream().allMatch(each -> input.isAvailable(each.config()));
     }
 
     private boolean plan() {
-        ClusterHealth situation = situation();
-        Optional<ClusterMap> next = new Planner(settings).nextMap(map, situation);
+        ClusterHealth health = health();
+        Optional<ClusterMap> next = new Planner(settings).nextMap(map, health);
         next.ifPresent(newer -> {
-            new MapTransitionChecker(map, newer, situation, settings).check();
-            assertEquals(next, over(ClusterMapDiff.between(map, newer)).applyTo(map));
+            new MapTransitionChecker(map, newer, health, settings).check();
+            assertEquals(next, roundTrip(ClusterMapDiff.between(map, newer)).applyTo(map));
         });
         map = next.orElse(map);
         return next.isPresent();
     }
 
-    private void fill(double share) {
+    private void sync(double probability) {
         synced.clear();
         for (int partition = ClusterMap.MAP_PARTITION;
                 partition < map.partitions().size();
                 partition++) {
             PartitionConfig config = map.config(partition);
-            if (config.isJoint() && random.nextDouble() < share) {
+            if (config.isJoint() && random.nextDouble() < probability) {
                 synced.put(partition, config.epoch());
             }
         }
     }
 
-    private void happen() {
+    private void applyRandomEvent() {
         switch (random.nextInt(10)) {
-            case 0, 1 -> any(this::isUp).ifPresent(worker -> silent = silent.with(worker.number()));
+            case 0, 1 -> any(this::isUp).ifPresent(worker -> suspect = suspect.with(worker.number()));
             case 2, 3 ->
-                any(worker -> silent.contains(worker.number())).ifPresent(worker -> {
-                    silent = silent.without(worker.number());
+                any(worker -> suspect.contains(worker.number())).ifPresent(worker -> {
+                    suspect = suspect.without(worker.number());
                     down = down.with(worker.number());
                 });
             case 4 -> any(worker -> down.contains(worker.number())).ifPresent(w -> lost = lost.with(w.number()));
-            case 5, 6 -> any(worker -> !isUp(worker)).ifPresent(worker -> back(worker.number()));
+            case 5, 6 -> any(worker -> !isUp(worker)).ifPresent(worker -> restart(worker.number()));
             case 7 -> grow();
-            case 8 -> any(this::isUp).ifPresent(worker -> order(new AdminCommand.Drain(worker.number())));
+            case 8 -> any(this::isUp).ifPresent(worker -> execute(new AdminCommand.Drain(worker.number())));
             default ->
                 any(worker -> worker.state() == WorkerInfo.State.DRAINING)
-                        .ifPresent(worker -> order(
+                        .ifPresent(worker -> execute(
                                 random.nextBoolean()
                                         ? new AdminCommand.Undrain(worker.number())
                                         : new AdminCommand.Remove(worker.number())));
@@ -135,32 +137,32 @@ final class PlannerRandomWalk {
         }
     }
 
-    private void back(int worker) {
-        silent = silent.without(worker);
+    private void restart(int worker) {
+        suspect = suspect.without(worker);
         down = down.without(worker);
         lost = lost.without(worker);
     }
 
     private void grow() {
-        if (map.workers().size() < MOST_WORKERS) {
+        if (map.workers().size() < MAX_WORKERS) {
             map = map.withWorker(PlannerFixtures.worker(map.nextWorkerNumber(), "z" + random.nextInt(zones)));
         }
     }
 
-    private void order(AdminCommand order) {
+    private void execute(AdminCommand command) {
         try {
-            map = AdminCommandPlanner.apply(order, map, situation());
+            map = AdminCommandPlanner.apply(command, map, health());
         } catch (AdminCommand.RefusedException refused) {
-            // as it should be now and then
+            // Some random commands are expected to be refused.
         }
     }
 
     private boolean isUp(WorkerInfo worker) {
-        return situation().up().contains(worker.number());
+        return health().up().contains(worker.number());
     }
 
     private Optional<WorkerInfo> any(Predicate<WorkerInfo> accepted) {
-        List<WorkerInfo> those = map.workers().stream().filter(accepted).toList();
-        return those.isEmpty() ? Optional.empty() : Optional.of(those.get(random.nextInt(those.size())));
+        List<WorkerInfo> matching = map.workers().stream().filter(accepted).toList();
+        return matching.isEmpty() ? Optional.empty() : Optional.of(matching.get(random.nextInt(matching.size())));
     }
 }

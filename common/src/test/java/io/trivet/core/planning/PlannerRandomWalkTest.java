@@ -9,7 +9,7 @@ import io.trivet.core.topology.WorkerSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Random lives of a cluster: every step is one that the protocol knows, and in the end everything is in its place. */
+/** Checks on random histories that every planner step is legal and that the cluster reaches its target placement. */
 class PlannerRandomWalkTest {
 
     private static final int STEPS = 160;
@@ -27,48 +27,48 @@ class PlannerRandomWalkTest {
         "9, 3, 3, 32, 32",
         "10, 20, 2, 64, 8"
     })
-    void everyStepIsLegalAndTheyEnd(long seed, int workers, int zones, int partitions, int atOnce) {
+    void everyStepIsLegalAndThePlannerConverges(long seed, int workers, int zones, int partitions, int maxMoves) {
         PlannerRandomWalk walk =
-                new PlannerRandomWalk(seed, PlannerFixtures.placed(workers, zones, partitions, 3), zones, atOnce);
+                new PlannerRandomWalk(seed, PlannerFixtures.placed(workers, zones, partitions, 3), zones, maxMoves);
         for (int i = 0; i < STEPS; i++) {
             walk.step();
             if (i % 40 == 39) {
-                walk.quiet();
-                assertInPlace(walk.map(), walk.situation());
-                assertEquals(walk.map(), walk.told());
+                walk.settle();
+                assertInPlace(walk.map(), walk.health());
+                assertEquals(walk.map(), walk.mapFromDiffs());
             }
         }
     }
 
-    private static void assertInPlace(ClusterMap map, ClusterHealth situation) {
-        WorkerSet keepers = WorkerSet.of(map.workers().stream()
+    private static void assertInPlace(ClusterMap map, ClusterHealth health) {
+        WorkerSet eligible = WorkerSet.of(map.workers().stream()
                 .filter(worker -> worker.state() == WorkerInfo.State.ACTIVE)
                 .mapToInt(WorkerInfo::number)
-                .filter(situation.up()::contains)
+                .filter(health.up()::contains)
                 .toArray());
-        WorkerSet electors = map.mapVoters().voters();
-        boolean few = keepers.size() < 3;
-        assertTrue(!map.mapVoters().isJoint() && (few || electors.size() == 3), "electors: " + map.mapVoters());
-        assertTrue(few || keepers.containsAll(electors), "dead electors: " + electors);
+        WorkerSet mapVoters = map.mapVoters().voters();
+        boolean few = eligible.size() < 3;
+        assertTrue(!map.mapVoters().isJoint() && (few || mapVoters.size() == 3), "map voters: " + map.mapVoters());
+        assertTrue(few || eligible.containsAll(mapVoters), "dead map voters: " + mapVoters);
         int[] load = new int[map.nextWorkerNumber()];
         int[] led = new int[map.nextWorkerNumber()];
         map.partitions().forEach(each -> {
             WorkerSet voters = each.config().voters();
             assertTrue(!each.config().isJoint(), "a change that never ended: " + each);
-            if (keepers.size() >= map.replicationFactor()) {
-                assertEquals(map.replicationFactor(), voters.size(), "too few or many: " + each);
-                assertTrue(keepers.containsAll(voters), "with the dead or the drained: " + each + ", up " + keepers);
+            if (eligible.size() >= map.replicationFactor()) {
+                assertEquals(map.replicationFactor(), voters.size(), "wrong replica count: " + each);
+                assertTrue(eligible.containsAll(voters), "a voter is down or draining: " + each + ", up " + eligible);
             }
             voters.stream().forEach(worker -> load[worker]++);
             led[each.preferredLeader()]++;
         });
-        if (keepers.size() >= map.replicationFactor()) {
-            double mean = map.partitions().size() * (double) map.replicationFactor() / keepers.size();
-            int most = (int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9);
-            int mostLed = (map.partitions().size() + keepers.size() - 1) / keepers.size();
-            keepers.stream().forEach(worker -> {
-                assertTrue(load[worker] <= most, "w" + worker + " holds " + load[worker] + " of " + most);
-                assertTrue(led[worker] <= mostLed, "w" + worker + " leads " + led[worker] + " of " + mostLed);
+        if (eligible.size() >= map.replicationFactor()) {
+            double mean = map.partitions().size() * (double) map.replicationFactor() / eligible.size();
+            int maxLoad = (int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9);
+            int maxLed = (map.partitions().size() + eligible.size() - 1) / eligible.size();
+            eligible.stream().forEach(worker -> {
+                assertTrue(load[worker] <= maxLoad, "w" + worker + " holds " + load[worker] + " of " + maxLoad);
+                assertTrue(led[worker] <= maxLed, "w" + worker + " leads " + led[worker] + " of " + maxLed);
             });
         }
     }

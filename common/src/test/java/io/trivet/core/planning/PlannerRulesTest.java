@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What becomes of one partition. There are workers up to the last that a line names; one that is in no column is silent
- * since a moment ago. Who is lost is down too. A change is synced in its epoch, or it is not.
+ * Tests the next config of a single partition. Each row has workers from A to the last letter that it names. A worker
+ * that is not listed as up, down or lost is suspect. Lost workers are also down.
  */
 class PlannerRulesTest {
 
@@ -25,7 +25,7 @@ class PlannerRulesTest {
   1:ABC       | ABD   | -    | -    | -       | 1:ABC
   1:ABC       | ABD   | C    | -    | -       | 1:ABC
   1:ABC       | -     | -    | -    | -       | 1:ABC
-# who is lost is replaced, if there is somebody who is up, and a quorum
+# a lost voter is replaced if another worker and a quorum are up
   1:ABC       | ABD   | -    | C    | -       | 2:ABC>ABD
   1:ABC       | AB    | -    | C    | -       | 1:ABC
   1:ABC       | AB    | D    | C    | -       | 1:ABC
@@ -33,7 +33,7 @@ class PlannerRulesTest {
   1:ABC       | AD    | -    | BC   | -       | 1:ABC
   1:ABC       | AD    | B    | C    | -       | 1:ABC
   1:ABC       | AD    | -    | C    | -       | 1:ABC
-# so is who is drained, but who is lost comes first, and one at a time
+# draining voters are replaced too, one at a time and after lost voters
   1:ABC       | ABCD  | -    | -    | A       | 2:ABC>BCD
   1:ABC       | ABC   | -    | -    | A       | 1:ABC
   1:ABC       | ABC   | D    | -    | A       | 1:ABC
@@ -41,14 +41,14 @@ class PlannerRulesTest {
   1:ABC       | ABD   | C    | -    | A       | 2:ABC>BCD
   1:ABC       | ABDE  | -    | C    | A       | 2:ABC>ABD
   1:ABC       | ABCDE | -    | -    | AB      | 2:ABC>BCD
-# what has too few copies gets more, nobody goes for that
+# an under-replicated partition gains a voter and loses none
   1:AB        | ABC   | -    | -    | -       | 2:AB>ABC
   1:AB        | ABCD  | -    | -    | A       | 2:AB>ABC
   1:AB        | ACD   | -    | B    | -       | 1:AB
-# from one copy it goes to three at once: with two it would stop when either is away
+# one voter grows straight to three, because two stop when either fails
   1:A         | ABC   | -    | -    | -       | 2:A>ABC
   1:A         | AB    | C    | -    | -       | 2:A>AB
-# what has too many loses one, a dead one first, never a live one that is needed
+# a surplus voter is dropped: a down voter first, and never a live voter that is needed
   1:ABCD      | ABCD  | -    | -    | -       | 2:ABCD>ABC
   1:ABCD      | ABCD  | -    | -    | B       | 2:ABCD>ACD
   1:ABCD      | BCD   | A    | -    | -       | 2:ABCD>BCD
@@ -64,11 +64,11 @@ class PlannerRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
 # config      | up    | down | lost | drained | synced | next config
-# it is waited for
+# the change waits until it is synced
   2:ABC>ABD   | ABCD  | -    | -    | -       | no     | 2:ABC>ABD
   2:ABC>ABD   | ABC   | -    | -    | -       | no     | 2:ABC>ABD
   2:ABC>ABD   | AD    | BC   | -    | -       | no     | 2:ABC>ABD
-# and ended, when whoever is to come is there and they have a majority
+# it completes once the joining replicas and a majority of the next voters are up
   2:ABC>ABD   | ABCD  | -    | -    | -       | yes    | 3:ABD
   2:ABC>ABD   | ABD   | -    | C    | -       | yes    | 3:ABD
   2:ABC>ABD   | AD    | B    | -    | -       | yes    | 3:ABD
@@ -76,10 +76,10 @@ class PlannerRulesTest {
   2:ABC>ABD   | ABC   | -    | -    | -       | yes    | 2:ABC>ABD
   2:ABC>ABD   | ABCD  | -    | -    | D       | yes    | 3:ABD
   2:ABCD>ABC  | ABCD  | -    | -    | -       | yes    | 3:ABC
-# but what was a copy too many is needed when another one has died since
+# a surplus voter is needed again if another voter has failed
   2:ABCD>ABC  | ABD   | C    | -    | -       | yes    | 3:ABCD>ABD
   2:ABCD>ABC  | ABD   | -    | -    | -       | yes    | 2:ABCD>ABC
-# a joiner that will not do: another one, or none
+# if the joining replica cannot be filled, the change is redirected or aborted
   2:ABC>ABD   | ABC   | D    | -    | C       | no     | 3:ABC
   2:ABC>ABD   | ABCE  | D    | C    | -       | no     | 3:ABC>ABE
   2:ABC>ABD   | ABE   | -    | CD   | -       | no     | 3:ABC>ABE
@@ -88,7 +88,7 @@ class PlannerRulesTest {
   2:ABC>ABD   | ABCD  | -    | -    | D       | no     | 3:ABC
   2:ABC>ABD   | ABCDE | -    | -    | CD      | no     | 3:ABC>ABE
   2:ABC>ABD   | C     | ABD  | -    | -       | no     | 3:ABC
-# the voters to come are what stops it
+# only the next voters lack a majority
   2:ABCDE>ABCD| ABE   | CD   | -    | -       | no     | 3:ABCDE>ABDE
 """)
     void aPartitionThatIsBeingChanged(
@@ -96,16 +96,16 @@ class PlannerRulesTest {
         assertEquals(next, next(config, up, down, lost, drained, synced.equals("yes")));
     }
 
-    /** Of five copies that are wanted; whoever was removed is lost. */
+    /** The replication factor is 5 here, and removed workers are also lost. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
 # config      | up    | down | removed | next config
-# who never comes back has no vote for ever, one at a time
+# removed voters are dropped one at a time
   1:ABCDE     | ABC   | -    | DE      | 2:ABCDE>ABCE
   1:ABCE      | ABC   | -    | DE      | 2:ABCE>ABC
   1:ABC       | ABC   | -    | DE      | 1:ABC
   1:ABCDE     | ABC   | DE   | -       | 1:ABCDE
-# it is replaced if there is somebody, even if that one has to be waited for
+# they are replaced instead if another worker exists, even if it is down
   1:ABCDE     | ABCF  | -    | DE      | 2:ABCDE>ABCEF
   1:ABCDE     | ABC   | F    | DE      | 1:ABCDE
 # nothing can be done without a majority
@@ -115,16 +115,15 @@ class PlannerRulesTest {
         WorkerSet gone = PlannerFixtures.set(removed);
         ClusterMap map =
                 PlannerFixtures.with(map(config, config + up + down + removed), WorkerInfo.State.REMOVED, gone);
-        ClusterHealth situation = new ClusterHealth(
+        ClusterHealth health = new ClusterHealth(
                 PlannerFixtures.set(up), PlannerFixtures.set(down).union(gone), gone, Map.of());
         Planner five = new Planner(new Planner.Settings(5, 8));
 
         assertEquals(
-                next,
-                PlannerFixtures.text(five.nextMap(map, situation).orElse(map).config(0)));
+                next, PlannerFixtures.text(five.nextMap(map, health).orElse(map).config(0)));
     }
 
-    /** With workers up to the last of these letters. */
+    /** Builds a map with workers from A to the highest of the letters. */
     private static ClusterMap map(String config, String letters) {
         return PlannerFixtures.map(letters.chars().max().orElseThrow() - 'A' + 1, "0:A", config);
     }
@@ -133,11 +132,11 @@ class PlannerRulesTest {
         ClusterMap map = PlannerFixtures.with(
                 map(config, config + up + down + lost), WorkerInfo.State.DRAINING, PlannerFixtures.set(drained));
         int epoch = map.config(0).epoch();
-        ClusterHealth situation = new ClusterHealth(
+        ClusterHealth health = new ClusterHealth(
                 PlannerFixtures.set(up),
                 PlannerFixtures.set(down).union(PlannerFixtures.set(lost)),
                 PlannerFixtures.set(lost),
                 synced ? Map.of(0, epoch) : Map.of(0, epoch - 1));
-        return PlannerFixtures.text(planner.nextMap(map, situation).orElse(map).config(0));
+        return PlannerFixtures.text(planner.nextMap(map, health).orElse(map).config(0));
     }
 }

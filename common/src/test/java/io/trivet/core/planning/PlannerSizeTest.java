@@ -9,20 +9,20 @@ import io.trivet.core.topology.ClusterMapDiff;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** 1,000 workers and 16,384 partitions. Times are printed, not asserted: they are the machine's. */
+/** Plans for 1,000 workers and 16,384 partitions. Times depend on the machine, so they are only printed. */
 class PlannerSizeTest {
 
-    private static final int AT_ONCE = 32;
+    private static final int MAX_MOVES = 32;
 
-    private final Planner planner = new Planner(new Planner.Settings(3, AT_ONCE));
+    private final Planner planner = new Planner(new Planner.Settings(3, MAX_MOVES));
 
     @Test
-    void aLargeClusterIsPlannedAndToldInSmallPieces() {
+    void plansALargeClusterWithSmallDiffs() {
         ClusterMap map = PlannerFixtures.placed(1_000, 3, 16_384, 3);
-        ClusterHealth calm = PlannerFixtures.allUp(map);
+        ClusterHealth allUp = PlannerFixtures.allUp(map);
         ClusterHealth failure = PlannerFixtures.lost(map, "DEFGH");
         long begun = System.nanoTime();
-        Optional<ClusterMap> nothing = planner.nextMap(map, calm);
+        Optional<ClusterMap> nothing = planner.nextMap(map, allUp);
         long idle = System.nanoTime();
         ClusterMap next = planner.nextMap(map, failure).orElseThrow();
         long planned = System.nanoTime();
@@ -37,7 +37,7 @@ class PlannerSizeTest {
                 difference.length);
 
         assertTrue(nothing.isEmpty());
-        assertEquals(AT_ONCE, MapTransitionChecker.moving(next));
+        assertEquals(MAX_MOVES, MapTransitionChecker.moving(next));
         assertTrue(whole.length < 2_000_000, "bytes: " + whole.length);
         assertTrue(difference.length < 2_000, "bytes: " + difference.length);
         assertEquals(next, ClusterMapCodec.decodeDiff(difference).applyTo(map).orElseThrow());

@@ -19,40 +19,40 @@ class QuorumRecoveryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
 # config      | up    | given up | removed | next config
-# what has a quorum goes on, or will when those come back that are only down
+# a partition stays unchanged if it has a quorum, or will have one when down workers return
   1:ABC       | AB    | C        | -       | 1:ABC
   1:ABC       | A     | C        | -       | 1:ABC
   1:ABC       | DE    | C        | -       | 1:ABC
   2:ABC>ABD   | BCE   | A        | -       | 2:ABC>ABD
-# if only the voters to come have none, the planner breaks the change off, and nothing is lost
+# if only the next voters lack a quorum, the planner aborts the change without loss
   2:ABC>ABD   | BCE   | AD       | -       | 2:ABC>ABD
-# what has none begins anew with those who are up
+# a partition without a quorum continues with its survivors
   1:ABC       | ADE   | BC       | -       | 2:A
   1:ABC       | CDE   | AB       | -       | 2:C
   1:ABCDE     | AB    | CDE      | -       | 2:AB
   1:ABC       | ADE   | B        | C       | 2:A
-# one that is only silent may have what no other has: it is waited for
+# recovery waits for every survivor, because each may have writes that the others lack
   1:ABCDE     | A     | CDE      | -       | 1:ABCDE
   1:ABC       | DE    | BC       | -       | 1:ABC
   2:ABC>ABD   | DE    | AB       | -       | 2:ABC>ABD
-# a joiner may be half full, so it counts only if there is nobody else
+# a joining replica may be incomplete, so it counts only if no voter is left
   2:ABC>ABD   | ADE   | BC       | -       | 3:A
   2:ABC>ABD   | CDE   | AB       | -       | 3:C
   2:ABC>ABD   | DE    | ABC      | -       | 3:D
-# nobody is left: others begin with nothing, if there are any
+# without survivors, the partition restarts empty on the workers that are up
   1:ABC       | DE    | ABC      | -       | 2:DE
   1:ABC       | DE    | AB       | C       | 2:DE
   1:AB        | CDE   | AB       | -       | 2:CDE
   1:ABC       | -     | ABC      | -       | 1:ABC
 """)
-    void aPartition(String config, String up, String lost, String removed, String next) {
+    void recoversAPartition(String config, String up, String lost, String removed, String next) {
         ClusterMap map = PlannerFixtures.with(
                 PlannerFixtures.map(6, "0:F", config), WorkerInfo.State.REMOVED, PlannerFixtures.set(removed));
         WorkerSet down = PlannerFixtures.set("ABCDE").minus(PlannerFixtures.set(up));
-        ClusterHealth situation = new ClusterHealth(PlannerFixtures.set(up), down, WorkerSet.empty(), Map.of());
+        ClusterHealth health = new ClusterHealth(PlannerFixtures.set(up), down, WorkerSet.empty(), Map.of());
 
         ClusterMap recovered =
-                AdminCommandPlanner.apply(new AdminCommand.Recover(PlannerFixtures.set(lost)), map, situation);
+                AdminCommandPlanner.apply(new AdminCommand.Recover(PlannerFixtures.set(lost)), map, health);
         assertEquals(next, PlannerFixtures.text(recovered.config(0)));
         assertEquals(!next.equals(config), recovered.wasRecovered());
         PlannerFixtures.set(lost).stream()
@@ -62,7 +62,7 @@ class QuorumRecoveryTest {
     }
 
     @Test
-    void theElectorsToo() {
+    void recoversTheMapVoters() {
         ClusterMap map = PlannerFixtures.map(5, "4:ABC", "1:CDE");
         ClusterMap recovered = AdminCommandPlanner.apply(
                 new AdminCommand.Recover(PlannerFixtures.set("AB")), map, PlannerFixtures.lost(map, "AB"));
@@ -73,7 +73,7 @@ class QuorumRecoveryTest {
     }
 
     @Test
-    void whenNoneOfTheElectorsIsLeftOthersAre() {
+    void picksNewMapVotersIfNoneSurvives() {
         ClusterMap map = PlannerFixtures.map(5, "4:ABC", "1:CDE");
         ClusterMap recovered = AdminCommandPlanner.apply(
                 new AdminCommand.Recover(PlannerFixtures.set("ABC")), map, PlannerFixtures.lost(map, "ABC"));
@@ -82,20 +82,20 @@ class QuorumRecoveryTest {
         assertTrue(recovered.wasRecovered());
     }
 
-    /** The others may be given the same order somewhere else, and find other electors. */
+    /** The unreachable workers could receive the same command and pick different map voters. */
     @Test
-    void butNotWhileSomebodyIsCutOff() {
+    void picksNoNewMapVotersWhileAWorkerIsUnreachable() {
         ClusterMap map = PlannerFixtures.map(5, "4:ABC", "1:CDE");
-        ClusterHealth situation =
+        ClusterHealth health =
                 new ClusterHealth(PlannerFixtures.set("D"), PlannerFixtures.set("ABCE"), WorkerSet.empty(), Map.of());
         ClusterMap recovered =
-                AdminCommandPlanner.apply(new AdminCommand.Recover(PlannerFixtures.set("ABC")), map, situation);
+                AdminCommandPlanner.apply(new AdminCommand.Recover(PlannerFixtures.set("ABC")), map, health);
 
         assertEquals("4:ABC", PlannerFixtures.text(recovered.mapVoters()));
     }
 
     @Test
-    void whoIsDrainedWillDoWhereNobodyElseIs() {
+    void fallsBackToDrainingWorkers() {
         ClusterMap map = PlannerFixtures.with(
                 PlannerFixtures.map(5, "4:ABC", "1:CDE"), WorkerInfo.State.DRAINING, PlannerFixtures.set("DE"));
         ClusterMap recovered = AdminCommandPlanner.apply(
@@ -105,7 +105,7 @@ class QuorumRecoveryTest {
     }
 
     @Test
-    void electorsBreakOffAChangeToThoseThatAreLost() {
+    void abortsAMapVoterChangeToLostWorkers() {
         ClusterMap map = PlannerFixtures.map(5, "4:ABC>ABD", "1:BCE");
         ClusterMap recovered = AdminCommandPlanner.apply(
                 new AdminCommand.Recover(PlannerFixtures.set("AD")), map, PlannerFixtures.lost(map, "AD"));
@@ -115,29 +115,29 @@ class QuorumRecoveryTest {
     }
 
     @Test
-    void theMapSaysSoForGood() {
+    void laterMapsStillRecordTheRecovery() {
         ClusterMap map = PlannerFixtures.map(5, "0:CDE", "1:ABC");
-        ClusterHealth situation = PlannerFixtures.lost(map, "AB");
+        ClusterHealth health = PlannerFixtures.lost(map, "AB");
         ClusterMap recovered =
-                AdminCommandPlanner.apply(new AdminCommand.Recover(PlannerFixtures.set("AB")), map, situation);
-        ClusterMap later = PlannerFixtures.settled(new Planner(new Planner.Settings(3, 4)), recovered, situation);
+                AdminCommandPlanner.apply(new AdminCommand.Recover(PlannerFixtures.set("AB")), map, health);
+        ClusterMap later = PlannerFixtures.settled(new Planner(new Planner.Settings(3, 4)), recovered, health);
 
         assertEquals(2, later.recoveredInVersion());
         assertEquals(PlannerFixtures.set("CDE"), later.config(0).voters());
     }
 
     @Test
-    void doneTwiceItDoesNothingMore() {
+    void isIdempotent() {
         ClusterMap map = PlannerFixtures.map(5, "0:CDE", "1:ABC");
-        ClusterHealth situation = PlannerFixtures.lost(map, "AB");
-        AdminCommand order = new AdminCommand.Recover(PlannerFixtures.set("AB"));
-        ClusterMap recovered = AdminCommandPlanner.apply(order, map, situation);
+        ClusterHealth health = PlannerFixtures.lost(map, "AB");
+        AdminCommand command = new AdminCommand.Recover(PlannerFixtures.set("AB"));
+        ClusterMap recovered = AdminCommandPlanner.apply(command, map, health);
 
-        assertSame(recovered, AdminCommandPlanner.apply(order, recovered, situation));
+        assertSame(recovered, AdminCommandPlanner.apply(command, recovered, health));
     }
 
     @Test
-    void whoseQuorumsAreAllThereIsNotRecovered() {
+    void recordsNoRecoveryIfAllQuorumsSurvive() {
         ClusterMap map = PlannerFixtures.map(5, "0:CDE", "1:ABC");
         ClusterMap removed = AdminCommandPlanner.apply(
                 new AdminCommand.Recover(PlannerFixtures.set("A")), map, PlannerFixtures.lost(map, "A"));
@@ -147,7 +147,7 @@ class QuorumRecoveryTest {
     }
 
     @Test
-    void whoIsThereIsNotGivenUp() {
+    void refusesToDeclareARunningWorkerLost() {
         ClusterMap map = PlannerFixtures.map(5, "0:CDE", "1:ABC");
         AdminCommand.RefusedException refused = assertThrows(
                 AdminCommand.RefusedException.class,
@@ -155,7 +155,8 @@ class QuorumRecoveryTest {
                         new AdminCommand.Recover(PlannerFixtures.set("AC")), map, PlannerFixtures.lost(map, "A")));
 
         assertEquals(
-                "w2 is up, so nothing of it is lost: stop it first, if it is never to come back.",
+                "Cannot declare w2 lost: it is up. Nothing was changed."
+                        + " To give up its data, stop it and retry once it is shown as down.",
                 refused.getMessage());
     }
 }
