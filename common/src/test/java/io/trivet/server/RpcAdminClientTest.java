@@ -28,7 +28,7 @@ final class RpcAdminClientTest {
     private final InMemoryNode localNode = network.addNode("w1", 5_000);
     private final RpcAdminClient client = new RpcAdminClient(
             localNode.openEndpoint(
-                    EventBusAddresses.MAIN_ENDPOINT, (from, request) -> Future.failedFuture("asks only")),
+                    EventBusAddresses.MAIN_ENDPOINT, (from, request) -> Future.failedFuture("unexpected request")),
             localNode.nodeList(),
             localNode.scheduler(),
             () -> Future.failedFuture(new AdminCommand.RefusedException("It has to stay.")),

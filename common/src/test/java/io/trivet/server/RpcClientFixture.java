@@ -24,7 +24,8 @@ final class RpcClientFixture {
 
     final InMemoryNetwork network = new InMemoryNetwork();
     final InMemoryNode localNode = network.addNode("c1", 5_000);
-    final RpcEndpoint endpoint = localNode.openEndpoint("desk", (from, request) -> Future.failedFuture("asks only"));
+    final RpcEndpoint endpoint =
+            localNode.openEndpoint("desk", (from, request) -> Future.failedFuture("unexpected request"));
     final ClusterMapTracker maps = new ClusterMapTracker();
     final NodeListDirectory directory = new NodeListDirectory(localNode.nodeList(), () -> LocalLanes.NONE);
     final WorkerAvailability availability = new WorkerAvailability(

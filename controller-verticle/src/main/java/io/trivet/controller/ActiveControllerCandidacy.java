@@ -11,23 +11,23 @@ import io.trivet.transport.rpc.RpcEndpoint;
 import java.security.SecureRandom;
 import java.util.Optional;
 
-/** This controller as a proposer of maps: its number, its session, and whether it is its turn. */
+/** Decides whether this controller is the active controller, and holds its identity as a proposer of maps. */
 final class ActiveControllerCandidacy {
-    /** Whoever looked at nothing for so long was not heard either: others have stepped in. */
+    /** After a gap this long, this controller has also missed its heartbeats, and another may have taken over. */
     private static final long STALL_MILLIS = 2_000;
 
-    private final RpcEndpoint desk;
-    private final Scheduler timing;
+    private final RpcEndpoint endpoint;
+    private final Scheduler scheduler;
     private final SecureRandom random = new SecureRandom();
     private final int proposerNumber = WorkerSet.CONTROLLER_BIT | random.nextInt(WorkerSet.CONTROLLER_BIT);
     private long candidateSince;
     private long checkedAt;
     private boolean withdrawn;
 
-    ActiveControllerCandidacy(RpcEndpoint desk, Scheduler timing) {
-        this.desk = desk;
-        this.timing = timing;
-        this.candidateSince = timing.nowMillis();
+    ActiveControllerCandidacy(RpcEndpoint endpoint, Scheduler scheduler) {
+        this.endpoint = endpoint;
+        this.scheduler = scheduler;
+        this.candidateSince = scheduler.nowMillis();
         this.checkedAt = candidateSince;
     }
 
@@ -35,54 +35,56 @@ final class ActiveControllerCandidacy {
         return proposerNumber;
     }
 
-    RpcEndpoint desk() {
-        return desk;
+    RpcEndpoint endpoint() {
+        return endpoint;
     }
 
-    /** For heartbeats: the one that has been at it longest is the active one. 0 if it has left. */
-    long seniorityMillis() {
+    /** The age of this candidacy, or 0 after withdrawing. Heartbeats carry it, and the oldest candidacy wins. */
+    long eligibleForMillis() {
         if (withdrawn) {
             return 0;
         }
-        return hasStalled() ? 1 : Math.max(1, timing.nowMillis() - candidateSince);
+        return hasStalled() ? 1 : Math.max(1, scheduler.nowMillis() - candidateSince);
     }
 
     private boolean hasStalled() {
-        return timing.nowMillis() - checkedAt >= STALL_MILLIS;
+        return scheduler.nowMillis() - checkedAt >= STALL_MILLIS;
     }
 
-    /** For good: whether or not the process is ended now, it keeps no map any more. */
+    /** Ends the candidacy for good, even if the process keeps running. */
     void withdraw() {
         withdrawn = true;
     }
 
     /**
-     * To be asked a few times a second. Who thinks so wrongly does no harm: keepers of one map can only refuse one
-     * another. Whoever sees another one at it goes to the end of the line, so that only one grows older: two that began
-     * about a second apart would take turns with each heartbeat.
+     * Must be called several times a second. A wrong result is safe: two active controllers only preempt each other's
+     * ballots.
+     *
+     * <p>A standby keeps restarting its candidacy, so that only the active controller's candidacy ages. Otherwise two
+     * controllers that started about a second apart could swap roles with every heartbeat.
      */
     boolean isActive(WorkerDiscovery discovery, Optional<String> session) {
         Optional<String> active = discovery.activeController().map(NodeInfo::session);
         boolean anotherIsActive = active.isPresent() && !active.equals(session);
         if (anotherIsActive || hasStalled()) {
-            candidateSince = timing.nowMillis();
+            candidateSince = scheduler.nowMillis();
         }
-        checkedAt = timing.nowMillis();
+        checkedAt = scheduler.nowMillis();
         return active.isPresent() && !anotherIsActive;
     }
 
-    ReplicaEnvironment newProposerContext(ReplicaClient electors, ConsensusListener listener) {
+    ReplicaEnvironment newEnvironment(ReplicaClient mapVoters, ConsensusListener listener) {
         return new ReplicaEnvironment(
                 proposerNumber,
                 random.nextLong() | 1,
-                electors,
-                timing,
+                mapVoters,
+                scheduler,
                 random::nextLong,
                 ConsensusSettings.DEFAULT,
                 listener);
     }
 
-    /** About this long, so that two controllers do not stay in step. */
+    /** Lengthens a delay randomly, up to double, so that two controllers do not compete in lockstep. */
     long jittered(long millis) {
         return millis + random.nextInt((int) millis);
     }

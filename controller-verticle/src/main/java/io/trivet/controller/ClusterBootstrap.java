@@ -1,8 +1,13 @@
 package io.trivet.controller;
 
+import io.trivet.controller.WorkerDiscovery.WorkerReport;
+import io.trivet.core.planning.Placement;
 import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.core.topology.BootstrapCheck.Verdict;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,10 +18,11 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides when there may be a first map, and makes it. */
+/** Creates the first cluster map once all map voters are up. */
 final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
@@ -25,7 +31,7 @@ final class ClusterBootstrap {
     private final LongSupplier clock;
     private final Supplier<UUID> clusterIds;
     private Optional<Long> votersUpSince = Optional.empty();
-    private String waitsFor = "";
+    private String waitReason = "";
 
     ClusterBootstrap(Settings settings, WorkerDiscovery discovery, LongSupplier clock, Supplier<UUID> clusterIds) {
         this.settings = settings;
@@ -34,60 +40,78 @@ final class ClusterBootstrap {
         this.clusterIds = clusterIds;
     }
 
-    /** A first map, if this is the time for one. */
+    /** Returns a first map, or nothing if the cluster cannot be bootstrapped now. */
     Optional<ClusterMap> propose() {
         List<NodeInfo> workers = discovery.workers();
         Verdict verdict = BootstrapCheck.decide(settings.mapVoters(), WorkerDiscovery.byName(workers));
-        if (verdict instanceof Verdict.Bootstrap found) {
-            return proposeWith(workers, found.mapVoters());
+        if (verdict instanceof Verdict.Bootstrap bootstrap) {
+            return proposeWith(workers, bootstrap.mapVoters());
         }
         votersUpSince = Optional.empty();
         if (verdict instanceof Verdict.Wait wait) {
-            waitsFor(wait.reason());
+            logWaiting(wait.reason());
         } else if (verdict instanceof Verdict.Join join) {
-            waitsFor("Waiting for the map of cluster " + join.cluster() + ", which some worker belongs to.");
+            logWaiting("Waiting for the map of cluster " + join.cluster() + ", to which a worker already belongs.");
         }
         return Optional.empty();
     }
 
-    /** Why there is no map yet: a sentence for the operator. */
-    String waitsFor() {
-        return waitsFor;
+    /** Why there is no map yet, as a message for the operator. */
+    String waitReason() {
+        return waitReason;
     }
 
-    private void waitsFor(String why) {
-        if (!why.equals(waitsFor)) {
-            waitsFor = why;
-            LOG.info(why);
+    private void logWaiting(String reason) {
+        if (!reason.equals(waitReason)) {
+            waitReason = reason;
+            LOG.info(reason);
         }
     }
 
-    private Optional<ClusterMap> proposeWith(List<NodeInfo> workers, List<BootstrapCheck.DiscoveredWorker> electors) {
+    private Optional<ClusterMap> proposeWith(List<NodeInfo> workers, List<BootstrapCheck.DiscoveredWorker> mapVoters) {
         long since = votersUpSince.orElseGet(clock::getAsLong);
         votersUpSince = Optional.of(since);
         if (workers.size() < settings.workers() && clock.getAsLong() - since < settings.timeoutMillis()) {
-            waitsFor("Waiting for " + (settings.workers() - workers.size())
-                    + " more workers, as BOOTSTRAP_WORKERS says.");
+            logWaiting("Waiting for " + (settings.workers() - workers.size())
+                    + " more workers, as set by BOOTSTRAP_WORKERS.");
             return Optional.empty();
         }
-        Map<UUID, WorkerDiscovery.DiscoveredWorker> all = workers.stream()
+        Map<UUID, WorkerReport> all = workers.stream()
                 .map(WorkerDiscovery::describe)
-                .collect(Collectors.toMap(
-                        WorkerDiscovery.DiscoveredWorker::identity, newcomer -> newcomer, (a, b) -> a));
-        List<WorkerDiscovery.DiscoveredWorker> voters = new ArrayList<>();
-        electors.forEach(elector -> voters.add(all.remove(elector.identity())));
-        List<WorkerDiscovery.DiscoveredWorker> others = all.values().stream()
-                .sorted(Comparator.comparing(WorkerDiscovery.DiscoveredWorker::name))
+                .collect(Collectors.toMap(WorkerReport::identity, report -> report, (a, b) -> a));
+        List<WorkerReport> voters = new ArrayList<>();
+        mapVoters.forEach(voter -> voters.add(all.remove(voter.identity())));
+        List<WorkerReport> others = all.values().stream()
+                .sorted(Comparator.comparing(WorkerReport::name))
                 .toList();
-        return Optional.of(FirstMap.of(clusterIds.get(), settings, voters, others));
+        return Optional.of(firstMap(clusterIds.get(), settings, voters, others));
+    }
+
+    /** Numbers the workers in the given order, starting with the map voters, and places all partitions on them. */
+    static ClusterMap firstMap(
+            UUID clusterId, Settings settings, List<WorkerReport> voters, List<WorkerReport> others) {
+        List<WorkerInfo> workers = new ArrayList<>();
+        voters.forEach(voter -> workers.add(voter.toWorkerInfo(workers.size())));
+        others.forEach(other -> workers.add(other.toWorkerInfo(workers.size())));
+        List<Placement.Candidate> candidates = workers.stream()
+                .map(worker -> new Placement.Candidate(worker.number(), worker.zone()))
+                .toList();
+        List<ClusterMap.Assignment> partitions =
+                Placement.initial(settings.partitions(), candidates, settings.replicas()).stream()
+                        .map(placement -> new ClusterMap.Assignment(
+                                PartitionConfig.of(0, placement.workers()), placement.preferredLeader()))
+                        .toList();
+        WorkerSet voterNumbers = WorkerSet.of(IntStream.range(0, voters.size()).toArray());
+        return ClusterMap.initial(
+                clusterId, settings.replicas(), workers, partitions, PartitionConfig.of(0, voterNumbers));
     }
 
     /**
-     * What is settled when a cluster is founded, and for good but for the number of replicas.
+     * The parameters of a new cluster.
      *
-     * @param mapVoters names of the workers that keep the map; each has to answer before a cluster is founded
-     * @param workers how many workers are waited for, so that the first placement covers them all
-     * @param timeoutMillis milliseconds after which it is founded with fewer, once all electors are there
+     * @param mapVoters the names of the workers that store the map; all of them must be up
+     * @param workers the number of workers to wait for, so that the first placement uses all of them
+     * @param timeoutMillis the longest wait for those workers once all map voters are up
      */
-    public record Settings(int partitions, int replicas, List<String> mapVoters, int workers, long timeoutMillis) {}
+    record Settings(int partitions, int replicas, List<String> mapVoters, int workers, long timeoutMillis) {}
 }

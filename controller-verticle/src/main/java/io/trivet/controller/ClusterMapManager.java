@@ -34,8 +34,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the cluster map while this controller is the active one: leads its register, founds the cluster if there is
- * none, changes it as upkeep and operators ask, and publishes it. Two keepers at a time can only refuse one another.
+ * Changes and publishes the cluster map while this controller is active. Changes come from the bootstrap, from {@link
+ * MapMaintenance} and from admin commands.
+ *
+ * <p>The map voters choose every new map by consensus, with this controller as their leader. Two controllers that both
+ * consider themselves active can therefore only delay each other.
  */
 final class ClusterMapManager {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapManager.class);
@@ -45,104 +48,108 @@ final class ClusterMapManager {
     private final ClusterMapTracker maps;
     private final ClusterTransport transport;
     private final Supplier<Optional<String>> session;
-    private final Scheduler timing;
+    private final Scheduler scheduler;
     private final WorkerDiscovery discovery;
-    private final ClusterBootstrap founder;
-    private final MapMaintenance upkeep;
-    private final ActiveControllerCandidacy seat;
+    private final ClusterBootstrap bootstrap;
+    private final MapMaintenance maintenance;
+    private final ActiveControllerCandidacy candidacy;
     private final BallotGenerator ballots;
-    private Optional<ReplicatedClusterMap> register = Optional.empty();
+    private Optional<ReplicatedClusterMap> leadership = Optional.empty();
     private long publishedAt;
     private boolean changing;
     private boolean stopped;
 
-    /** @param session of this process, while it is in the cluster */
+    /**
+     * @param session supplies this node's session id while it is in the cluster
+     */
     ClusterMapManager(
             ClusterMapTracker maps,
             ClusterTransport transport,
             Supplier<Optional<String>> session,
-            Scheduler timing,
+            Scheduler scheduler,
             WorkerDiscovery discovery,
-            ClusterBootstrap founder,
-            MapMaintenance upkeep,
-            ActiveControllerCandidacy seat) {
+            ClusterBootstrap bootstrap,
+            MapMaintenance maintenance,
+            ActiveControllerCandidacy candidacy) {
         this.maps = maps;
         this.transport = transport;
         this.session = session;
-        this.timing = timing;
+        this.scheduler = scheduler;
         this.discovery = discovery;
-        this.founder = founder;
-        this.upkeep = upkeep;
-        this.seat = seat;
-        this.ballots = new BallotGenerator(seat.proposerNumber(), Ballot.NONE);
+        this.bootstrap = bootstrap;
+        this.maintenance = maintenance;
+        this.candidacy = candidacy;
+        this.ballots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
     }
 
     void start() {
-        maps.onNewer(map -> register.ifPresent(current -> current.reconfigure(map.mapVoters())));
+        maps.onNewer(map -> leadership.ifPresent(current -> current.reconfigure(map.mapVoters())));
         tick();
     }
 
     void stop() {
         stopped = true;
-        register.ifPresent(current -> current.resign("this controller stops"));
+        leadership.ifPresent(current -> current.resign("this controller is stopping"));
     }
 
-    /** Whether this controller leads the map's register. */
+    /** Whether the map voters have accepted this controller as their leader. */
     boolean isLeading() {
-        return register.filter(current -> current.leader().isLeading()).isPresent();
+        return leadership.filter(current -> current.leader().isLeading()).isPresent();
     }
 
     private void tick() {
         if (stopped) {
             return;
         }
-        timing.schedule(seat.jittered(TICK_MILLIS), this::tick);
-        register = register.filter(current -> !current.leader().hasEnded());
-        if (!seat.isActive(discovery, session.get())) {
-            register.ifPresent(current -> current.resign("another controller is active"));
-        } else if (register.isEmpty()) {
+        scheduler.schedule(candidacy.jittered(TICK_MILLIS), this::tick);
+        leadership = leadership.filter(current -> !current.leader().hasEnded());
+        if (!candidacy.isActive(discovery, session.get())) {
+            leadership.ifPresent(current -> current.resign("another controller is active"));
+        } else if (leadership.isEmpty()) {
             tryToLead();
         } else if (isLeading() && maps.newest().isPresent()) {
             maintain(maps.newest().get());
         }
     }
 
-    // ---------------------------------------------------------------- becoming the keeper
-
     private void tryToLead() {
         Optional<ClusterMap> known = maps.newest();
         if (known.isPresent()) {
             prepare(known.get().mapVoters(), Optional.empty());
         } else {
-            founder.propose().ifPresent(first -> prepare(first.mapVoters(), Optional.of(first)));
+            bootstrap.propose().ifPresent(first -> prepare(first.mapVoters(), Optional.of(first)));
         }
     }
 
-    /** @param first proposed if there turns out to be no map */
-    private void prepare(PartitionConfig electors, Optional<ClusterMap> first) {
-        ReplicatedClusterMap attempt = lead(electors, first);
+    /**
+     * @param first the map to propose if the voters turn out to have none
+     */
+    private void prepare(PartitionConfig mapVoters, Optional<ClusterMap> first) {
+        ReplicatedClusterMap attempt = lead(mapVoters, first);
         attempt.elected()
-                .compose(led -> change(attempt, known -> known.isPresent() ? Optional.empty() : first))
-                .onFailure(cause -> LOG.debug("does not keep the map yet: {}", cause.getMessage()));
+                .compose(elected -> change(attempt, known -> known.isPresent() ? Optional.empty() : first))
+                .onFailure(cause -> LOG.debug("Not yet the leader of the cluster map: {}", cause.getMessage()));
     }
 
-    /** @param proposed the map by which electors are found as long as none is known */
-    private ReplicatedClusterMap lead(PartitionConfig electors, Optional<ClusterMap> proposed) {
-        ReplicaEnvironment host = seat.newProposerContext(
-                new MapVoterClient(seat.desk(), discovery, maps, proposed), new ConsensusListener() {
+    /**
+     * @param proposed identifies the voters as long as no chosen map is known
+     */
+    private ReplicatedClusterMap lead(PartitionConfig mapVoters, Optional<ClusterMap> proposed) {
+        ReplicaEnvironment environment = candidacy.newEnvironment(
+                new MapVoterClient(candidacy.endpoint(), discovery, maps, proposed), new ConsensusListener() {
                     @Override
                     public void onSynced(int partition, Ballot ballot) {
-                        upkeep.mapVotersSynced(ballot.epoch());
+                        maintenance.mapVotersSynced(ballot.epoch());
                     }
                 });
-        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(host, electors, ballots);
-        register = Optional.of(attempt);
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
+        leadership = Optional.of(attempt);
         return attempt;
     }
 
     private Future<Optional<ClusterMap>> change(
-            ReplicatedClusterMap mapRegister, UnaryOperator<Optional<ClusterMap>> change) {
-        return mapRegister.update(change).onSuccess(chosen -> chosen.ifPresent(this::announce));
+            ReplicatedClusterMap replicatedMap, UnaryOperator<Optional<ClusterMap>> change) {
+        return replicatedMap.update(change).onSuccess(chosen -> chosen.ifPresent(this::announce));
     }
 
     private void announce(ClusterMap map) {
@@ -150,19 +157,16 @@ final class ClusterMapManager {
             Optional<ClusterMap> before = maps.newest();
             logChange(before, map);
             maps.offer(map);
-            // Who lacks the version before hears of this one by heartbeats, and asks for it.
-            before.map(known -> Buffer.buffer(ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(known, map))))
-                    .ifPresentOrElse(
-                            difference -> transport.publish(EventBusAddresses.MAPS, difference),
-                            () -> transport.publish(
-                                    EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map))));
-            publishedAt = timing.nowMillis();
+            // A node that lacks the previous version cannot apply the diff. It fetches the map after the next
+            // heartbeat.
+            publish(before.map(known -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(known, map)))
+                    .orElseGet(() -> ClusterMapCodec.encodeUpdate(map)));
         }
     }
 
     private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
         LOG.info(
-                "map {} of cluster {}: {}",
+                "Map version {} of cluster {}: {}",
                 map.version(),
                 map.clusterId(),
                 before.map(known -> MapChangeLog.describe(known, map))
@@ -170,16 +174,15 @@ final class ClusterMapManager {
                                 + map.partitions().size() + " partitions"));
     }
 
-    // ---------------------------------------------------------------- keeping it
-
     private void maintain(ClusterMap map) {
         if (isDueToPublish(map)) {
-            publish(map);
+            publish(ClusterMapCodec.encodeUpdate(map));
         }
-        if (!changing && upkeep.next(map).isPresent()) {
+        if (!changing && maintenance.next(map).isPresent()) {
             changing = true;
-            change(register.orElseThrow(), known -> known.flatMap(upkeep::next))
-                    .onFailure(cause -> LOG.warn("could not change the map: {}", cause.getMessage()))
+            change(leadership.orElseThrow(), known -> known.flatMap(maintenance::next))
+                    .onFailure(cause ->
+                            LOG.warn("An update of the cluster map failed and will be retried: {}", cause.getMessage()))
                     .onComplete(done -> changing = false);
         }
     }
@@ -187,83 +190,89 @@ final class ClusterMapManager {
     private boolean isDueToPublish(ClusterMap map) {
         boolean anyWorkerIsBehind = discovery.workers().stream()
                 .anyMatch(worker -> worker.heartbeat().mapVersion() < map.version());
-        return anyWorkerIsBehind && timing.nowMillis() - publishedAt > REPUBLISH_MILLIS;
+        return anyWorkerIsBehind && scheduler.nowMillis() - publishedAt > REPUBLISH_MILLIS;
     }
 
-    private void publish(ClusterMap map) {
-        publishedAt = timing.nowMillis();
-        transport.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map)));
+    private void publish(byte[] update) {
+        publishedAt = scheduler.nowMillis();
+        transport.publish(EventBusAddresses.MAPS, Buffer.buffer(update));
     }
 
-    // ---------------------------------------------------------------- orders
-
-    /** Never fails: what became of it is in the answer. */
-    Future<CommandResult> execute(AdminCommand order) {
+    /** The future never fails. The result describes any failure. */
+    Future<CommandResult> execute(AdminCommand command) {
         Optional<ClusterMap> known = maps.newest();
-        if (order instanceof AdminCommand.Recover recover
+        if (command instanceof AdminCommand.Recover recover
                 && known.filter(this::lacksVoterQuorum).isPresent()) {
             return recover(recover, known.get());
         }
         if (!isLeading()) {
             return Future.succeededFuture(
-                    AdminCommandHandler.notAccepted("This controller does not keep the map at the moment."));
+                    AdminCommandHandler.notAccepted("This controller is not active or cannot reach the map voters."));
         }
-        if (order instanceof AdminCommand.Rebalance) {
-            upkeep.markDownWorkersLost();
+        if (command instanceof AdminCommand.Rebalance) {
+            maintenance.markDownWorkersLost();
         }
-        return execute(register.orElseThrow(), new CommandAttempt(order), upkeep::clusterHealth);
+        return execute(leadership.orElseThrow(), new CommandAttempt(command), maintenance::clusterHealth);
     }
 
-    /** Whether its electors are too few to change it. */
     private boolean lacksVoterQuorum(ClusterMap map) {
-        return !Quorum.of(map.mapVoters()).isReachedBy(upkeep.clusterHealth(map).up());
+        return !Quorum.of(map.mapVoters())
+                .isReachedBy(maintenance.clusterHealth(map).up());
     }
 
-    /** No quorum of the electors is left: those that survive are asked by the config that they are to get. */
-    private Future<CommandResult> recover(AdminCommand.Recover order, ClusterMap known) {
-        ClusterHealth situation = upkeep.clusterHealth(known);
-        CommandAttempt dryRun = new CommandAttempt(order);
-        ClusterMap proposal = dryRun.applyTo(known, situation).orElse(known);
+    /**
+     * Recovers the map after its voters have lost their quorum. The new voters that the command selects choose the next
+     * map on their own.
+     */
+    private Future<CommandResult> recover(AdminCommand.Recover command, ClusterMap known) {
+        ClusterHealth health = maintenance.clusterHealth(known);
+        CommandAttempt dryRun = new CommandAttempt(command);
+        ClusterMap proposal = dryRun.applyTo(known, health).orElse(known);
         if (dryRun.isRefused()) {
             return Future.succeededFuture(dryRun.result(known));
         }
         List<NodeInfo> starting = discovery.workersInMapExcept(
-                situation.up().union(known.removedWorkers()).union(order.lost()), known);
+                health.up().union(known.removedWorkers()).union(command.lost()), known);
         if (!starting.isEmpty()) {
-            announceLostWorkers(starting, order, known);
-            return Future.succeededFuture(
-                    AdminCommandHandler.notAccepted("Not all workers that are there can serve yet: wait until they"
-                            + " can, or end those that never will."));
+            announceLostWorkers(starting, command, known);
+            return Future.succeededFuture(AdminCommandHandler.notAccepted(
+                    "Cannot recover while some running workers do not serve. Wait for them, or stop those that"
+                            + " cannot finish starting."));
         }
         if (lacksVoterQuorum(proposal)) {
-            return Future.succeededFuture(
-                    AdminCommandHandler.notAccepted(
-                            "Too few of those who keep the map are up, also without"
-                                    + " those that are given up: start the others, or name them too if they are lost for good."));
+            return Future.succeededFuture(AdminCommandHandler.notAccepted(
+                    "Cannot recover: too few of the remaining map voters are up. Either start the others, or"
+                            + " declare them lost too if their data is gone for good."));
         }
-        LOG.warn("recovers the map by order: {} of its electors are given up", order.lost());
-        register.ifPresent(current -> current.resign("the electors are recovered by order"));
+        LOG.warn(
+                "Recovering the cluster map without a quorum: an operator has declared workers {} lost",
+                command.lost());
+        leadership.ifPresent(current -> current.resign("a recovery replaces the map voters"));
         ReplicatedClusterMap attempt = lead(proposal.mapVoters(), Optional.of(proposal));
-        // By the same situation, or other electors might come out of it than those who are asked.
+        // Reuse the same health data. Newer data could select other voters than those that are being asked.
         return attempt.elected()
-                .compose(led -> execute(attempt, new CommandAttempt(order), map -> situation))
-                .otherwise(cause -> CommandAttempt.unknown("the survivors could not be asked: " + cause.getMessage()));
+                .compose(elected -> execute(attempt, new CommandAttempt(command), map -> health))
+                .otherwise(cause ->
+                        CommandAttempt.unknown("the remaining map voters did not answer: " + cause.getMessage()));
     }
 
     /**
-     * Before they serve they wait for the word of others, which those that are lost will never give. Who is named is
-     * known to be down, or the order would have been refused.
+     * Unblocks starting workers, whose lineage check would wait for the lost workers forever. The lost workers are
+     * known to be down. Otherwise the command would have been refused.
      */
-    private void announceLostWorkers(List<NodeInfo> starting, AdminCommand.Recover order, ClusterMap known) {
-        List<UUID> lost = order.lost().stream()
+    private void announceLostWorkers(List<NodeInfo> starting, AdminCommand.Recover command, ClusterMap known) {
+        List<UUID> lost = command.lost().stream()
                 .mapToObj(worker -> known.worker(worker).orElseThrow().identity())
                 .toList();
-        RpcRequest givenUp = new RpcRequest.DeclareLost(known.clusterId(), lost);
-        // Whoever does not hear it is told again when the order is given again.
-        starting.forEach(peer -> seat.desk().send(peer.address(EventBusAddresses.MAIN_ENDPOINT), givenUp, TICK_MILLIS));
+        RpcRequest declareLost = new RpcRequest.DeclareLost(known.clusterId(), lost);
+        // A dropped message is sent again when the command is retried.
+        starting.forEach(node ->
+                candidacy.endpoint().send(node.address(EventBusAddresses.MAIN_ENDPOINT), declareLost, TICK_MILLIS));
     }
 
-    /** Survivors may know of an older map than the last one that was chosen, which may have reached this process. */
+    /**
+     * After a recovery, the surviving voters may hold an older map than this controller has seen. Uses the newer map.
+     */
     private Optional<ClusterMap> newest(Optional<ClusterMap> known) {
         return maps.newest()
                 .filter(seen ->
@@ -272,27 +281,27 @@ final class ClusterMapManager {
     }
 
     private Future<CommandResult> execute(
-            ReplicatedClusterMap mapRegister, CommandAttempt order, Function<ClusterMap, ClusterHealth> situation) {
-        return change(mapRegister, known -> newest(known).flatMap(map -> order.applyTo(map, situation.apply(map))))
-                .map(chosen -> chosen.map(order::result)
-                        .orElseGet(() -> AdminCommandHandler.notAccepted("There is no map of the cluster yet.")))
+            ReplicatedClusterMap replicatedMap, CommandAttempt command, Function<ClusterMap, ClusterHealth> health) {
+        return change(replicatedMap, known -> newest(known).flatMap(map -> command.applyTo(map, health.apply(map))))
+                .map(chosen -> chosen.map(command::result)
+                        .orElseGet(() -> AdminCommandHandler.notAccepted("There is no cluster map yet.")))
                 .otherwise(cause -> CommandAttempt.unknown(cause.getMessage()));
     }
 
-    /** One order on its way into the map: it is judged by the map that it will change, and remembers the verdict. */
-    static final class CommandAttempt {
-        private final AdminCommand order;
+    /** Applies an admin command to the map that it will replace, and remembers whether the command was refused. */
+    private static final class CommandAttempt {
+        private final AdminCommand command;
         private Optional<AdminCommand.RefusedException> refusal = Optional.empty();
 
-        CommandAttempt(AdminCommand order) {
-            this.order = order;
+        CommandAttempt(AdminCommand command) {
+            this.command = command;
         }
 
-        /** The map with it; nothing when it has no effect or was refused. */
-        Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth situation) {
+        /** Returns the changed map, or nothing if the command is refused or has no effect. */
+        Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth health) {
             try {
                 refusal = Optional.empty();
-                return Optional.of(AdminCommandPlanner.apply(order, map, situation))
+                return Optional.of(AdminCommandPlanner.apply(command, map, health))
                         .filter(next -> next != map);
             } catch (AdminCommand.RefusedException refused) {
                 refusal = Optional.of(refused);
@@ -304,14 +313,13 @@ final class ClusterMapManager {
             return refusal.isPresent();
         }
 
-        /** @param resultingMap the map as it is after it */
         CommandResult result(ClusterMap resultingMap) {
             return refusal.map(refused -> new CommandResult(Status.REFUSED, 0, refused.getMessage()))
                     .orElseGet(() -> new CommandResult(Status.DONE, resultingMap.version(), ""));
         }
 
-        static CommandResult unknown(String why) {
-            return new CommandResult(Status.UNKNOWN, 0, why);
+        static CommandResult unknown(String reason) {
+            return new CommandResult(Status.UNKNOWN, 0, reason);
         }
     }
 }

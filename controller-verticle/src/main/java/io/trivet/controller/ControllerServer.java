@@ -23,53 +23,53 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
-/** One controller's process: a gateway, and perhaps the keeper of the map. It keeps nothing on disk. */
+/** Starts and stops a controller: its gateway, its map manager and its console. A controller stores nothing on disk. */
 final class ControllerServer implements LineageSource {
-    private final Scheduler timing;
+    private final Scheduler scheduler;
     private final ClusterMembership membership;
     private final GatewayServer server;
-    private final ActiveControllerCandidacy seat;
-    private final ClusterMapManager keeper;
+    private final ActiveControllerCandidacy candidacy;
+    private final ClusterMapManager mapManager;
     private final Console console;
     private final Map<UUID, DatabaseLineage> lineages = new HashMap<>();
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
-        this.timing = VertxScheduler.forCurrentEventLoop(vertx);
+        this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         this.membership = new ClusterMembership(
-                vertx, timing, settings.server().name(), settings.server().cluster(), processExit);
+                vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.server = new GatewayServer(
                 vertx, settings.server(), membership, Heartbeat.Role.CONTROLLER, this, this::execute, this::leave);
-        this.seat = new ActiveControllerCandidacy(server.endpoint(), timing);
+        this.candidacy = new ActiveControllerCandidacy(server.endpoint(), scheduler);
         WorkerDiscovery discovery = new WorkerDiscovery(membership.nodeList());
-        ClusterBootstrap founder =
-                new ClusterBootstrap(settings.bootstrap(), discovery, timing::nowMillis, UUID::randomUUID);
-        this.keeper = new ClusterMapManager(
+        ClusterBootstrap bootstrap =
+                new ClusterBootstrap(settings.bootstrap(), discovery, scheduler::nowMillis, UUID::randomUUID);
+        this.mapManager = new ClusterMapManager(
                 membership.maps(),
                 membership.connection(),
                 membership.connection()::session,
-                timing,
+                scheduler,
                 discovery,
-                founder,
+                bootstrap,
                 new MapMaintenance(discovery, server.availability(), settings.plan()),
-                seat);
-        this.console = new Console(vertx, server, settings.server().api().access(), settings.console(), timing);
-        membership.onHeartbeat((peer, beat) -> beat.lineage().ifPresent(this::recordLineage));
+                candidacy);
+        this.console = new Console(vertx, server, settings.server().api().access(), settings.console(), scheduler);
+        membership.onHeartbeat((node, heartbeat) -> heartbeat.lineage().ifPresent(this::recordLineage));
     }
 
-    /** Completes when it listens for clients and is in the cluster. */
+    /** Completes when the HTTP port is open and the node has joined the cluster. */
     Future<Void> start() {
         return membership
                 .checkPorts()
                 .compose(free -> server.listen())
                 .compose(listening -> membership.join(this::heartbeat))
-                .onSuccess(joined -> keeper.start())
+                .onSuccess(joined -> mapManager.start())
                 .onSuccess(joined -> console.start());
     }
 
-    /** Another one keeps the map from its next heartbeat on, and not only when this one has fallen silent. */
+    /** Lets another controller take over at the next heartbeat, without waiting for a timeout. */
     private Future<Void> leave() {
-        keeper.stop();
-        seat.withdraw();
+        mapManager.stop();
+        candidacy.withdraw();
         return Future.succeededFuture();
     }
 
@@ -78,8 +78,8 @@ final class ControllerServer implements LineageSource {
         return leave().eventually(server::close).eventually(membership::leave);
     }
 
-    private Future<CommandResult> execute(AdminCommand order) {
-        return keeper.execute(order);
+    private Future<CommandResult> execute(AdminCommand command) {
+        return mapManager.execute(command);
     }
 
     private Heartbeat heartbeat(String session) {
@@ -90,8 +90,8 @@ final class ControllerServer implements LineageSource {
                 membership.maps().version(),
                 PartitionReport.NONE,
                 StoreReport.NONE,
-                seat.seniorityMillis(),
-                timing.nowMillis());
+                candidacy.eligibleForMillis(),
+                scheduler.nowMillis());
     }
 
     @Override
@@ -105,7 +105,7 @@ final class ControllerServer implements LineageSource {
     }
 
     @Override
-    public void recordLineage(DatabaseLineage life) {
-        lineages.merge(life.identity(), life, DatabaseLineage::merge);
+    public void recordLineage(DatabaseLineage lineage) {
+        lineages.merge(lineage.identity(), lineage, DatabaseLineage::merge);
     }
 }

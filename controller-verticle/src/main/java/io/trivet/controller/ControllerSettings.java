@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What a controller has to know besides what every process has. Most of it counts only when a cluster is founded. */
+/** The settings of a controller. Most of its own settings matter only when the cluster is bootstrapped. */
 record ControllerSettings(
         ServerSettings server, ClusterBootstrap.Settings bootstrap, Planner.Settings plan, ConsoleSettings console) {
     private static final Setting<List<String>> MAP_VOTERS = Setting.required(

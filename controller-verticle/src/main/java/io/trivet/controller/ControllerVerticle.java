@@ -8,11 +8,11 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 
-/** A controller, as it is deployed: by {@code vertx run}, by {@code deploy/local} and in containers alike. */
+/** The verticle that runs a controller, whether under {@code vertx run}, {@code deploy/local} or in a container. */
 public final class ControllerVerticle extends VerticleBase {
     private ControllerServer controller;
 
-    /** All that a controller can be told, for the manual. */
+    /** All settings of a controller, for the settings reference. */
     public static List<SettingGroup> settings() {
         return ControllerSettings.GROUPS;
     }

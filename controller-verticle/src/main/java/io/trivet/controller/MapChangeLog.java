@@ -9,38 +9,38 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What is new in a map, in words for the log. */
+/** Describes the difference between two cluster maps for the log. */
 final class MapChangeLog {
     private final List<String> changes = new ArrayList<>();
 
     private MapChangeLog(ClusterMap before, ClusterMap after) {
         after.workers().forEach(worker -> compareWorker(before.worker(worker.number()), worker));
         if (before.replicationFactor() != after.replicationFactor()) {
-            changes.add("each partition is to be on " + after.replicationFactor() + " workers");
+            changes.add("replicas per partition set to " + after.replicationFactor());
         }
         if (!before.mapVoters().equals(after.mapVoters())) {
-            changes.add("the map's own electors are " + after.mapVoters());
+            changes.add("map voters set to " + after.mapVoters());
         }
         comparePartitions(before, after);
     }
 
     static String describe(ClusterMap before, ClusterMap after) {
         List<String> changes = new MapChangeLog(before, after).changes;
-        return changes.isEmpty() ? "nothing that shows" : String.join(", ", changes);
+        return changes.isEmpty() ? "no visible change" : String.join(", ", changes);
     }
 
     private void compareWorker(Optional<WorkerInfo> before, WorkerInfo after) {
         if (before.isEmpty()) {
-            changes.add(after.name() + " is worker " + after.number());
+            changes.add(after.name() + " added as worker " + after.number());
         } else if (before.get().state() != after.state()) {
             changes.add(after.name()
                     + switch (after.state()) {
-                        case ACTIVE -> " takes partitions again";
-                        case DRAINING -> " is drained";
+                        case ACTIVE -> " is active again";
+                        case DRAINING -> " is draining";
                         case REMOVED -> " is removed";
                     });
         } else if (!before.get().equals(after)) {
-            changes.add(after.name() + " was started anew");
+            changes.add(after.name() + " restarted");
         }
     }
 
@@ -52,7 +52,7 @@ final class MapChangeLog {
             if (!sameConfig) {
                 counts.merge(describeMove(before.config(partition), after.config(partition)), 1, Integer::sum);
             } else if (former != after.assignment(partition).preferredLeader()) {
-                counts.merge("get another primary", 1, Integer::sum);
+                counts.merge("changed the preferred leader", 1, Integer::sum);
             }
         }
         if (!counts.isEmpty()) {
@@ -64,14 +64,14 @@ final class MapChangeLog {
 
     private static String describeMove(PartitionConfig before, PartitionConfig after) {
         if (after.isJoint()) {
-            return before.isJoint() ? "go elsewhere instead" : "begin to move";
+            return before.isJoint() ? "changed the move's target" : "started moving";
         }
         if (after.voters().equals(before.nextVoters())) {
-            return "have moved";
+            return "finished moving";
         }
         if (after.voters().equals(before.voters())) {
-            return "stay where they were";
+            return "cancelled the move";
         }
-        return before.replicas().intersects(after.voters()) ? "go on with their survivors" : "begin anew, empty";
+        return before.replicas().intersects(after.voters()) ? "recovered from survivors" : "recreated empty";
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.controller;
 
+import io.trivet.controller.WorkerDiscovery.WorkerReport;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.AdminCommandPlanner;
 import io.trivet.core.planning.ClusterHealth;
@@ -22,78 +23,74 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the keeper of the map does unasked, one thing after the other: takes in who is new, writes down where workers
- * are and how far their databases have lived, retires who was replaced, and plans.
+ * Decides the next automatic change of the cluster map. In order of priority, it adds new workers, records restarts,
+ * removes replaced workers, and runs the planner.
  */
 final class MapMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(MapMaintenance.class);
 
     private final WorkerDiscovery discovery;
-    private final WorkerAvailability attendance;
+    private final WorkerAvailability availability;
     private final Planner planner;
-    /** Those of whom it was told. */
     private final Set<UUID> loggedNameClashes = new HashSet<>();
 
     private int votersSyncedEpoch = -1;
     private Optional<Idle> idle = Optional.empty();
 
-    MapMaintenance(WorkerDiscovery discovery, WorkerAvailability attendance, Planner.Settings settings) {
+    MapMaintenance(WorkerDiscovery discovery, WorkerAvailability availability, Planner.Settings settings) {
         this.discovery = discovery;
-        this.attendance = attendance;
+        this.availability = availability;
         this.planner = new Planner(settings);
     }
 
-    /** Where there was nothing to do there is nothing, until the map or the situation is another. */
+    /** An input for which the planner found nothing to do. Planning is skipped until the input changes. */
     private record Idle(long version, ClusterHealth clusterHealth) {}
 
-    /** Every elector to come has the map, in this epoch. */
+    /** Records that all joining map voters have received the map in this epoch. */
     void mapVotersSynced(int epoch) {
         votersSyncedEpoch = epoch;
     }
 
-    /** Whoever is down now is waited for no longer. */
     void markDownWorkersLost() {
-        attendance.markDownWorkersLost();
+        availability.markDownWorkersLost();
     }
 
     ClusterHealth clusterHealth(ClusterMap map) {
-        ClusterHealth reported = attendance.clusterHealth(map);
+        ClusterHealth reported = availability.clusterHealth(map);
         Map<Integer, Integer> synced = new TreeMap<>(reported.syncedEpochs());
         synced.put(ClusterMap.MAP_PARTITION, votersSyncedEpoch);
         return new ClusterHealth(reported.up(), reported.down(), reported.lost(), synced);
     }
 
-    /** The next map, if anything is to be changed now. */
+    /** The next map, or nothing if no change is needed. */
     Optional<ClusterMap> next(ClusterMap map) {
-        ClusterHealth situation = clusterHealth(map);
+        ClusterHealth health = clusterHealth(map);
         return addNewWorkers(map)
                 .or(() -> updateRestartedWorkers(map))
-                .or(() -> removeReplacedWorkers(map, situation))
-                .or(() -> plan(map, situation));
+                .or(() -> removeReplacedWorkers(map, health))
+                .or(() -> plan(map, health));
     }
 
-    private Optional<ClusterMap> plan(ClusterMap map, ClusterHealth situation) {
-        Idle now = new Idle(map.version(), situation);
+    private Optional<ClusterMap> plan(ClusterMap map, ClusterHealth health) {
+        Idle now = new Idle(map.version(), health);
         if (idle.equals(Optional.of(now))) {
             return Optional.empty();
         }
-        Optional<ClusterMap> next = continueRecovery(map, situation).or(() -> planner.nextMap(map, situation));
+        Optional<ClusterMap> next = continueRecovery(map, health).or(() -> planner.nextMap(map, health));
         idle = next.isPresent() ? Optional.empty() : Optional.of(now);
         return next;
     }
 
-    /** An order to recover waits for survivors that are silent, and is carried out for them when they are heard. */
-    private static Optional<ClusterMap> continueRecovery(ClusterMap map, ClusterHealth situation) {
-        ClusterMap next = AdminCommandPlanner.apply(new AdminCommand.Recover(WorkerSet.empty()), map, situation);
+    /** A recovery skips partitions whose survivors are down. This completes it once they are back. */
+    private static Optional<ClusterMap> continueRecovery(ClusterMap map, ClusterHealth health) {
+        ClusterMap next = AdminCommandPlanner.apply(new AdminCommand.Recover(WorkerSet.empty()), map, health);
         return next == map ? Optional.empty() : Optional.of(next);
     }
 
-    // ---------------------------------------------------------------- workers
-
-    /** Workers that are not in the map. One that has heard of it already waits for its number. */
+    /** A new worker may already report this cluster's id, because it can receive the map before it is added. */
     private Optional<ClusterMap> addNewWorkers(ClusterMap map) {
-        List<WorkerDiscovery.DiscoveredWorker> candidates = discovery.workers().stream()
-                .filter(peer -> peer.heartbeat()
+        List<WorkerReport> candidates = discovery.workers().stream()
+                .filter(node -> node.heartbeat()
                         .cluster()
                         .filter(cluster -> !cluster.equals(map.clusterId()))
                         .isEmpty())
@@ -104,15 +101,15 @@ final class MapMaintenance {
         Set<UUID> known = new HashSet<>();
         map.workers().forEach(worker -> known.add(worker.identity()));
         Set<String> names = namesInUse(map);
-        for (WorkerDiscovery.DiscoveredWorker candidate : candidates) {
-            // Two processes over copies of one database are one worker; which of them, others decide.
+        for (WorkerReport candidate : candidates) {
+            // Two nodes with copies of one database count as one worker. The lineage check decides which may serve.
             if (known.add(candidate.identity())) {
                 if (names.add(candidate.name())) {
-                    change.worker(FirstMap.worker(number++, candidate));
+                    change.worker(candidate.toWorkerInfo(number++));
                 } else if (loggedNameClashes.add(candidate.identity())) {
                     LOG.warn(
-                            "{} at {} is not taken in: there is another worker of that name. Give it a NAME of its own,"
-                                    + " or end the other one.",
+                            "Cannot add {} at {}: a running worker has the same name. Give the new worker another"
+                                    + " NAME, or stop the old worker.",
                             candidate.name(),
                             candidate.address());
                 }
@@ -121,21 +118,21 @@ final class MapMaintenance {
         return number > map.nextWorkerNumber() ? Optional.of(change.build()) : Optional.empty();
     }
 
-    /** Who has the name of one that is gone takes its place; of one that is there he would drive it out. */
+    /** A new worker replaces an older worker of the same name, so the names of live workers must not be reused. */
     private Set<String> namesInUse(ClusterMap map) {
         return discovery.workersInMapExcept(map.removedWorkers(), map).stream()
                 .map(NodeInfo::name)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** A worker that was started anew, perhaps elsewhere. Of a beat alone no map is made: it changes all the time. */
+    /** Records a new incarnation, name, address or zone. The commit count changes too often to justify a new map. */
     private Optional<ClusterMap> updateRestartedWorkers(ClusterMap map) {
         ClusterMapBuilder change = map.nextVersion();
         boolean changed = false;
-        for (WorkerDiscovery.DiscoveredWorker reported : discovery.servingWorkers()) {
+        for (WorkerReport reported : discovery.servingWorkers()) {
             Optional<WorkerInfo> known = map.worker(reported.identity()).filter(worker -> differs(worker, reported));
             if (known.isPresent()) {
-                WorkerInfo seen = known.get().withLineage(reported.incarnation(), reported.beat());
+                WorkerInfo seen = known.get().withLineage(reported.incarnation(), reported.commitCount());
                 change.worker(new WorkerInfo(
                         seen.number(),
                         seen.identity(),
@@ -151,7 +148,7 @@ final class MapMaintenance {
         return changed ? Optional.of(change.build()) : Optional.empty();
     }
 
-    private static boolean differs(WorkerInfo known, WorkerDiscovery.DiscoveredWorker reported) {
+    private static boolean differs(WorkerInfo known, WorkerReport reported) {
         return reported.incarnation() > known.incarnation()
                 || reported.incarnation() == known.incarnation()
                         && !(reported.name().equals(known.name())
@@ -159,11 +156,13 @@ final class MapMaintenance {
                                 && reported.zone().equals(known.zone()));
     }
 
-    /** Whose disk was lost has come back as another worker of its name: what remains of the former is a number. */
-    private Optional<ClusterMap> removeReplacedWorkers(ClusterMap map, ClusterHealth situation) {
+    /**
+     * A worker that lost its database returns under a new number. Its old entry is removed once it holds no replicas.
+     */
+    private Optional<ClusterMap> removeReplacedWorkers(ClusterMap map, ClusterHealth health) {
         List<WorkerInfo> replaced = map.workers().stream()
                 .filter(worker -> worker.state() != WorkerInfo.State.REMOVED
-                        && situation.lost().contains(worker.number()))
+                        && health.lost().contains(worker.number()))
                 .filter(worker -> isReplaced(worker, map) && map.holdsNothing(worker.number()))
                 .toList();
         if (replaced.isEmpty()) {

@@ -13,21 +13,22 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * The way from a keeper to the electors, which it knows by the map, or by the one that it proposes.
+ * Sends the active controller's consensus requests to the map voters.
  *
- * <p>Once there is a map, an elector is asked only after it has told its number, which it does when the others have
- * vouched for its database: one that was restored has forgotten what it promised.
+ * <p>Once a map exists, a voter is used only if its heartbeat has a number, which shows that it passed the lineage
+ * check. A voter whose database was restored from a backup has forgotten its promises and must not vote.
  */
 final class MapVoterClient implements ReplicaClient {
     private static final long TIMEOUT_MILLIS = 5_000;
 
-    private final RpcEndpoint desk;
+    private final RpcEndpoint endpoint;
     private final WorkerDiscovery discovery;
     private final ClusterMapTracker maps;
     private final Optional<ClusterMap> proposed;
 
-    MapVoterClient(RpcEndpoint desk, WorkerDiscovery discovery, ClusterMapTracker maps, Optional<ClusterMap> proposed) {
-        this.desk = desk;
+    MapVoterClient(
+            RpcEndpoint endpoint, WorkerDiscovery discovery, ClusterMapTracker maps, Optional<ClusterMap> proposed) {
+        this.endpoint = endpoint;
         this.discovery = discovery;
         this.maps = maps;
         this.proposed = proposed;
@@ -40,11 +41,11 @@ final class MapVoterClient implements ReplicaClient {
                 .flatMap(map -> map.worker(worker))
                 .map(WorkerInfo::identity)
                 .flatMap(discovery::worker)
-                .filter(peer -> maps.newest().isEmpty()
-                        || peer.heartbeat().node().number().isPresent())
+                .filter(node -> maps.newest().isEmpty()
+                        || node.heartbeat().node().number().isPresent())
                 .map(WorkerDiscovery::mapVoterAddress)
-                .map(address -> desk.send(address, new RpcRequest.ToReplica(request), TIMEOUT_MILLIS))
-                .orElseGet(() -> Future.failedFuture("elector " + worker + " cannot be asked now"))
+                .map(address -> endpoint.send(address, new RpcRequest.ToReplica(request), TIMEOUT_MILLIS))
+                .orElseGet(() -> Future.failedFuture("map voter " + worker + " is not available"))
                 .map(response -> ((RpcResponse.FromReplica) response).response());
     }
 }

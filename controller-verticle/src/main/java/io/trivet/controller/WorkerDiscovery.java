@@ -3,6 +3,7 @@ package io.trivet.controller;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.BootstrapCheck;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ActiveController;
 import io.trivet.membership.NodeInfo;
@@ -15,68 +16,66 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Who is heard now, as the keeper of the map needs it. */
+/** Finds live workers by their heartbeats, whether or not they are in the cluster map. */
 final class WorkerDiscovery {
-    private final NodeList roster;
+    private final NodeList nodeList;
 
-    WorkerDiscovery(NodeList roster) {
-        this.roster = roster;
+    WorkerDiscovery(NodeList nodeList) {
+        this.nodeList = nodeList;
     }
 
-    /** Workers that have told of their database. */
+    /** The live workers that have reported a database. */
     List<NodeInfo> workers() {
-        return roster.liveNodes().stream()
-                .filter(peer -> peer.role() == Heartbeat.Role.WORKER)
-                .filter(peer -> peer.heartbeat().lineage().isPresent())
+        return nodeList.liveNodes().stream()
+                .filter(node -> node.role() == Heartbeat.Role.WORKER)
+                .filter(node -> node.heartbeat().lineage().isPresent())
                 .toList();
     }
 
-    /** What workers tell that serve: nothing is believed of a database that nobody has vouched for. */
-    List<DiscoveredWorker> servingWorkers() {
+    /** The live workers that have passed the lineage check. Only their lineages can be trusted. */
+    List<WorkerReport> servingWorkers() {
         return workers().stream()
-                .filter(peer -> peer.heartbeat().node().number().isPresent())
+                .filter(node -> node.heartbeat().node().number().isPresent())
                 .map(WorkerDiscovery::describe)
                 .toList();
     }
 
-    /** Workers of the map that are there, and are none of these. */
     List<NodeInfo> workersInMapExcept(WorkerSet excluded, ClusterMap map) {
         return workers().stream()
-                .filter(peer -> map.worker(lineage(peer).identity())
+                .filter(node -> map.worker(lineage(node).identity())
                         .filter(worker -> !excluded.contains(worker.number()))
                         .isPresent())
                 .toList();
     }
 
     Optional<NodeInfo> activeController() {
-        return ActiveController.find(roster);
+        return ActiveController.find(nodeList);
     }
 
     Optional<NodeInfo> worker(UUID identity) {
         return workers().stream()
-                .filter(peer -> lineage(peer).identity().equals(identity))
+                .filter(node -> lineage(node).identity().equals(identity))
                 .findFirst();
     }
 
-    /** The desk that the map's own partition has there. */
+    /** The cluster map is always stored by lane 0. */
     static String mapVoterAddress(NodeInfo worker) {
         return worker.address(EventBusAddresses.laneEndpoint(0));
     }
 
-    /** Workers by name, as the first start of a cluster judges them. */
     static Map<String, BootstrapCheck.DiscoveredWorker> byName(List<NodeInfo> workers) {
         Map<String, BootstrapCheck.DiscoveredWorker> byName = new TreeMap<>();
-        workers.forEach(peer -> byName.put(
-                peer.name(),
+        workers.forEach(node -> byName.put(
+                node.name(),
                 new BootstrapCheck.DiscoveredWorker(
-                        peer.name(), lineage(peer).identity(), peer.heartbeat().cluster())));
+                        node.name(), lineage(node).identity(), node.heartbeat().cluster())));
         return byName;
     }
 
-    static DiscoveredWorker describe(NodeInfo worker) {
+    static WorkerReport describe(NodeInfo worker) {
         DatabaseLineage lineage = lineage(worker);
         Heartbeat.Node node = worker.heartbeat().node();
-        return new DiscoveredWorker(
+        return new WorkerReport(
                 worker.name(),
                 lineage.identity(),
                 lineage.incarnation(),
@@ -85,10 +84,15 @@ final class WorkerDiscovery {
                 node.zone());
     }
 
-    static DatabaseLineage lineage(NodeInfo worker) {
+    private static DatabaseLineage lineage(NodeInfo worker) {
         return worker.heartbeat().lineage().orElseThrow();
     }
 
-    /** A worker that was heard and is to be in the map. */
-    record DiscoveredWorker(String name, UUID identity, long incarnation, long beat, String address, String zone) {}
+    /** The details from a worker's heartbeat that go into the cluster map. */
+    record WorkerReport(String name, UUID identity, long incarnation, long commitCount, String address, String zone) {
+        WorkerInfo toWorkerInfo(int number) {
+            return new WorkerInfo(
+                    number, identity, name, incarnation, commitCount, WorkerInfo.State.ACTIVE, address, zone);
+        }
+    }
 }

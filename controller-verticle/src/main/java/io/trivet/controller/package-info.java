@@ -1,2 +1,5 @@
-/** A controller's process: a gateway, and the keeper of the cluster's map while it is the active one. */
+/**
+ * The controller, which bootstraps the cluster and maintains the cluster map. Start with {@link
+ * io.trivet.controller.ClusterMapManager}.
+ */
 package io.trivet.controller;

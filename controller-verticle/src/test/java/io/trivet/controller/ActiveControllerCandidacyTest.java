@@ -15,133 +15,134 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ActiveControllerCandidacyTest {
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final List<Boolean> turns = new ArrayList<>();
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final List<Boolean> roleChanges = new ArrayList<>();
 
-    /** A controller that looks whose turn it is as often as a keeper does. */
-    private final class Runner {
-        private final InMemoryNode at;
-        private final ActiveControllerCandidacy seat;
-        private final WorkerDiscovery heard;
+    /** A controller that checks its candidacy as often as the map manager does. */
+    private final class Candidate {
+        private final InMemoryNode node;
+        private final ActiveControllerCandidacy candidacy;
+        private final WorkerDiscovery discovery;
         private boolean active;
 
-        Runner(String name, long clock) {
-            at = street.addNode(name, clock);
-            seat = new ActiveControllerCandidacy(
-                    at.openEndpoint("desk", (from, question) -> Future.failedFuture("asks only")), at.scheduler());
-            heard = new WorkerDiscovery(at.nodeList());
-            at.startHeartbeats(() -> MembershipSamples.controller(at, name, seat.seniorityMillis()));
-            look();
+        Candidate(String name, long clock) {
+            node = network.addNode(name, clock);
+            candidacy = new ActiveControllerCandidacy(
+                    node.openEndpoint("desk", (from, request) -> Future.failedFuture("unexpected request")),
+                    node.scheduler());
+            discovery = new WorkerDiscovery(node.nodeList());
+            node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
+            check();
         }
 
-        private void look() {
-            boolean now = seat.isActive(heard, at.sessionIfAny());
+        private void check() {
+            boolean now = candidacy.isActive(discovery, node.sessionIfAny());
             if (now != active) {
-                turns.add(now);
+                roleChanges.add(now);
             }
             active = now;
-            at.scheduler().schedule(250, this::look);
+            node.scheduler().schedule(250, this::check);
         }
     }
 
     @Test
-    void numbersAreThoseOfControllers() {
-        Runner one = new Runner("c1", 0);
-        assertTrue(WorkerSet.isController(one.seat.proposerNumber()));
-        assertTrue(one.seat.proposerNumber() <= 0xffff);
+    void theProposerNumberIsInTheControllerRange() {
+        Candidate one = new Candidate("c1", 0);
+        assertTrue(WorkerSet.isController(one.candidacy.proposerNumber()));
+        assertTrue(one.candidacy.proposerNumber() <= 0xffff);
     }
 
     @Test
-    void whoLeavesIsFollowedWithTheNextHeartbeat() {
-        Runner first = new Runner("c1", 0);
-        street.advance(5_000);
-        Runner second = new Runner("c2", 0);
-        street.advance(5_000);
-        first.seat.withdraw();
-        street.advance(1_000);
+    void aStandbyTakesOverRightAfterAWithdrawal() {
+        Candidate first = new Candidate("c1", 0);
+        network.advance(5_000);
+        Candidate second = new Candidate("c2", 0);
+        network.advance(5_000);
+        first.candidacy.withdraw();
+        network.advance(1_000);
         assertFalse(first.active);
         assertTrue(second.active);
     }
 
-    /** As when it is not ended after all, and the others are started anew. */
+    /** The controller may keep running after it has withdrawn, while the others restart. */
     @Test
-    void whoHasLeftIsNeverActiveAgain() {
-        Runner left = new Runner("c1", 0);
-        left.seat.withdraw();
-        street.advance(60_000);
+    void aWithdrawnControllerNeverBecomesActive() {
+        Candidate left = new Candidate("c1", 0);
+        left.candidacy.withdraw();
+        network.advance(60_000);
         assertFalse(left.active);
-        Runner late = new Runner("c2", 0);
-        street.advance(5_000);
+        Candidate late = new Candidate("c2", 0);
+        network.advance(5_000);
         assertFalse(left.active);
         assertTrue(late.active);
     }
 
     @Test
-    void theOneThatHasBeenThereLongestIsActiveWhateverItsClockShows() {
-        Runner first = new Runner("c9", 3);
-        street.advance(5_000);
-        Runner second = new Runner("c1", 9_000_000);
-        street.advance(5_000);
+    void theOldestCandidateIsActiveRegardlessOfClocks() {
+        Candidate first = new Candidate("c9", 3);
+        network.advance(5_000);
+        Candidate second = new Candidate("c1", 9_000_000);
+        network.advance(5_000);
         assertTrue(first.active);
         assertFalse(second.active);
     }
 
     @Test
-    void twoThatBeganTogetherDoNotTakeTurns() {
-        Runner first = new Runner("c1", 0);
-        street.advance(130);
-        Runner second = new Runner("c2", 70_000);
-        street.advance(5_000);
+    void controllersThatStartTogetherDoNotSwapRoles() {
+        Candidate first = new Candidate("c1", 0);
+        network.advance(130);
+        Candidate second = new Candidate("c2", 70_000);
+        network.advance(5_000);
         assertTrue(first.active ^ second.active);
-        turns.clear();
-        street.advance(60_000);
-        assertEquals(List.of(), turns);
+        roleChanges.clear();
+        network.advance(60_000);
+        assertEquals(List.of(), roleChanges);
     }
 
-    /** Or two that began a second apart would take turns, since heartbeats tell it no better. */
+    /** Otherwise two controllers that started a second apart could keep swapping roles. */
     @Test
-    void onlyTheActiveOneGrowsOlder() {
-        Runner first = new Runner("c1", 0);
-        street.advance(1_000);
-        Runner second = new Runner("c2", 0);
-        street.advance(10_000);
+    void onlyTheActiveCandidacyAges() {
+        Candidate first = new Candidate("c1", 0);
+        network.advance(1_000);
+        Candidate second = new Candidate("c2", 0);
+        network.advance(10_000);
         assertTrue(first.active);
         assertFalse(second.active);
-        assertTrue(first.seat.seniorityMillis() >= 10_000);
-        assertTrue(second.seat.seniorityMillis() <= 250);
+        assertTrue(first.candidacy.eligibleForMillis() >= 10_000);
+        assertTrue(second.candidacy.eligibleForMillis() <= 250);
     }
 
     @Test
-    void whoIsFrozenGivesWayAndDoesNotComeBackOverTheOther() {
-        Runner first = new Runner("c1", 0);
-        street.advance(5_000);
-        Runner second = new Runner("c2", 0);
-        street.advance(5_000);
-        first.at.freeze(10_000);
-        street.advance(3_000);
+    void aFrozenControllerIsReplacedAndReturnsAsStandby() {
+        Candidate first = new Candidate("c1", 0);
+        network.advance(5_000);
+        Candidate second = new Candidate("c2", 0);
+        network.advance(5_000);
+        first.node.freeze(10_000);
+        network.advance(3_000);
         assertTrue(second.active);
-        turns.clear();
-        street.advance(20_000);
+        roleChanges.clear();
+        network.advance(20_000);
         assertFalse(first.active);
         assertTrue(second.active);
-        assertEquals(List.of(false), turns, "the first one, when it wakes");
+        assertEquals(List.of(false), roleChanges, "c1 steps down when it resumes");
     }
 
-    /** Its next heartbeat may come before its next look, and others would believe it. */
+    /** After a freeze, a heartbeat may go out before the next check. It must not claim the old age. */
     @Test
-    void whoWakesIsYoungAtOnce() {
-        Runner first = new Runner("c1", 0);
-        street.advance(5_000);
-        first.at.freeze(3_000);
-        street.advance(2_900);
-        assertEquals(1, first.seat.seniorityMillis());
+    void aFreezeResetsTheAgeAtOnce() {
+        Candidate first = new Candidate("c1", 0);
+        network.advance(5_000);
+        first.node.freeze(3_000);
+        network.advance(2_900);
+        assertEquals(1, first.candidacy.eligibleForMillis());
     }
 
     @Test
-    void withoutASessionItIsNobodysTurn() {
-        Runner alone = new Runner("c1", 0);
-        street.advance(2_000);
+    void aControllerWithoutASessionIsNotActive() {
+        Candidate alone = new Candidate("c1", 0);
+        network.advance(2_000);
         assertTrue(alone.active);
-        assertFalse(alone.seat.isActive(alone.heard, Optional.empty()));
+        assertFalse(alone.candidacy.isActive(alone.discovery, Optional.empty()));
     }
 }

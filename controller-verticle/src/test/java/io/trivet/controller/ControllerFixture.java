@@ -16,39 +16,40 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Controllers and electors in one virtual time; what a controller publishes reaches everybody. */
+/** Runs controllers and map voters in virtual time. Published maps reach all of them. */
 final class ControllerFixture {
     static final long REPLACE_AFTER = 20_000;
 
-    final InMemoryNetwork street = new InMemoryNetwork();
+    final InMemoryNetwork network = new InMemoryNetwork();
     final List<InMemoryMapVoter> workers = new ArrayList<>();
     final List<TestController> controllers = new ArrayList<>();
-    private long drawn;
+    private long lastClusterId;
 
-    /** A controller. */
     final class TestController {
         final ClusterMapTracker maps = new ClusterMapTracker();
-        final InMemoryNode at;
-        final ClusterMapManager keeper;
+        final InMemoryNode node;
+        final ClusterMapManager mapManager;
         private int delivered;
 
         private TestController(String name) {
-            at = street.addNode(name, 300_000);
-            ActiveControllerCandidacy seat = new ActiveControllerCandidacy(
-                    at.openEndpoint(
-                            EventBusAddresses.MAIN_ENDPOINT, (from, question) -> Future.failedFuture("asks only")),
-                    at.scheduler());
-            WorkerDiscovery heard = new WorkerDiscovery(at.nodeList());
-            ClusterBootstrap.Settings founding = new ClusterBootstrap.Settings(4, 3, List.of("w1", "w2", "w3"), 0, 0);
-            ClusterBootstrap founder =
-                    new ClusterBootstrap(founding, heard, at.scheduler()::nowMillis, () -> new UUID(0, ++drawn));
-            WorkerAvailability attendance = new WorkerAvailability(
-                    at.nodeList(), at.scheduler(), new FailureDetectionSettings(2_000, 6_000, REPLACE_AFTER));
-            attendance.start(maps);
-            MapMaintenance upkeep = new MapMaintenance(heard, attendance, new Planner.Settings(3, 4));
-            keeper = new ClusterMapManager(maps, at, at::sessionIfAny, at.scheduler(), heard, founder, upkeep, seat);
-            at.startHeartbeats(() -> MembershipSamples.controller(at, name, seat.seniorityMillis()));
-            keeper.start();
+            node = network.addNode(name, 300_000);
+            ActiveControllerCandidacy candidacy = new ActiveControllerCandidacy(
+                    node.openEndpoint(
+                            EventBusAddresses.MAIN_ENDPOINT,
+                            (from, request) -> Future.failedFuture("unexpected request")),
+                    node.scheduler());
+            WorkerDiscovery discovery = new WorkerDiscovery(node.nodeList());
+            ClusterBootstrap.Settings settings = new ClusterBootstrap.Settings(4, 3, List.of("w1", "w2", "w3"), 0, 0);
+            ClusterBootstrap bootstrap = new ClusterBootstrap(
+                    settings, discovery, node.scheduler()::nowMillis, () -> new UUID(0, ++lastClusterId));
+            WorkerAvailability availability = new WorkerAvailability(
+                    node.nodeList(), node.scheduler(), new FailureDetectionSettings(2_000, 6_000, REPLACE_AFTER));
+            availability.start(maps);
+            MapMaintenance maintenance = new MapMaintenance(discovery, availability, new Planner.Settings(3, 4));
+            mapManager = new ClusterMapManager(
+                    maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
+            node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
+            mapManager.start();
         }
 
         ClusterMap map() {
@@ -56,30 +57,31 @@ final class ControllerFixture {
         }
 
         private void deliver() {
-            List<Buffer> published = at.published();
+            List<Buffer> published = node.published();
             for (; delivered < published.size(); delivered++) {
                 Buffer map = published.get(delivered);
-                workers.forEach(worker -> worker.at.scheduler().deliver(() -> worker.maps.receivePublished(map)));
-                controllers.forEach(office -> office.at.scheduler().deliver(() -> office.maps.receivePublished(map)));
+                workers.forEach(worker -> worker.node.scheduler().deliver(() -> worker.maps.receivePublished(map)));
+                controllers.forEach(
+                        controller -> controller.node.scheduler().deliver(() -> controller.maps.receivePublished(map)));
             }
         }
     }
 
-    /** Like any process it asks for the map as soon as it hears of one. */
+    /** The new controller starts with the newest map, which a real node would fetch. */
     TestController addController(String name) {
-        TestController office = new TestController(name);
-        controllers.forEach(other -> other.maps.newest().ifPresent(office.maps::offer));
-        controllers.add(office);
-        return office;
+        TestController controller = new TestController(name);
+        controllers.forEach(other -> other.maps.newest().ifPresent(controller.maps::offer));
+        controllers.add(controller);
+        return controller;
     }
 
     void addWorkers(int from, int to) {
-        IntStream.rangeClosed(from, to).forEach(each -> workers.add(new InMemoryMapVoter(street, each)));
+        IntStream.rangeClosed(from, to).forEach(each -> workers.add(new InMemoryMapVoter(network, each)));
     }
 
     void advance(long millis) {
         for (long passed = 0; passed < millis; passed += 50) {
-            street.advance(50);
+            network.advance(50);
             controllers.forEach(TestController::deliver);
         }
     }

@@ -28,14 +28,14 @@ final class ControllerSettingsTest {
     }
 
     @Test
-    void aNameAndTheElectorsAreEnough() {
+    void onlyTheNameAndTheMapVotersAreRequired() {
         assertEquals(
                 new ClusterBootstrap.Settings(128, 3, List.of("w1", "w2", "w3"), 0, 30_000),
                 read(json()).bootstrap());
     }
 
     @Test
-    void withoutElectorsNothingStarts() {
+    void missingMapVotersAreRejected() {
         JsonObject json = json();
         json.remove("MAP_VOTERS");
         assertTrue(refused(json).startsWith("MAP_VOTERS is required"));
@@ -60,17 +60,17 @@ final class ControllerSettingsTest {
     }
 
     @Test
-    void electorsAreOneThreeOrFiveAndDifferent() {
-        for (String electors : List.of("w1,w2", "w1,w2,w3,w4", "w1,w2,w2", "w1,w2,w3,w4,w5,w6,w7")) {
-            assertTrue(refused(json().put("MAP_VOTERS", electors)).startsWith("MAP_VOTERS must name"), electors);
+    void requiresOneThreeOrFiveDistinctMapVoters() {
+        for (String mapVoters : List.of("w1,w2", "w1,w2,w3,w4", "w1,w2,w2", "w1,w2,w3,w4,w5,w6,w7")) {
+            assertTrue(refused(json().put("MAP_VOTERS", mapVoters)).startsWith("MAP_VOTERS must name"), mapVoters);
         }
         assertEquals(
                 List.of("w1"), read(json().put("MAP_VOTERS", "w1")).bootstrap().mapVoters());
     }
 
     @Test
-    void aNodeThatIsSilentCannotBeDownBeforeItIsSuspect() {
-        String order = refused(json().put("SUSPECT_AFTER", "6s").put("DOWN_AFTER", "6s"));
-        assertTrue(order.startsWith("SUSPECT_AFTER must be"), order);
+    void suspectAfterMustBeShorterThanDownAfter() {
+        String problem = refused(json().put("SUSPECT_AFTER", "6s").put("DOWN_AFTER", "6s"));
+        assertTrue(problem.startsWith("SUSPECT_AFTER must be"), problem);
     }
 }

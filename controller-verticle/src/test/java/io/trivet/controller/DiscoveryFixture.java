@@ -7,21 +7,21 @@ import io.trivet.transport.message.Heartbeat;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A controller, and workers that are in no map, as they are heard. */
+/** Delivers heartbeats of new workers to a controller's {@link WorkerDiscovery}. */
 final class DiscoveryFixture {
-    final InMemoryNetwork street = new InMemoryNetwork();
-    final InMemoryNode here = street.addNode("c1", 7_000);
-    final WorkerDiscovery heard = new WorkerDiscovery(here.nodeList());
+    final InMemoryNetwork network = new InMemoryNetwork();
+    final InMemoryNode localNode = network.addNode("c1", 7_000);
+    final WorkerDiscovery discovery = new WorkerDiscovery(localNode.nodeList());
 
-    /** A worker is heard, once. */
     void sendHeartbeat(int worker) {
         sendHeartbeat("w" + worker, worker, Optional.empty());
     }
 
     void sendHeartbeat(String name, int database, Optional<UUID> cluster) {
-        Heartbeat beat = MembershipSamples.newWorker(street.addNode(name, 0), database, cluster);
-        Heartbeat.Node node = beat.node();
-        here.nodeList()
+        Heartbeat heartbeat = MembershipSamples.newWorker(network.addNode(name, 0), database, cluster);
+        Heartbeat.Node node = heartbeat.node();
+        localNode
+                .nodeList()
                 .onHeartbeat(new Heartbeat(
                         new Heartbeat.Node(
                                 node.role(),
@@ -32,11 +32,11 @@ final class DiscoveryFixture {
                                 node.httpUrl(),
                                 node.zone(),
                                 node.version()),
-                        beat.cluster(),
-                        beat.lineage(),
-                        beat.mapVersion(),
-                        beat.partitions(),
-                        beat.store(),
+                        heartbeat.cluster(),
+                        heartbeat.lineage(),
+                        heartbeat.mapVersion(),
+                        heartbeat.partitions(),
+                        heartbeat.store(),
                         0,
                         0));
     }

@@ -27,56 +27,56 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
-/** A worker that votes on maps and takes part in nothing else; its database is in memory. */
+/** A worker with in-memory storage that only votes on cluster maps. */
 final class InMemoryMapVoter {
     final ClusterMapTracker maps = new ClusterMapTracker();
-    final InMemoryNode at;
+    final InMemoryNode node;
     private final int database;
     private final LaneReplicas replica;
     private boolean admitted = true;
     private StoreReport store = StoreReport.NONE;
-    List<UUID> excused = List.of();
+    List<UUID> declaredLost = List.of();
 
-    InMemoryMapVoter(InMemoryNetwork street, int database) {
+    InMemoryMapVoter(InMemoryNetwork network, int database) {
         this.database = database;
-        this.at = street.addNode("w" + database, 1_000_000L * database);
-        // As founding numbers them: w1 is worker 0.
-        ReplicaEnvironment host = new ReplicaEnvironment(
+        this.node = network.addNode("w" + database, 1_000_000L * database);
+        // The bootstrap gives w1 the number 0.
+        ReplicaEnvironment environment = new ReplicaEnvironment(
                 database - 1,
                 database,
                 (worker, request) -> Future.failedFuture("it leads nothing"),
-                at.scheduler(),
+                node.scheduler(),
                 () -> 0,
                 ConsensusSettings.DEFAULT,
                 ConsensusListener.NONE);
         this.replica = LaneReplicas.open(
-                        host, new InMemoryStorage(new InMemoryRows(0)), RowCodec.PACKING, partition -> true)
+                        environment, new InMemoryStorage(new InMemoryRows(0)), RowCodec.PACKING, partition -> true)
                 .result();
-        at.openEndpoint("lane0", this::on);
+        node.openEndpoint("lane0", this::handle);
         maps.onNewer(replica::applyMap);
-        at.startHeartbeats(this::heartbeat);
+        node.startHeartbeats(this::heartbeat);
     }
 
-    /** Others have not vouched for its database. It serves when it need not wait for some of them any more. */
-    InMemoryMapVoter notAdmitted() {
+    /** Keeps this worker in its lineage check until a controller declares other workers lost. */
+    InMemoryMapVoter blockInLineageCheck() {
         admitted = false;
-        at.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, question) -> {
-            excused = ((RpcRequest.DeclareLost) question).workers();
+        node.openEndpoint(EventBusAddresses.MAIN_ENDPOINT, (from, request) -> {
+            declaredLost = ((RpcRequest.DeclareLost) request).workers();
             admitted = true;
             return Future.succeededFuture(new RpcResponse.Ok());
         });
         return this;
     }
 
-    /** It says so, and answers nothing more. */
-    void losesItsDatabase() {
+    /** From now on the worker reports a failed database and fails all requests. */
+    void failDatabase() {
         store = new StoreReport(Status.UNAVAILABLE, "gone", 0, 0, 0);
     }
 
-    private Future<RpcResponse> on(MessageBatch.Sender from, RpcRequest question) {
-        return question instanceof RpcRequest.ToReplica member && store.status() == Status.HEALTHY
-                ? replica.handle(member.request()).map(RpcResponse.FromReplica::new)
-                : Future.failedFuture("not asked in these tests");
+    private Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+        return request instanceof RpcRequest.ToReplica toReplica && store.status() == Status.HEALTHY
+                ? replica.handle(toReplica.request()).map(RpcResponse.FromReplica::new)
+                : Future.failedFuture("unexpected request");
     }
 
     private Heartbeat heartbeat() {
@@ -86,7 +86,7 @@ final class InMemoryMapVoter {
                 .map(self -> OptionalInt.of(self.number()))
                 .orElseGet(OptionalInt::empty);
         return new Heartbeat(
-                MembershipSamples.node(Role.WORKER, "w" + database, at.session(), number, 1),
+                MembershipSamples.node(Role.WORKER, "w" + database, node.session(), number, 1),
                 maps.newest().map(ClusterMap::clusterId),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 maps.version(),

@@ -23,27 +23,27 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Workers 0, 1 and 2 hold everything; the maps that are made are seen at once. */
+/** Workers 0, 1 and 2 hold all partitions. Every proposed map takes effect at once. */
 final class MapMaintenanceTest {
-    private final InMemoryNetwork street = new InMemoryNetwork();
-    private final InMemoryNode here = street.addNode("c1", 5_000);
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode localNode = network.addNode("c1", 5_000);
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final WorkerAvailability attendance = new WorkerAvailability(
-            here.nodeList(), here.scheduler(), new FailureDetectionSettings(2_000, 6_000, 600_000));
-    private final MapMaintenance upkeep =
-            new MapMaintenance(new WorkerDiscovery(here.nodeList()), attendance, new Planner.Settings(3, 100));
+    private final WorkerAvailability availability = new WorkerAvailability(
+            localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 600_000));
+    private final MapMaintenance maintenance =
+            new MapMaintenance(new WorkerDiscovery(localNode.nodeList()), availability, new Planner.Settings(3, 100));
 
     MapMaintenanceTest() {
         maps.offer(MembershipSamples.map(3));
-        attendance.start(maps);
-        pulse(0, 0, "w0", 1);
-        pulse(1, 1, "w1", 1);
+        availability.start(maps);
+        startWorker(0, 0, "w0", 1);
+        startWorker(1, 1, "w1", 1);
     }
 
-    private void pulse(int database, int number, String name, long incarnation) {
-        InMemoryNode at = street.addNode(name + "-" + database + "-" + incarnation, 0);
-        at.startHeartbeats(() -> new Heartbeat(
-                MembershipSamples.node(Role.WORKER, name, at.session(), OptionalInt.of(number), 1),
+    private void startWorker(int database, int number, String name, long incarnation) {
+        InMemoryNode node = network.addNode(name + "-" + database + "-" + incarnation, 0);
+        node.startHeartbeats(() -> new Heartbeat(
+                MembershipSamples.node(Role.WORKER, name, node.session(), OptionalInt.of(number), 1),
                 Optional.of(MembershipSamples.CLUSTER),
                 Optional.of(MembershipSamples.lineage(database, incarnation, 10)),
                 1,
@@ -57,10 +57,10 @@ final class MapMaintenanceTest {
         return maps.newest().orElseThrow();
     }
 
-    private void pass(long millis) {
+    private void advance(long millis) {
         for (long passed = 0; passed < millis; passed += 500) {
-            street.advance(500);
-            here.scheduler().deliver(() -> upkeep.next(map()).ifPresent(maps::offer));
+            network.advance(500);
+            localNode.scheduler().deliver(() -> maintenance.next(map()).ifPresent(maps::offer));
         }
     }
 
@@ -69,61 +69,61 @@ final class MapMaintenanceTest {
     }
 
     @Test
-    void aWorkerThatWasStartedAnewIsWrittenDownOnce() {
-        pulse(2, 2, "w2", 4);
-        pass(3_000);
+    void recordsARestartOnce() {
+        startWorker(2, 2, "w2", 4);
+        advance(3_000);
         assertEquals(4, worker(2).incarnation());
         assertEquals(10, worker(2).beat());
         long version = map().version();
-        pass(20_000);
-        assertEquals(version, map().version(), "a beat alone makes no map");
+        advance(20_000);
+        assertEquals(version, map().version(), "further heartbeats do not change the map");
     }
 
     @Test
-    void whoCameInAnothersPlaceIsTakenInAndTheOtherIsRetiredWhenItHoldsNothing() {
-        pass(7_000);
+    void addsAReplacementAndRemovesTheOldWorkerOnceItIsEmpty() {
+        advance(7_000);
         assertEquals(WorkerInfo.State.ACTIVE, worker(2).state());
-        pulse(9, 3, "w2", 1);
-        pass(3_000);
+        startWorker(9, 3, "w2", 1);
+        advance(3_000);
         assertEquals(MembershipSamples.identity(9), worker(3).identity());
         assertEquals(WorkerInfo.State.ACTIVE, worker(2).state(), "its partitions have not moved yet");
         ClusterMap moved = map();
         for (int partition = 0; partition < 3; partition++) {
-            moved = done(moved, partition);
+            moved = completeMove(moved, partition);
         }
         maps.offer(moved.withMapVoters(moved.mapVoters().completeChange()));
-        pass(1_000);
+        advance(1_000);
         assertEquals(WorkerInfo.State.REMOVED, worker(2).state());
     }
 
-    /** By mistake, as when a file of settings was copied. */
+    /** This happens when an operator copies a settings file. */
     @Test
-    void whoHasTheNameOfOneThatIsThereIsNotTakenIn() {
-        pulse(2, 2, "w2", 1);
-        pulse(9, 3, "w2", 1);
-        pass(10_000);
+    void rejectsAWorkerWithTheNameOfALiveWorker() {
+        startWorker(2, 2, "w2", 1);
+        startWorker(9, 3, "w2", 1);
+        advance(10_000);
         assertTrue(map().worker(3).isEmpty());
         assertEquals(WorkerInfo.State.ACTIVE, worker(2).state());
     }
 
-    /** Who is removed never comes back, so there is nothing else to wait for. */
+    /** Removed workers never return, so the recovery waits only for the survivor. */
     @Test
-    void whatWasToBeRecoveredWithASilentSurvivorIsWhenItIsHeard() {
-        ClusterMap torn = map().withWorker(MembershipSamples.worker(3).withState(WorkerInfo.State.REMOVED))
+    void completesARecoveryWhenASilentSurvivorReturns() {
+        ClusterMap withoutQuorum = map().withWorker(MembershipSamples.worker(3).withState(WorkerInfo.State.REMOVED))
                 .withWorker(MembershipSamples.worker(4).withState(WorkerInfo.State.REMOVED))
                 .withPartition(0, PartitionConfig.of(1, WorkerSet.of(2, 3, 4)), 2);
-        maps.offer(torn);
-        pass(10_000);
+        maps.offer(withoutQuorum);
+        advance(10_000);
         assertEquals(WorkerSet.of(2, 3, 4), map().config(0).voters());
         assertFalse(map().wasRecovered());
-        pulse(2, 2, "w2", 1);
-        pass(3_000);
+        startWorker(2, 2, "w2", 1);
+        advance(3_000);
         assertEquals(WorkerSet.of(2), map().config(0).voters());
         assertTrue(map().wasRecovered());
     }
 
-    private static ClusterMap done(ClusterMap map, int partition) {
-        int primary = map.config(partition).nextVoters().get(0);
-        return map.withPartition(partition, map.config(partition).completeChange(), primary);
+    private static ClusterMap completeMove(ClusterMap map, int partition) {
+        int leader = map.config(partition).nextVoters().get(0);
+        return map.withPartition(partition, map.config(partition).completeChange(), leader);
     }
 }
