@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The seconds of all clients: a letter for each, of the last minutes. */
+/** The recent history of all probe clients, with one letter per client and second. See {@link ProbeStats#endSecond}. */
 final class AvailabilityStrip {
     private static final int SECONDS = 180;
     private static final char NO_DATA = 'n';
@@ -13,7 +13,7 @@ final class AvailabilityStrip {
     private final Map<String, StringBuilder> rows = new LinkedHashMap<>();
     private long lastSecond;
 
-    /** Time in which this process itself did not run, or nobody looked on, and so nothing can be said. */
+    /** Skips seconds without measurements, because this controller was frozen or no page was open. */
     void skip(int seconds) {
         lastSecond += seconds;
         for (int i = 0; i < Math.min(seconds, SECONDS); i++) {
@@ -21,12 +21,12 @@ final class AvailabilityStrip {
         }
     }
 
-    /** The second that is over, of each client. */
-    JsonObject endSecond(Map<String, ProbeClient> clients, boolean whole) {
+    /** Appends a cell to each client's row, and returns the new cells with the clients' latencies. */
+    JsonObject endSecond(Map<String, ProbeClient> clients, boolean uninterrupted) {
         lastSecond++;
         JsonObject cells = new JsonObject();
         clients.forEach((name, client) -> {
-            char cell = client.stats().endSecond(whole);
+            char cell = client.stats().endSecond(uninterrupted);
             add(rows.computeIfAbsent(name, fresh -> new StringBuilder()), cell);
             cells.put(name, client.stats().toJson().put("cell", String.valueOf(cell)));
         });
@@ -41,12 +41,12 @@ final class AvailabilityStrip {
         }
     }
 
-    /** Of the last second, by which pages put things into their places. */
+    /** The sequence number of the last second. Pages use it to align the cells. */
     long lastSecond() {
         return lastSecond;
     }
 
-    /** For those who come now: a text for each client, whose last letter is the last second. */
+    /** All rows, for a page that has just connected. The last letter of a row is the last second. */
     JsonArray history() {
         JsonArray json = new JsonArray();
         rows.forEach(

@@ -15,12 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The cluster at one moment.
+ * The state of the cluster at one moment.
  *
- * @param at milliseconds of a clock that never goes back
- * @param leaders of each partition; empty where nobody is known to lead
- * @param preferredLeaders who should lead each partition
- * @param draining workers that are to hold nothing any more, with the number of copies that they still have
+ * @param at monotonic time in milliseconds
+ * @param leaders the leader of each partition, if known
+ * @param draining the number of replicas left on each draining worker
  */
 record ClusterSnapshot(
         long at,
@@ -44,7 +43,9 @@ record ClusterSnapshot(
                 cluster.activeController());
     }
 
-    /** While a worker is replaced there are two of its name: the one that is up counts, or else the later. */
+    /**
+     * Two workers share a name while one replaces the other. Prefers the worker that is up, and then the later entry.
+     */
     static Map<String, NodeStatus> byName(List<NodeStatus> all) {
         Map<String, NodeStatus> nodes = new LinkedHashMap<>();
         all.forEach(node -> nodes.merge(node.node().name(), node, ClusterSnapshot::preferUp));
@@ -68,7 +69,6 @@ record ClusterSnapshot(
                 .count();
     }
 
-    /** Everything is served. */
     boolean isFullyAvailable() {
         return !leaders.isEmpty()
                 && progress.unavailable() == 0
@@ -88,11 +88,10 @@ record ClusterSnapshot(
                 .toList();
     }
 
-    boolean isLedBy(int partition, int worker) {
+    private boolean isLedBy(int partition, int worker) {
         return partition < leaders.size() && leaders.get(partition).orElse(-1) == worker;
     }
 
-    /** Whether somebody else leads it. */
     boolean hasOtherLeaderThan(int partition, int worker) {
         return partition >= leaders.size()
                 || leaders.get(partition).isPresent() && leaders.get(partition).getAsInt() != worker;

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The cluster as the page is told of it, by topics. */
+/** Renders the cluster's state for the page, with one method for each topic of the event stream. */
 final class ClusterStateJson {
     private static final int LATENCY_STEP_MICROS = 100;
     private static final int NO_LEADER = -1;
@@ -34,7 +34,7 @@ final class ClusterStateJson {
                 .put("waiting", progress.waiting())
                 .put("under_replicated", progress.underReplicated())
                 .put("unavailable", progress.unavailable());
-        cluster.activeController().ifPresent(keeper -> json.put("keeper", keeper));
+        cluster.activeController().ifPresent(name -> json.put("active_controller", name));
         cluster.map()
                 .ifPresent(map -> json.put("id", map.clusterId().toString())
                         .put("map_version", map.version())
@@ -60,13 +60,13 @@ final class ClusterStateJson {
                 .put("version", node.node().version());
         if (node.role() == Role.WORKER) {
             json.put("stage", stage(node))
-                    .put("store", node.stats().database())
-                    .put("store_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS)
+                    .put("database", node.stats().database())
+                    .put("commit_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS)
                     .put("keys", node.stats().keys())
-                    .put("leads", node.stats().leaderCount())
-                    .put("behind", node.stats().keysToRepair());
+                    .put("leader_count", node.stats().leaderCount())
+                    .put("keys_to_repair", node.stats().keysToRepair());
             workerInMap(node.node())
-                    .ifPresent(worker -> json.put("number", worker.number()).put("plan", plan(worker)));
+                    .ifPresent(worker -> json.put("number", worker.number()).put("membership", membership(worker)));
         }
         return json;
     }
@@ -75,10 +75,10 @@ final class ClusterStateJson {
         if (node.node().number().isEmpty()) {
             return "starting";
         }
-        return node.stats().database().equals(Stats.LEAVING) ? "ending" : "serving";
+        return node.stats().database().equals(Stats.LEAVING) ? "stopping" : "serving";
     }
 
-    private static String plan(WorkerInfo worker) {
+    private static String membership(WorkerInfo worker) {
         return worker.state().name().toLowerCase(Locale.ROOT);
     }
 
@@ -89,14 +89,14 @@ final class ClusterStateJson {
                 .findFirst();
     }
 
-    /** A worker that starts again tells its number only once it serves; until then the map knows it by its name. */
+    /** A restarted worker reports its number only once it serves. Until then it is matched by name. */
     private static boolean isSameWorker(Node node, WorkerInfo worker) {
         return node.number().isPresent()
                 ? node.number().getAsInt() == worker.number()
                 : node.name().equals(worker.name()) && worker.state() != WorkerInfo.State.REMOVED;
     }
 
-    /** For each partition who leads it, who should, who has it, and who is to have it if that is another matter. */
+    /** Each partition is an array: leader, preferred leader, voters and, during a move, the next voters. */
     JsonArray partitions() {
         JsonArray json = new JsonArray();
         cluster.map().map(ClusterMap::partitions).ifPresent(all -> {

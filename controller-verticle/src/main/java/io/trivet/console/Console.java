@@ -9,76 +9,139 @@ import io.trivet.http.server.AccessGuard;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.QueryParameters;
+import io.trivet.http.server.RequestTarget;
 import io.trivet.http.service.RequestFields;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The console of one controller: its page at {@code /}, and what that page asks for. Lives on the main event loop. */
+/** Serves a controller's web console, and pushes the cluster's state to open pages. Runs on the main event loop. */
 public final class Console {
-    private final ConsoleSettings settings;
-    private final Reception reception;
+    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+    private static final long TICK_MILLIS = 250;
+
+    private final Scheduler scheduler;
+    private final AccessGuard guard;
     private final ClusterInfo cluster;
-    private final KeyReplicasEndpoint keys;
-    private final LiveUpdates audience = new LiveUpdates();
-    private final TrafficSample traffic = new TrafficSample();
-    private final EventLog chronicle;
-    private final Live live;
-    private final ProbeClients crew;
+    private final ClusterStateJson stateJson;
+    private final LiveUpdates updates = new LiveUpdates();
+    private final EventLog eventLog;
+    private final ProbeClients probes;
+    private boolean stopped;
 
-    public Console(Vertx vertx, GatewayServer front, Access access, ConsoleSettings settings, Scheduler timing) {
-        this.settings = settings;
-        this.reception = new Reception(new AccessGuard(access));
-        this.cluster = front.backend().cluster();
-        this.keys = new KeyReplicasEndpoint(cluster, front.backend().storage());
-        this.chronicle = new EventLog(timing::wallClockMillis);
-        this.live = new Live(cluster, audience, traffic, timing, () -> chronicle(timing.nowMillis()));
-        this.crew = new ProbeClients(vertx, cluster, front::localUrl, audience, traffic, timing, access.token());
-        front.onOperation(this::passed);
-        mount(front.router(), new ConsolePage(vertx, new PagePolicy(settings.faultServer())));
-    }
+    public Console(Vertx vertx, GatewayServer server, Access access, ConsoleSettings settings, Scheduler scheduler) {
+        this.scheduler = scheduler;
+        this.guard = new AccessGuard(access);
+        this.cluster = server.backend().cluster();
+        this.stateJson = new ClusterStateJson(cluster);
+        this.eventLog = new EventLog(scheduler::wallClockMillis);
+        this.probes = new ProbeClients(vertx, cluster, server::localUrl, updates, scheduler, access.token());
+        server.onOperation(this::recordTraffic);
 
-    private void mount(Router router, ConsolePage files) {
-        router.get("/console/about").handler(reception.json(query -> Future.succeededFuture(settings.toJson())));
-        router.get("/console/events").handler(reception.guarded(this::look));
-        router.get("/console/key").handler(reception.json(query -> keys.describe(RequestFields.keyFromQuery(query))));
-        files.mount(router);
+        KeyReplicasEndpoint keys =
+                new KeyReplicasEndpoint(cluster, server.backend().storage());
+        Router router = server.router();
+        router.get("/console/about").handler(guardedJson(query -> Future.succeededFuture(settings.toJson())));
+        router.get("/console/events").handler(guarded(this::subscribe));
+        router.get("/console/key").handler(guardedJson(query -> keys.describe(RequestFields.keyFromQuery(query))));
+        new ConsolePage(vertx, settings.faultServer()).mount(router);
     }
 
     public void start() {
-        live.start();
-        crew.start();
+        tick();
+        probes.start();
     }
 
     public void stop() {
-        live.stop();
-        crew.stop();
+        stopped = true;
+        probes.stop();
     }
 
-    private void look(RoutingContext context) {
-        if (audience.isFull()) {
-            ApiResponse full = new ProblemException(
-                            ProblemType.OVERLOADED, "Too many pages look on. Close one, and try again.")
-                    .toResponse();
-            Reception.send(context, full);
+    private void tick() {
+        if (stopped) {
             return;
         }
-        live.refresh();
-        audience.subscribe(context.response());
+        // Schedule first, so that an exception does not stop the updates for good.
+        scheduler.schedule(TICK_MILLIS, this::tick);
+        eventLog.observe(cluster, scheduler.nowMillis());
+        updates.publishState("timeline", eventLog.toJson().encode());
+        if (!updates.isEmpty()) {
+            publishClusterState();
+        }
+        updates.publishTraffic();
     }
 
-    private void chronicle(long now) {
-        chronicle.observe(cluster, now);
-        audience.publishState("timeline", chronicle.toJson().encode());
+    private void publishClusterState() {
+        updates.publishState("cluster", stateJson.cluster().encode());
+        updates.publishState("nodes", stateJson.nodes().encode());
+        updates.publishState("partitions", stateJson.partitions().encode());
     }
 
-    private void passed(ClientOperation submission, OperationResult result) {
+    private void subscribe(RoutingContext context) {
+        if (updates.isFull()) {
+            throw new ProblemException(
+                    ProblemType.OVERLOADED, "Too many console pages are open. Close one and try again.");
+        }
+        publishClusterState();
+        updates.subscribe(context.response());
+    }
+
+    private void recordTraffic(ClientOperation operation, OperationResult result) {
         cluster.map()
-                .ifPresent(map -> traffic.add(
+                .ifPresent(map -> updates.recordTraffic(
                         cluster.self().node().name(),
-                        map.partitionOf(submission.key().array()),
-                        submission.isRead()));
+                        map.partitionOf(operation.key().array()),
+                        operation.isRead()));
+    }
+
+    /** Applies the access rules and the error format of the HTTP API to a handler. */
+    private Handler<RoutingContext> guarded(Handler<RoutingContext> handler) {
+        return context -> {
+            try {
+                guard.check(
+                        context.request(), RequestTarget.parse(context.request().uri()), false);
+                handler.handle(context);
+            } catch (RuntimeException failure) {
+                sendError(context, failure);
+            }
+        };
+    }
+
+    private Handler<RoutingContext> guardedJson(Function<QueryParameters, Future<JsonObject>> handler) {
+        return guarded(context -> handler.apply(QueryParameters.parse(
+                        RequestTarget.parse(context.request().uri()).query()))
+                .onSuccess(json -> send(context, ApiResponse.json(200, json)))
+                .onFailure(failure -> sendError(context, failure)));
+    }
+
+    private static void sendError(RoutingContext context, Throwable failure) {
+        if (failure instanceof ProblemException problem) {
+            send(context, problem.toResponse());
+        } else {
+            LOG.error("A console request failed with an internal error", failure);
+            send(
+                    context,
+                    new ProblemException(ProblemType.INTERNAL_ERROR, "Internal error. See the controller's log.")
+                            .toResponse());
+        }
+    }
+
+    private static void send(RoutingContext context, ApiResponse response) {
+        context.response().setStatusCode(response.status());
+        response.headers().forEach(header -> context.response().headers().add(header.name(), header.value()));
+        context.response()
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .end(Buffer.buffer(response.body()));
     }
 }

@@ -11,6 +11,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,23 +19,38 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Serves the page's files, which hold no secret and need no token. Each is read once, when it is first asked for; there
- * is a handful of them, and what is not among them is not remembered.
+ * Serves the console's static files. They contain no secrets and need no token. Only existing files are cached, so
+ * requests cannot make the cache grow without bound.
  */
-public final class ConsolePage implements Handler<RoutingContext> {
+final class ConsolePage implements Handler<RoutingContext> {
     private static final String PREFIX = "/console/";
     private static final Pattern PATH = Pattern.compile("(?:[a-z0-9-]+/)?[a-z0-9-]+\\.[a-z]+");
+    /**
+     * The page may run only its own scripts, never parses text as markup, and connects only to this controller and the
+     * fault server. A stored value therefore cannot run as code.
+     */
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
+                    + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+                    + "require-trusted-types-for 'script'; trusted-types 'none'; connect-src 'self'";
 
     private final Vertx vertx;
-    private final PagePolicy policy;
+    private final Map<String, String> securityHeaders;
     private final Map<String, StaticFile> cache = new HashMap<>();
 
-    public ConsolePage(Vertx vertx, PagePolicy policy) {
+    ConsolePage(Vertx vertx, Optional<URI> faultServer) {
         this.vertx = vertx;
-        this.policy = policy;
+        this.securityHeaders = Map.of(
+                "Content-Security-Policy",
+                        CONTENT_SECURITY_POLICY
+                                + faultServer.map(url -> " " + url).orElse(""),
+                "X-Content-Type-Options", "nosniff",
+                "Referrer-Policy", "no-referrer",
+                "Cross-Origin-Opener-Policy", "same-origin",
+                "Cross-Origin-Resource-Policy", "same-origin");
     }
 
-    public void mount(Router router) {
+    void mount(Router router) {
         router.get("/").handler(this);
         router.getWithRegex(PREFIX + PATH.pattern()).handler(this);
     }
@@ -48,7 +64,7 @@ public final class ConsolePage implements Handler<RoutingContext> {
                 .onFailure(context::fail);
     }
 
-    /** By the path as it was sent: the router goes by a tidied one, in which {@code //} and {@code /a/../} are gone. */
+    /** Checks the raw path. The router matches a normalized path, from which {@code //} and {@code ..} are removed. */
     static Optional<String> fileOf(String rawPath) {
         if (rawPath.equals("/")) {
             return Optional.of("index.html");
@@ -69,7 +85,7 @@ public final class ConsolePage implements Handler<RoutingContext> {
 
     private void send(RoutingContext context, StaticFile file) {
         HttpServerResponse response = context.response();
-        policy.headers().forEach(response::putHeader);
+        securityHeaders.forEach(response::putHeader);
         response.putHeader(HttpHeaders.CONTENT_TYPE, file.type())
                 .putHeader(HttpHeaders.ETAG, file.etag())
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
@@ -80,12 +96,7 @@ public final class ConsolePage implements Handler<RoutingContext> {
         }
     }
 
-    /**
-     * A file of the page.
-     *
-     * @param etag changes when the content does
-     */
-    record StaticFile(String type, Buffer content, String etag) {
+    private record StaticFile(String type, Buffer content, String etag) {
         private static final Map<String, String> TYPES = Map.of(
                 "html", "text/html; charset=utf-8",
                 "css", "text/css; charset=utf-8",
@@ -93,7 +104,7 @@ public final class ConsolePage implements Handler<RoutingContext> {
                 "json", "application/json",
                 "svg", "image/svg+xml");
 
-        /** From the archive, by its path below this package's resources; blocks while it is read. */
+        /** Reads a file from the class path. Blocks. */
         static Optional<StaticFile> read(String path) {
             Optional<String> type = Optional.ofNullable(TYPES.get(path.substring(path.lastIndexOf('.') + 1)));
             try (InputStream in = StaticFile.class.getResourceAsStream("page/" + path)) {

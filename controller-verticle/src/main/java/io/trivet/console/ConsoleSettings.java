@@ -10,47 +10,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the console has to know of who runs the cluster.
+ * Tells the console how to pause, kill and start nodes: through a fault server, or by showing a command.
  *
- * @param faultServer where parts of the cluster are paused, killed and started, if there is somebody who can
- * @param faultServerKey that the switchboard asks for
- * @param command what is typed before {@code pause w2} to do the same by hand
+ * @param command the prefix of such commands, for example {@code docker compose}
  */
 public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultServerKey, Optional<String> command) {
-    private static final Setting<Optional<URI>> SWITCHBOARD = Setting.optional(
+    private static final Setting<Optional<URI>> FAULT_SERVER = Setting.optional(
             "CONSOLE_FAULT_SERVER",
             SettingType.URL,
             "The URL of the service that pauses, kills and starts nodes for the console's"
                     + " buttons. `deploy/local` sets it.");
-    private static final Setting<Optional<String>> SWITCHBOARD_KEY = Setting.optional(
+    private static final Setting<Optional<String>> FAULT_SERVER_KEY = Setting.optional(
                     "CONSOLE_FAULT_SERVER_KEY",
                     SettingType.TEXT,
-                    "The secret for `CONSOLE_FAULT_SERVER`. Every user of this controller's console" + " receives it.")
+                    "The secret for `CONSOLE_FAULT_SERVER`. Every user of this controller's console receives it.")
             .asSecret();
     private static final Setting<Optional<String>> COMMAND = Setting.optional(
             "CONSOLE_COMMAND",
             SettingType.TEXT,
             "Without `CONSOLE_FAULT_SERVER`, the console shows commands instead of buttons. This"
                     + " is their prefix, such as `docker compose`.");
-    private static final SettingGroup.Rule KEY_FITS = new SettingGroup.Rule(
-            List.of(SWITCHBOARD, SWITCHBOARD_KEY),
-            settings -> settings.get(SWITCHBOARD).isPresent()
-                    == settings.get(SWITCHBOARD_KEY).isPresent(),
+    private static final SettingGroup.Rule BOTH_OR_NEITHER = new SettingGroup.Rule(
+            List.of(FAULT_SERVER, FAULT_SERVER_KEY),
+            settings -> settings.get(FAULT_SERVER).isPresent()
+                    == settings.get(FAULT_SERVER_KEY).isPresent(),
             "CONSOLE_FAULT_SERVER and CONSOLE_FAULT_SERVER_KEY belong together. Set both or neither.");
 
     public static final SettingGroup GROUP =
-            new SettingGroup("Console", List.of(SWITCHBOARD, SWITCHBOARD_KEY, COMMAND), List.of(KEY_FITS));
+            new SettingGroup("Console", List.of(FAULT_SERVER, FAULT_SERVER_KEY, COMMAND), List.of(BOTH_OR_NEITHER));
 
     public static ConsoleSettings read(Configuration configuration) {
         return new ConsoleSettings(
-                configuration.get(SWITCHBOARD), configuration.get(SWITCHBOARD_KEY), configuration.get(COMMAND));
+                configuration.get(FAULT_SERVER), configuration.get(FAULT_SERVER_KEY), configuration.get(COMMAND));
     }
 
-    /** For the page. */
     JsonObject toJson() {
         JsonObject json = new JsonObject();
-        faultServer.ifPresent(url -> json.put("switchboard", url.toString()));
-        faultServerKey.ifPresent(text -> json.put("switchboard_key", text));
+        faultServer.ifPresent(url -> json.put("fault_server", url.toString()));
+        faultServerKey.ifPresent(text -> json.put("fault_server_key", text));
         command.ifPresent(text -> json.put("command", text));
         return json;
     }

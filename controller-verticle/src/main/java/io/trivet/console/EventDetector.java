@@ -6,105 +6,128 @@ import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.membership.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
-/** What differs between two glances, where one sentence says it all. Pure. */
+/** Finds the events between two consecutive snapshots of the cluster. */
 final class EventDetector {
     private final ClusterSnapshot before;
     private final ClusterSnapshot now;
-    private final List<Change> found = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
 
     private EventDetector(ClusterSnapshot before, ClusterSnapshot now) {
         this.before = before;
         this.now = now;
     }
 
-    record Change(ClusterEvent.Kind kind, String node, String text) {}
+    enum Kind {
+        FAILURE,
+        RECOVERY,
+        INFO
+    }
 
-    static List<Change> between(ClusterSnapshot before, ClusterSnapshot now) {
-        EventDetector changes = new EventDetector(before, now);
-        now.nodes().values().forEach(changes::node);
+    /** @param node the node that the event concerns, or empty for the whole cluster */
+    record Event(Kind kind, String node, String text) {}
+
+    /** @param failedDatabases the workers whose database has been reported as failed; this method updates the set */
+    static List<Event> between(ClusterSnapshot before, ClusterSnapshot now, Set<String> failedDatabases) {
+        EventDetector detector = new EventDetector(before, now);
+        now.nodes().values().forEach(detector::checkNode);
         before.nodes().keySet().stream()
                 .filter(name -> !now.nodes().containsKey(name))
-                .forEach(changes::gone);
-        changes.draining();
-        changes.keeper();
-        changes.progress(before.progress(), now.progress());
-        return changes.found;
+                .forEach(name -> detector.add(Kind.INFO, name, name + " has left the cluster."));
+        detector.checkDraining();
+        detector.checkActiveController();
+        detector.checkPartitions(before.progress(), now.progress());
+        now.nodes().values().forEach(node -> detector.checkDatabase(node, failedDatabases));
+        return detector.events;
     }
 
-    private void say(ClusterEvent.Kind kind, String node, String text) {
-        found.add(new Change(kind, node, text));
+    private void add(Kind kind, String node, String text) {
+        events.add(new Event(kind, node, text));
     }
 
-    private void node(NodeStatus node) {
+    private void checkNode(NodeStatus node) {
         String name = node.node().name();
         NodeStatus earlier = before.nodes().get(name);
         if (earlier == null) {
-            say(ClusterEvent.Kind.NEWS, name, name + " has joined the cluster.");
+            add(Kind.INFO, name, name + " has joined the cluster.");
         } else if (node.role() == Role.CONTROLLER
                 && earlier.health() == NodeHealth.UP
                 && node.health() != NodeHealth.UP) {
-            say(ClusterEvent.Kind.HARM, name, name + " stopped answering; reads and writes do not need it.");
+            add(Kind.FAILURE, name, name + " stopped answering; reads and writes do not need it.");
         }
     }
 
-    private void gone(String name) {
-        say(ClusterEvent.Kind.NEWS, name, name + " has left the cluster.");
+    private void checkDatabase(NodeStatus node, Set<String> failedDatabases) {
+        String name = node.node().name();
+        NodeStatus earlier = before.nodes().getOrDefault(name, node);
+        if (isHealthy(earlier) && isRunningWorker(node) && !isHealthy(node) && failedDatabases.add(name)) {
+            add(Kind.FAILURE, name, "The database of " + name + " does not answer. Its partitions fail over.");
+        } else if (isHealthy(node) && failedDatabases.remove(name)) {
+            add(Kind.RECOVERY, name, "The database of " + name + " answers again.");
+        }
     }
 
-    private void draining() {
+    /** Excludes workers that are shutting down, and starting workers, which report no number yet. */
+    private static boolean isRunningWorker(NodeStatus node) {
+        return node.role() == Role.WORKER
+                && node.health() == NodeHealth.UP
+                && node.node().number().isPresent()
+                && !node.stats().database().equals(NodeStatus.Stats.LEAVING);
+    }
+
+    private static boolean isHealthy(NodeStatus node) {
+        return isRunningWorker(node) && node.stats().database().equals(NodeStatus.Stats.OK);
+    }
+
+    private void checkDraining() {
         now.draining().forEach((name, left) -> {
             if (!before.draining().containsKey(name)) {
-                say(ClusterEvent.Kind.NEWS, name, name + " is being drained: what it holds moves to others.");
+                add(Kind.INFO, name, name + " is draining: its replicas move to other workers.");
             }
             if (left == 0 && before.draining().getOrDefault(name, 1) > 0) {
-                say(ClusterEvent.Kind.WELL, name, name + " is drained: it holds nothing any more.");
+                add(Kind.RECOVERY, name, name + " is drained: it holds no replicas.");
             }
         });
         before.draining().keySet().stream()
                 .filter(name -> !now.draining().containsKey(name) && now.nodes().containsKey(name))
-                .forEach(name -> say(
-                        ClusterEvent.Kind.NEWS, name, name + " is drained no longer: it may hold something again."));
+                .forEach(name -> add(Kind.INFO, name, name + " is no longer draining and can get replicas again."));
     }
 
-    private void keeper() {
+    private void checkActiveController() {
         now.activeController()
-                .filter(keeper -> before.activeController().isPresent()
-                        && !before.activeController().get().equals(keeper))
-                .ifPresent(keeper -> say(
-                        ClusterEvent.Kind.NEWS,
-                        keeper,
-                        keeper + " decides now who holds what; "
-                                + before.activeController().get() + " did before."));
+                .filter(active -> before.activeController().isPresent()
+                        && !before.activeController().get().equals(active))
+                .ifPresent(active -> add(
+                        Kind.INFO,
+                        active,
+                        active + " has replaced " + before.activeController().get() + " as the active controller."));
     }
 
-    private void progress(RebalanceProgress earlier, RebalanceProgress later) {
+    private void checkPartitions(RebalanceProgress earlier, RebalanceProgress later) {
         if (earlier.unavailable() == 0 && later.unavailable() > 0) {
-            say(
-                    ClusterEvent.Kind.HARM,
-                    "",
-                    partitions(later.unavailable()) + " cannot be served: too many of their workers" + " are away.");
+            add(Kind.FAILURE, "", partitions(later.unavailable()) + " cannot be served: too many replicas are down.");
         } else if (earlier.unavailable() > 0 && later.unavailable() == 0) {
-            say(ClusterEvent.Kind.WELL, "", "Every partition is served again.");
+            add(Kind.RECOVERY, "", "Every partition is available again.");
         }
         if (earlier.underReplicated() == 0 && later.underReplicated() > 0) {
-            say(
-                    ClusterEvent.Kind.HARM,
+            add(
+                    Kind.FAILURE,
                     "",
                     later.underReplicated() == 1
-                            ? "One partition misses a copy, and is given another."
-                            : later.underReplicated() + " partitions miss a copy, and are given another.");
+                            ? "One partition is under-replicated and needs a new replica."
+                            : later.underReplicated() + " partitions are under-replicated and need new replicas.");
         } else if (earlier.underReplicated() > 0 && later.underReplicated() == 0) {
-            say(ClusterEvent.Kind.WELL, "", "Every partition has all its copies again.");
+            add(Kind.RECOVERY, "", "Every partition has all its replicas again.");
         }
         if (earlier.remaining() == 0 && later.remaining() > 0 && later.underReplicated() == 0) {
-            say(
-                    ClusterEvent.Kind.NEWS,
+            add(
+                    Kind.INFO,
                     "",
                     partitions(later.remaining()) + (later.remaining() == 1 ? " is" : " are")
                             + " being moved to other workers.");
         } else if (earlier.remaining() > 0 && later.remaining() == 0 && earlier.underReplicated() == 0) {
-            say(ClusterEvent.Kind.WELL, "", "Every partition is where it belongs.");
+            add(Kind.RECOVERY, "", "All partition moves are complete.");
         }
     }
 

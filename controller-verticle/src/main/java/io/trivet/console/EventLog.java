@@ -1,88 +1,94 @@
 package io.trivet.console;
 
+import io.trivet.console.EventDetector.Kind;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.membership.NodeHealth;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * The latest events of the cluster, as this controller has seen them. It begins when the cluster serves, and looks on
- * all the time, so that who comes later can read what happened before. What happened while this controller was frozen
- * itself it tells as of its waking.
+ * Keeps the latest cluster events for the console. Recording starts once the cluster is available, and continues while
+ * no page is open. Events during a freeze of this controller get the time at which it resumed.
  */
-public final class EventLog {
+final class EventLog {
     private static final int MAX_EVENTS = 60;
-    /** Heard just now: nobody can have taken over from it yet. */
+    /** No failover can have happened this soon after a worker's heartbeat. */
     private static final long FRESH_HEARTBEAT_MILLIS = 250;
 
     private final LongSupplier wallClock;
-    private final Deque<ClusterEvent> events = new ArrayDeque<>();
+    private final Deque<JsonObject> events = new ArrayDeque<>();
     private final Map<String, List<Integer>> ledPartitions = new HashMap<>();
     private final Map<String, FailoverProgress> failovers = new HashMap<>();
     private final Map<String, Long> silentSince = new HashMap<>();
-    private final Databases databases = new Databases();
+    private final Set<String> failedDatabases = new HashSet<>();
     private final List<String> awaitingLeadership = new ArrayList<>();
     private Optional<ClusterSnapshot> last = Optional.empty();
 
-    public EventLog(LongSupplier wallClock) {
+    EventLog(LongSupplier wallClock) {
         this.wallClock = wallClock;
     }
 
-    /** @param now milliseconds of a clock that never goes back */
-    public void observe(ClusterInfo cluster, long now) {
+    /**
+     * @param now monotonic time in milliseconds
+     */
+    void observe(ClusterInfo cluster, long now) {
         if (cluster.map().isPresent()) {
             update(ClusterSnapshot.of(cluster, now));
         }
     }
 
-    void update(ClusterSnapshot glance) {
-        if (last.isEmpty() && !glance.isFullyAvailable()) {
+    void update(ClusterSnapshot snapshot) {
+        if (last.isEmpty() && !snapshot.isFullyAvailable()) {
             return;
         }
         if (last.isEmpty()) {
             add(
-                    ClusterEvent.Kind.WELL,
+                    Kind.RECOVERY,
                     "",
-                    "The cluster serves: " + glance.preferredLeaders().size() + " partitions on " + glance.workerCount()
-                            + " workers.");
+                    "The cluster is available: " + snapshot.preferredLeaders().size() + " partitions on "
+                            + snapshot.workerCount() + " workers.");
         }
         last.ifPresent(before -> {
-            EventDetector.between(before, glance).forEach(this::add);
-            databases.see(before, glance).forEach(this::add);
-            glance.nodes().values().forEach(node -> checkHealth(before, glance, node));
+            EventDetector.between(before, snapshot, failedDatabases)
+                    .forEach(event -> add(event.kind(), event.node(), event.text()));
+            snapshot.nodes().values().forEach(node -> checkHealth(before, snapshot, node));
         });
-        failovers.values().forEach(failover -> failover.update(glance));
-        reportFailovers(glance);
-        reportRestoredLeaders(glance);
-        glance.nodes().values().forEach(node -> rememberLedPartitions(glance, node));
-        last = Optional.of(glance);
+        failovers.values().forEach(failover -> failover.update(snapshot));
+        reportFailovers(snapshot);
+        reportRestoredLeaders(snapshot);
+        snapshot.nodes().values().forEach(node -> rememberLedPartitions(snapshot, node));
+        last = Optional.of(snapshot);
     }
 
-    private void checkHealth(ClusterSnapshot before, ClusterSnapshot glance, NodeStatus node) {
+    private void checkHealth(ClusterSnapshot before, ClusterSnapshot snapshot, NodeStatus node) {
         String name = node.node().name();
         boolean wasUp = Optional.ofNullable(before.nodes().get(name))
                 .map(earlier -> earlier.health() == NodeHealth.UP)
                 .orElse(false);
         boolean isUp = node.health() == NodeHealth.UP;
         if (wasUp && !isUp) {
-            nodeWentSilent(glance, node);
+            nodeWentSilent(snapshot, node);
         } else if (isUp && silentSince.containsKey(name)) {
-            nodeReturned(glance, node);
+            nodeReturned(snapshot, node);
         }
     }
 
-    private void nodeWentSilent(ClusterSnapshot glance, NodeStatus node) {
+    private void nodeWentSilent(ClusterSnapshot snapshot, NodeStatus node) {
         String name = node.node().name();
-        long since = glance.at() - Math.max(0, node.heartbeatAgeMillis());
+        long since = snapshot.at() - Math.max(0, node.heartbeatAgeMillis());
         silentSince.put(name, since);
         awaitingLeadership.remove(name);
         if (node.role() == Role.WORKER && node.node().number().isPresent()) {
@@ -93,65 +99,64 @@ public final class EventLog {
         }
     }
 
-    private void nodeReturned(ClusterSnapshot glance, NodeStatus node) {
+    private void nodeReturned(ClusterSnapshot snapshot, NodeStatus node) {
         String name = node.node().name();
         Optional.ofNullable(failovers.remove(name))
-                .ifPresent(failover -> add(ClusterEvent.Kind.HARM, name, failover.describe(glance)));
+                .ifPresent(failover -> add(Kind.FAILURE, name, failover.describe(snapshot)));
         add(
-                ClusterEvent.Kind.WELL,
+                Kind.RECOVERY,
                 name,
-                name + " answers again, after "
-                        + FailoverProgress.formatDuration(glance.at() - silentSince.remove(name)) + ".");
+                name + " answers again after "
+                        + FailoverProgress.formatDuration(snapshot.at() - silentSince.remove(name)) + ".");
         if (node.role() == Role.WORKER) {
             awaitingLeadership.add(name);
         }
     }
 
-    private void reportFailovers(ClusterSnapshot glance) {
+    private void reportFailovers(ClusterSnapshot snapshot) {
         List.copyOf(failovers.keySet()).stream()
-                .filter(name -> failovers.get(name).isReadyToReport(glance))
-                .forEach(name ->
-                        add(ClusterEvent.Kind.HARM, name, failovers.remove(name).describe(glance)));
+                .filter(name -> failovers.get(name).isReadyToReport(snapshot))
+                .forEach(name -> add(Kind.FAILURE, name, failovers.remove(name).describe(snapshot)));
     }
 
-    private void reportRestoredLeaders(ClusterSnapshot glance) {
+    private void reportRestoredLeaders(ClusterSnapshot snapshot) {
         for (String name : List.copyOf(awaitingLeadership)) {
-            NodeStatus node = glance.nodes().get(name);
+            NodeStatus node = snapshot.nodes().get(name);
             int number = node == null ? -1 : node.node().number().orElse(-1);
-            long preferred = glance.preferredLeaders().stream()
-                    .filter(primary -> primary == number)
+            long preferred = snapshot.preferredLeaders().stream()
+                    .filter(leader -> leader == number)
                     .count();
-            long leads = glance.ledBy(number).size();
-            if (preferred > 0 && leads >= preferred && glance.progress().remaining() == 0) {
+            long leads = snapshot.ledBy(number).size();
+            if (preferred > 0 && leads >= preferred && snapshot.progress().remaining() == 0) {
                 awaitingLeadership.remove(name);
-                add(ClusterEvent.Kind.WELL, name, name + " leads its " + leads + " partitions again.");
+                add(Kind.RECOVERY, name, name + " leads its " + leads + " partitions again.");
             }
         }
     }
 
-    private void rememberLedPartitions(ClusterSnapshot glance, NodeStatus node) {
+    private void rememberLedPartitions(ClusterSnapshot snapshot, NodeStatus node) {
         if (node.heartbeatAgeMillis() != NodeStatus.NEVER_HEARD && node.heartbeatAgeMillis() < FRESH_HEARTBEAT_MILLIS) {
             node.node()
                     .number()
-                    .ifPresent(number -> ledPartitions.put(node.node().name(), glance.ledBy(number)));
+                    .ifPresent(number -> ledPartitions.put(node.node().name(), snapshot.ledBy(number)));
         }
     }
 
-    private void add(EventDetector.Change change) {
-        add(change.kind(), change.node(), change.text());
-    }
-
-    private void add(ClusterEvent.Kind kind, String node, String text) {
-        events.addLast(new ClusterEvent(wallClock.getAsLong(), kind, node, text));
+    private void add(Kind kind, String node, String text) {
+        events.addLast(new JsonObject()
+                .put("at", wallClock.getAsLong())
+                .put("kind", kind.name().toLowerCase(Locale.ROOT))
+                .put("node", node)
+                .put("text", text));
         if (events.size() > MAX_EVENTS) {
             events.removeFirst();
         }
     }
 
-    /** The oldest first. */
-    public JsonArray toJson() {
+    /** The events, oldest first. */
+    JsonArray toJson() {
         JsonArray json = new JsonArray();
-        events.forEach(event -> json.add(event.toJson()));
+        events.forEach(json::add);
         return json;
     }
 }

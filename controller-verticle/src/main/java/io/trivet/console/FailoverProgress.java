@@ -3,9 +3,9 @@ package io.trivet.console;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A worker that has fallen silent, until its partitions are led by others. */
+/** Measures how long the partitions of a silent worker take to get new leaders. */
 final class FailoverProgress {
-    /** Whoever has not been followed by then is not worth waiting for: it is told how far it is. */
+    /** An unfinished failover is reported after this time. */
     private static final long REPORT_AFTER_MILLIS = 8_000;
 
     private final String name;
@@ -16,7 +16,9 @@ final class FailoverProgress {
     private long firstFailoverAt;
     private long lastFailoverAt;
 
-    /** @param led what it led when it was last heard */
+    /**
+     * @param led the partitions that the worker led at its last heartbeat
+     */
     FailoverProgress(String name, int number, long silentSince, List<Integer> led) {
         this.name = name;
         this.number = number;
@@ -27,37 +29,36 @@ final class FailoverProgress {
         this.lastFailoverAt = silentSince;
     }
 
-    void update(ClusterSnapshot glance) {
-        if (waiting.removeIf(partition -> glance.hasOtherLeaderThan(partition, number))) {
-            firstFailoverAt = firstFailoverAt == silentSince ? glance.at() : firstFailoverAt;
-            lastFailoverAt = glance.at();
+    void update(ClusterSnapshot snapshot) {
+        if (waiting.removeIf(partition -> snapshot.hasOtherLeaderThan(partition, number))) {
+            firstFailoverAt = firstFailoverAt == silentSince ? snapshot.at() : firstFailoverAt;
+            lastFailoverAt = snapshot.at();
         }
     }
 
-    boolean isReadyToReport(ClusterSnapshot glance) {
-        return waiting.isEmpty() || glance.at() - silentSince > REPORT_AFTER_MILLIS;
+    boolean isReadyToReport(ClusterSnapshot snapshot) {
+        return waiting.isEmpty() || snapshot.at() - silentSince > REPORT_AFTER_MILLIS;
     }
 
-    /** Once it can be told. */
-    String describe(ClusterSnapshot glance) {
+    String describe(ClusterSnapshot snapshot) {
         if (led.isEmpty()) {
-            return name + " stopped answering; it led nothing, so nobody had to take over.";
+            return name + " stopped answering. It led no partitions, so no failover was needed.";
         }
         String text = name + " stopped answering; " + (waiting.isEmpty() ? describeFinished() : describeUnfinished());
-        return glance.progress().unavailable() == 0 && waiting.isEmpty() ? text + "; nothing was lost." : text + ".";
+        return snapshot.progress().unavailable() == 0 && waiting.isEmpty() ? text + "; nothing was lost." : text + ".";
     }
 
-    /** Those that somebody asks for come first, the others when nobody has been heard to lead them for a while. */
+    /** Reports two times, because partitions with client requests fail over sooner than idle partitions. */
     private String describeFinished() {
         String last = formatDuration(lastFailoverAt - silentSince);
         return led.size() == 1
-                ? "the partition that it led was taken over within " + last
-                : "the first of its " + led.size() + " partitions was taken over within "
+                ? "its partition failed over within " + last
+                : "the first of its " + led.size() + " partitions failed over within "
                         + formatDuration(firstFailoverAt - silentSince) + ", the last within " + last;
     }
 
     private String describeUnfinished() {
-        return (led.size() - waiting.size()) + " of its " + led.size() + " partitions have been taken over so far";
+        return (led.size() - waiting.size()) + " of its " + led.size() + " partitions have failed over so far";
     }
 
     static String formatDuration(long millis) {

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What each worker that holds a key has of it. */
-public final class KeyReplicasEndpoint {
+/** Serves {@code /console/key}, which shows the row that each replica of a key stores. */
+final class KeyReplicasEndpoint {
     private static final long TIMEOUT_MILLIS = 1_500;
     private static final int MAX_VALUE_BYTES = 400;
 
@@ -26,36 +26,35 @@ public final class KeyReplicasEndpoint {
     private final WorkerStorageClient storage;
     private final ClusterLookup names;
 
-    public KeyReplicasEndpoint(ClusterInfo cluster, WorkerStorageClient storage) {
+    KeyReplicasEndpoint(ClusterInfo cluster, WorkerStorageClient storage) {
         this.cluster = cluster;
         this.storage = storage;
         this.names = new ClusterLookup(cluster);
     }
 
-    /** Complete also where some do not answer, which is then said of them. */
-    public Future<JsonObject> describe(Bytes key) {
+    /** Succeeds even if some workers do not answer. Their entries contain an error instead of a row. */
+    Future<JsonObject> describe(Bytes key) {
         ClusterMap map = ClusterLookup.requireMap(cluster);
         int partition = map.partitionOf(key.array());
         ClusterMap.Assignment assignment = map.assignment(partition);
         List<Future<Replica>> replicas = assignment.config().replicas().stream()
-                .mapToObj(worker -> ask(worker, key))
+                .mapToObj(worker -> readReplica(worker, key))
                 .toList();
         return Future.all(replicas)
                 .map(all -> json(
                         key, partition, replicas.stream().map(Future::result).toList()))
-                .map(json -> json.put("primary", names.nameOf(assignment.preferredLeader())))
+                .map(json -> json.put("preferred_leader", names.nameOf(assignment.preferredLeader())))
                 .onSuccess(json ->
                         cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader))));
     }
 
-    /** @param error why it says nothing, if it does not */
     private record Replica(int worker, Optional<Row> row, Optional<String> error) {}
 
-    private Future<Replica> ask(int worker, Bytes key) {
+    private Future<Replica> readReplica(int worker, Bytes key) {
         return storage.row(worker, key, TIMEOUT_MILLIS)
                 .map(row -> new Replica(worker, row, Optional.empty()))
                 .recover(cause -> Future.succeededFuture(
-                        new Replica(worker, Optional.empty(), Optional.of("It does not answer."))));
+                        new Replica(worker, Optional.empty(), Optional.of("The worker does not answer."))));
     }
 
     private JsonObject json(Bytes key, int partition, List<Replica> replicas) {
@@ -72,7 +71,7 @@ public final class KeyReplicasEndpoint {
 
     private JsonObject json(Replica replica) {
         JsonObject json = new JsonObject().put("worker", names.nameOf(replica.worker()));
-        replica.error().ifPresent(why -> json.put("silent", why));
+        replica.error().ifPresent(reason -> json.put("error", reason));
         replica.row().ifPresent(row -> put(json, row));
         return json;
     }

@@ -2,28 +2,31 @@ package io.trivet.console;
 
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonArray;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** All pages that look on. What they are told is made once for all of them. */
-public final class LiveUpdates {
+/** Streams updates to all open console pages as server-sent events. Each update is encoded once for all pages. */
+final class LiveUpdates {
     private static final int MAX_SUBSCRIBERS = 64;
+    private static final int MAX_SAMPLED_OPERATIONS = 24;
 
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
     private final Map<String, String> states = new LinkedHashMap<>();
+    private final JsonArray traffic = new JsonArray();
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return subscribers.isEmpty();
     }
 
-    public boolean isFull() {
+    boolean isFull() {
         return subscribers.size() >= MAX_SUBSCRIBERS;
     }
 
-    /** From now on this one is told, beginning with how everything is. */
-    public void subscribe(HttpServerResponse response) {
+    /** Starts a stream with the current state of every topic. */
+    void subscribe(HttpServerResponse response) {
         response.setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
@@ -35,28 +38,43 @@ public final class LiveUpdates {
         subscribers.add(subscriber);
     }
 
-    /** How something is now; told only if it was otherwise before. */
-    public void publishState(String topic, String json) {
+    /** Sends a topic's state if it has changed. */
+    void publishState(String topic, String json) {
         if (!json.equals(states.put(topic, json))) {
             subscribers.forEach(subscriber -> subscriber.sendState(topic, json));
         }
     }
 
-    /** For those who come later; those who are there have been told by moments. */
-    public void setInitialState(String topic, String json) {
+    /** Sets the state for future subscribers only. Current subscribers have built it from events. */
+    void setInitialState(String topic, String json) {
         states.put(topic, json);
     }
 
-    /** Something that happens and is over. */
-    public void publishEvent(String topic, String json) {
+    /** Sends an event that is not kept for future subscribers. */
+    void publishEvent(String topic, String json) {
         subscribers.forEach(subscriber -> subscriber.sendEvent(topic, json));
     }
 
+    /** Adds an operation to the sample that the page draws as arrows from the gateway to the partition. */
+    void recordTraffic(String gateway, int partition, boolean read) {
+        if (traffic.size() < MAX_SAMPLED_OPERATIONS) {
+            traffic.add(new JsonArray().add(gateway).add(partition).add(read ? "r" : "w"));
+        }
+    }
+
+    /** Sends the sample and starts the next. Even an empty sample shows the page that the stream is alive. */
+    void publishTraffic() {
+        if (!isEmpty()) {
+            publishEvent("traffic", traffic.encode());
+        }
+        traffic.clear();
+    }
+
     /**
-     * One page that looks on, by server-sent events. What it cannot take in at once is not queued: of each topic it is owed
-     * the latest state, and moments that passed meanwhile it never hears of.
+     * One open page. Updates are not queued for a slow page: it misses events, and later gets only the latest state of
+     * each topic.
      */
-    static final class Subscriber {
+    private static final class Subscriber {
         private final HttpServerResponse response;
         private final Map<String, String> unsentStates = new LinkedHashMap<>();
 
@@ -84,7 +102,7 @@ public final class LiveUpdates {
             unsentStates.clear();
         }
 
-        /** The end of the connection, if it fails, is told to whoever holds this. */
+        /** If the write fails, the handlers set in {@code subscribe} remove this subscriber. */
         private void send(String topic, String json) {
             response.write("event: " + topic + "\ndata: " + json + "\n\n");
         }

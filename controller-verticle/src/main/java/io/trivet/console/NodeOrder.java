@@ -8,20 +8,19 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * In which order a client tries the nodes: its own first, then the others in a circle. One that did not answer is left
- * alone for a while, and tried last.
+ * The order in which a probe client tries the nodes: its preferred node first, then the others by name. A node that did
+ * not answer moves to the end for a while.
  */
 final class NodeOrder {
     private static final long AVOID_MILLIS = 3_000;
 
     private final Supplier<List<Target>> all;
-    private final String home;
+    private final String preferredNode;
     private final Map<String, Long> avoidedUntil = new HashMap<>();
 
-    /** @param all those there are, in any order */
-    NodeOrder(Supplier<List<Target>> all, String home) {
+    NodeOrder(Supplier<List<Target>> all, String preferredNode) {
         this.all = all;
-        this.home = home;
+        this.preferredNode = preferredNode;
     }
 
     List<Target> inOrder(long now) {
@@ -29,14 +28,16 @@ final class NodeOrder {
         List<Target> rotated = rotateToPreferred(
                 all.get().stream().sorted(Comparator.comparing(Target::name)).toList());
         List<Target> order = new ArrayList<>(rotated);
-        order.removeIf(door -> avoidedUntil.containsKey(door.name()));
-        rotated.stream().filter(door -> avoidedUntil.containsKey(door.name())).forEach(order::add);
+        order.removeIf(target -> avoidedUntil.containsKey(target.name()));
+        rotated.stream()
+                .filter(target -> avoidedUntil.containsKey(target.name()))
+                .forEach(order::add);
         return order;
     }
 
     private List<Target> rotateToPreferred(List<Target> all) {
         for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).name().equals(home)) {
+            if (all.get(i).name().equals(preferredNode)) {
                 List<Target> rotated = new ArrayList<>(all.subList(i, all.size()));
                 rotated.addAll(all.subList(0, i));
                 return rotated;
@@ -45,10 +46,9 @@ final class NodeOrder {
         return all;
     }
 
-    void avoid(Target door, long now) {
-        avoidedUntil.put(door.name(), now + AVOID_MILLIS);
+    void avoid(Target target, long now) {
+        avoidedUntil.put(target.name(), now + AVOID_MILLIS);
     }
 
-    /** A node that clients can ask. */
     record Target(String name, String url) {}
 }

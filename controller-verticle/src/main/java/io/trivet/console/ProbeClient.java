@@ -11,15 +11,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A client as anybody might write one: it writes a number and reads it back, key after key, one call at a time. Nobody
- * else writes its keys, so it knows what it may read.
+ * Measures availability like an ordinary HTTP client: writes increasing numbers to its keys and reads them back. It is
+ * the only writer of these keys, so it can detect stale reads.
  */
 final class ProbeClient {
     private static final long PAUSE_MILLIS = 60;
 
     private final ProbeHttpClient http;
-    private final NodeOrder doors;
-    private final Scheduler timing;
+    private final NodeOrder nodeOrder;
+    private final Scheduler scheduler;
     private final Supplier<OperationId> ids;
     private final Listener listener;
     private final ProbeStats stats = new ProbeStats();
@@ -31,23 +31,22 @@ final class ProbeClient {
 
     ProbeClient(
             ProbeHttpClient http,
-            NodeOrder doors,
+            NodeOrder nodeOrder,
             List<String> keys,
-            Scheduler timing,
+            Scheduler scheduler,
             Supplier<OperationId> ids,
             Listener listener) {
         this.http = http;
-        this.doors = doors;
+        this.nodeOrder = nodeOrder;
         this.keys = keys;
-        this.timing = timing;
+        this.scheduler = scheduler;
         this.ids = ids;
         this.listener = listener;
     }
 
-    /** Is told of every operation that was served. */
     @FunctionalInterface
     interface Listener {
-        void served(String door, String key, boolean read);
+        void served(String target, String key, boolean read);
     }
 
     void start() {
@@ -55,10 +54,9 @@ final class ProbeClient {
             return;
         }
         String key = keys.get(nextKey++ % keys.size());
-        write(key).eventually(() -> read(key)).onComplete(done -> timing.schedule(PAUSE_MILLIS, this::start));
+        write(key).eventually(() -> read(key)).onComplete(done -> scheduler.schedule(PAUSE_MILLIS, this::start));
     }
 
-    /** From now on it goes round these. */
     void useKeys(List<String> newKeys) {
         keys = newKeys;
     }
@@ -72,51 +70,51 @@ final class ProbeClient {
     }
 
     private Future<Void> write(String key) {
-        if (!expected.mayBeWritten(key, timing.wallClockMillis())) {
+        if (!expected.mayBeWritten(key, scheduler.wallClockMillis())) {
             return Future.succeededFuture();
         }
         OperationId id = ids.get();
         long value = ++lastValue;
-        return attempt(key, false, door -> http.write(door, key, Long.toString(value), id))
-                .onSuccess(said -> expected.acknowledged(key, value, timing.wallClockMillis()))
-                .onFailure(failure -> expected.failed(key, timing.wallClockMillis()))
+        return attempt(key, false, target -> http.write(target, key, Long.toString(value), id))
+                .onSuccess(reply -> expected.acknowledged(key, value, scheduler.wallClockMillis()))
+                .onFailure(failure -> expected.failed(key, scheduler.wallClockMillis()))
                 .mapEmpty();
     }
 
     private Future<Reply> read(String key) {
-        long minimum = expected.minimum(key, timing.wallClockMillis());
-        return attempt(key, true, door -> http.read(door, key)).onSuccess(said -> {
-            if (minimum > 0 && isOlder(said, minimum)) {
+        long minimum = expected.minimum(key, scheduler.wallClockMillis());
+        return attempt(key, true, target -> http.read(target, key)).onSuccess(reply -> {
+            if (minimum > 0 && isOlder(reply, minimum)) {
                 stats.recordStaleRead();
             }
         });
     }
 
-    /** Also when the key is gone: what is said then is no number. */
-    private static boolean isOlder(Reply said, long minimum) {
-        return !said.content().matches("\\d{1,18}") || Long.parseLong(said.content()) < minimum;
+    /** A missing key also counts as stale: the body of that response is not a number. */
+    private static boolean isOlder(Reply reply, long minimum) {
+        return !reply.content().matches("\\d{1,18}") || Long.parseLong(reply.content()) < minimum;
     }
 
     private Future<Reply> attempt(String key, boolean read, Function<NodeOrder.Target, Future<Reply>> call) {
-        long startedAt = timing.nowMillis();
-        return new ProbeRequest(doors, timing, stats, call)
+        long startedAt = scheduler.nowMillis();
+        return new ProbeRequest(nodeOrder, scheduler, stats, call)
                 .run()
                 .onSuccess(answer -> {
                     stats.recordSuccess(
-                            timing.nowMillis() - startedAt, answer.door().name());
-                    listener.served(answer.door().name(), key, read);
+                            scheduler.nowMillis() - startedAt, answer.target().name());
+                    listener.served(answer.target().name(), key, read);
                 })
-                .map(ProbeRequest.Answer::said);
+                .map(ProbeRequest.Answer::reply);
     }
 
     /**
-     * What a client may expect of its keys, which nobody else writes. A write that failed may take effect later, and in the
-     * place of a newer one. So until it cannot do that any more its key is only read.
+     * Tracks the values that reads must return. A failed write may still take effect later and overwrite a newer value.
+     * Its key is therefore not written until that has become impossible.
      */
     static final class ExpectedValues {
-        /** Operation ids are refused after 30 s. */
+        /** Longer than the 30 s after which the cluster rejects an idempotency key. */
         private static final long IN_DOUBT_MILLIS = 35_000;
-        /** Keys are gone ten minutes after they were written last. */
+        /** Shorter than the keys' TTL of ten minutes. */
         private static final long NOT_EXPIRED_MILLIS = 540_000;
 
         private final Map<String, Acknowledged> acknowledged = new HashMap<>();
@@ -136,7 +134,7 @@ final class ProbeClient {
             return inDoubtUntil.getOrDefault(key, now) <= now;
         }
 
-        /** What a read has to show at least; 0 when it may show anything, or nothing. */
+        /** The lowest value that a read may return, or 0 if any result is acceptable. */
         long minimum(String key, long now) {
             Acknowledged last = acknowledged.get(key);
             return last == null || now - last.at() > NOT_EXPIRED_MILLIS ? 0 : last.value();

@@ -8,6 +8,7 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.membership.NodeHealth;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +18,17 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The clients of the console, one for each node. They work while somebody looks on, and each second is told. */
-public final class ProbeClients {
+/** Runs one probe client per node while a console page is open, and publishes their results every second. */
+final class ProbeClients {
     private static final int MAX_CLIENTS = 8;
+    private static final String KEY_PREFIX = "trivet-console";
+    private static final int MAX_KEY_TRIES = 2_000;
 
     private final Vertx vertx;
     private final ClusterInfo cluster;
     private final Supplier<String> localUrl;
-    private final LiveUpdates audience;
-    private final TrafficSample traffic;
-    private final Scheduler timing;
+    private final LiveUpdates updates;
+    private final Scheduler scheduler;
     private final Optional<String> token;
     private final SplittableRandom random;
     private final AvailabilityStrip strip = new AvailabilityStrip();
@@ -35,53 +37,53 @@ public final class ProbeClients {
     private Optional<ProbeHttpClient> http = Optional.empty();
     private long mapVersion;
 
-    /** @param localUrl of this very node, which need not be reachable from here as it is from elsewhere */
-    public ProbeClients(
+    /**
+     * @param localUrl the URL at which this controller reaches itself; its public URL may not work locally
+     */
+    ProbeClients(
             Vertx vertx,
             ClusterInfo cluster,
             Supplier<String> localUrl,
-            LiveUpdates audience,
-            TrafficSample traffic,
-            Scheduler timing,
+            LiveUpdates updates,
+            Scheduler scheduler,
             Optional<String> token) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.localUrl = localUrl;
-        this.audience = audience;
-        this.traffic = traffic;
-        this.timing = timing;
+        this.updates = updates;
+        this.scheduler = scheduler;
         this.token = token;
-        this.random = new SplittableRandom(timing.wallClockMillis());
-        this.ticker = new SecondTicker(timing, strip::skip, this::endSecond);
+        this.random = new SplittableRandom(scheduler.wallClockMillis());
+        this.ticker = new SecondTicker(scheduler, strip::skip, this::endSecond);
     }
 
-    public void start() {
+    void start() {
         ticker.start();
     }
 
-    public void stop() {
+    void stop() {
         ticker.stop();
         stopClients();
     }
 
-    private void endSecond(boolean whole) {
-        if (audience.isEmpty()) {
+    private void endSecond(boolean uninterrupted) {
+        if (updates.isEmpty()) {
             stopClients();
             strip.skip(1);
             return;
         }
         cluster.map().ifPresent(this::updateClients);
-        JsonObject cells = strip.endSecond(clients, whole);
-        audience.setInitialState(
+        JsonObject cells = strip.endSecond(clients, uninterrupted);
+        updates.setInitialState(
                 "strip", currentSecond().put("rows", strip.history()).encode());
-        audience.publishEvent("second", currentSecond().put("clients", cells).encode());
+        updates.publishEvent("second", currentSecond().put("clients", cells).encode());
     }
 
     private JsonObject currentSecond() {
-        return new JsonObject().put("n", strip.lastSecond()).put("at", timing.wallClockMillis());
+        return new JsonObject().put("n", strip.lastSecond()).put("at", scheduler.wallClockMillis());
     }
 
-    /** A client for each node that is up; those of nodes that the cluster has given up go. */
+    /** Starts a client for each node that is up, and stops the clients of nodes that have left. */
     private void updateClients(ClusterMap map) {
         List<NodeStatus> nodes = cluster.nodes();
         Set<String> known = nodes.stream().map(node -> node.node().name()).collect(Collectors.toSet());
@@ -91,38 +93,59 @@ public final class ProbeClients {
         clients.keySet().retainAll(known);
         if (map.version() != mapVersion) {
             mapVersion = map.version();
-            // So that they meet a worker that has joined since they began.
-            clients.forEach((home, client) -> client.useKeys(keys(home, map)));
+            // Choose new keys, so that the clients also cover workers that have joined.
+            clients.forEach((preferredNode, client) -> client.useKeys(keys(preferredNode, map)));
         }
         nodes.stream()
                 .filter(node ->
                         node.health() == NodeHealth.UP && !node.node().url().isEmpty())
                 .map(node -> node.node().name())
                 .filter(name -> clients.size() < MAX_CLIENTS && !clients.containsKey(name))
-                .forEach(name -> clients.computeIfAbsent(name, home -> newClient(home, map))
+                .forEach(name -> clients.computeIfAbsent(name, preferredNode -> newClient(preferredNode, map))
                         .start());
     }
 
-    private ProbeClient newClient(String home, ClusterMap map) {
+    private ProbeClient newClient(String preferredNode, ClusterMap map) {
         ProbeHttpClient sharedHttp = http.orElseGet(() -> new ProbeHttpClient(vertx, token));
         http = Optional.of(sharedHttp);
         String self = cluster.self().node().name();
         return new ProbeClient(
                 sharedHttp,
-                new NodeOrder(this::targets, home),
-                keys(home, map),
-                timing,
+                new NodeOrder(this::targets, preferredNode),
+                keys(preferredNode, map),
+                scheduler,
                 this::newOperationId,
-                (door, key, read) -> {
-                    // What this controller is asked is seen by it anyway.
-                    if (!door.equals(self)) {
-                        traffic.add(door, OwnKeys.partition(key, map), read);
+                (target, key, read) -> {
+                    // Requests to this controller are already recorded by Console.
+                    if (!target.equals(self)) {
+                        updates.recordTraffic(target, partitionOf(key, map), read);
                     }
                 });
     }
 
-    private List<String> keys(String home, ClusterMap map) {
-        return OwnKeys.of(cluster.self().node().name(), home, map);
+    private List<String> keys(String preferredNode, ClusterMap map) {
+        return chooseKeys(cluster.self().node().name(), preferredNode, map);
+    }
+
+    /**
+     * Chooses one key per preferred leader, so that a client notices the failure of any worker. The keys contain the
+     * controller's name, because every controller runs its own clients.
+     */
+    static List<String> chooseKeys(String controller, String client, ClusterMap map) {
+        long leaders = map.partitions().stream()
+                .mapToInt(ClusterMap.Assignment::preferredLeader)
+                .distinct()
+                .count();
+        Map<Integer, String> byLeader = new LinkedHashMap<>();
+        for (int i = 0; i < MAX_KEY_TRIES && byLeader.size() < leaders; i++) {
+            String key = KEY_PREFIX + "/" + controller + "/" + client + "/" + i;
+            byLeader.putIfAbsent(map.assignment(partitionOf(key, map)).preferredLeader(), key);
+        }
+        return List.copyOf(byLeader.values());
+    }
+
+    static int partitionOf(String key, ClusterMap map) {
+        return map.partitionOf(key.getBytes(StandardCharsets.UTF_8));
     }
 
     private List<NodeOrder.Target> targets() {
@@ -135,10 +158,10 @@ public final class ProbeClients {
     }
 
     private OperationId newOperationId() {
-        return OperationId.of(timing.wallClockMillis(), random.nextLong(), random.nextLong());
+        return OperationId.of(scheduler.wallClockMillis(), random.nextLong(), random.nextLong());
     }
 
-    /** Closing the connections fails what is under way, whose outcome nobody asks for any more. */
+    /** Closing the connections fails the requests in flight. Their results are no longer needed. */
     private void stopClients() {
         clients.values().forEach(ProbeClient::stop);
         clients.clear();

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** One call to one node. */
+/** Sends the HTTP requests of all probe clients. */
 final class ProbeHttpClient {
     private static final long CLIENT_TIMEOUT_MILLIS = 2_500;
     private static final long SERVER_TIMEOUT_MILLIS = 2_000;
@@ -34,30 +34,29 @@ final class ProbeHttpClient {
         this.token = token;
     }
 
-    /** What a node said. */
     record Reply(boolean isServed, String content) {
-        /** Whoever writes is served when it was done; whoever reads, also when he learns that there is nothing. */
+        /** A read of a missing key also counts as served. */
         static Reply of(HttpMethod method, int status, String content) {
             boolean served = method == HttpMethod.GET ? status == 200 || status == 404 : status / 100 == 2;
             return new Reply(served, content);
         }
     }
 
-    Future<Reply> read(NodeOrder.Target door, String key) {
-        return call(HttpMethod.GET, door, key + "?timeout=" + SERVER_TIMEOUT_MILLIS + "ms", Optional.empty(), "");
+    Future<Reply> read(NodeOrder.Target target, String key) {
+        return call(HttpMethod.GET, target, key + "?timeout=" + SERVER_TIMEOUT_MILLIS + "ms", Optional.empty(), "");
     }
 
-    /** Under an id, so that it takes effect once however often it is sent, and to whomever. */
-    Future<Reply> write(NodeOrder.Target door, String key, String value, OperationId id) {
+    /** The id becomes the idempotency key, so the write is applied at most once even if it is sent to several nodes. */
+    Future<Reply> write(NodeOrder.Target target, String key, String value, OperationId id) {
         String query = "?" + TTL + "&timeout=" + SERVER_TIMEOUT_MILLIS + "ms";
-        return call(HttpMethod.PUT, door, key + query, Optional.of(id), value);
+        return call(HttpMethod.PUT, target, key + query, Optional.of(id), value);
     }
 
     private Future<Reply> call(
-            HttpMethod method, NodeOrder.Target door, String keyAndQuery, Optional<OperationId> id, String content) {
+            HttpMethod method, NodeOrder.Target target, String keyAndQuery, Optional<OperationId> id, String content) {
         RequestOptions options = new RequestOptions()
                 .setMethod(method)
-                .setAbsoluteURI(door.url() + "/v1/kv/" + keyAndQuery)
+                .setAbsoluteURI(target.url() + "/v1/kv/" + keyAndQuery)
                 .setTimeout(CLIENT_TIMEOUT_MILLIS)
                 .setIdleTimeout(CLIENT_TIMEOUT_MILLIS);
         token.ifPresent(text -> options.putHeader("Authorization", "Bearer " + asHeaderValue(text)));
@@ -65,14 +64,14 @@ final class ProbeHttpClient {
         if (method == HttpMethod.PUT) {
             options.putHeader("Content-Type", "text/plain");
         }
-        // Once it is closed it throws instead of failing.
+        // A closed client throws. Calling it inside compose() turns that into a failed future.
         return Future.succeededFuture(options)
                 .compose(client::request)
                 .compose(request -> request.send(Buffer.buffer(content)))
                 .compose(response -> readReply(method, response));
     }
 
-    /** A field is sent with a byte for each letter, and a node takes those bytes for UTF-8. */
+    /** Headers are sent with one byte per character, and the server decodes those bytes as UTF-8. */
     private static String asHeaderValue(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }

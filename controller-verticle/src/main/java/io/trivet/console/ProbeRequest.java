@@ -9,31 +9,34 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One operation of a client. It asks the client's own node; if that stays silent for a moment, or cannot do it, the
- * next one too, under the same operation id, so that it takes effect once; and so on. The first answer counts.
+ * One hedged operation of a probe client. If a node is slow or fails, the same request also goes to the next node. The
+ * first successful reply wins.
  */
 final class ProbeRequest {
     private static final long HEDGE_AFTER_MILLIS = 300;
 
-    private final NodeOrder doors;
-    private final Scheduler timing;
+    private final NodeOrder nodeOrder;
+    private final Scheduler scheduler;
     private final ProbeStats stats;
     private final Function<NodeOrder.Target, Future<Reply>> call;
     private final Iterator<NodeOrder.Target> untried;
     private final Promise<Answer> answer = Promise.promise();
     private int inFlight;
 
-    ProbeRequest(NodeOrder doors, Scheduler timing, ProbeStats stats, Function<NodeOrder.Target, Future<Reply>> call) {
-        this.doors = doors;
-        this.timing = timing;
+    ProbeRequest(
+            NodeOrder nodeOrder,
+            Scheduler scheduler,
+            ProbeStats stats,
+            Function<NodeOrder.Target, Future<Reply>> call) {
+        this.nodeOrder = nodeOrder;
+        this.scheduler = scheduler;
         this.stats = stats;
         this.call = call;
-        List<NodeOrder.Target> order = doors.inOrder(timing.nowMillis());
+        List<NodeOrder.Target> order = nodeOrder.inOrder(scheduler.nowMillis());
         this.untried = order.iterator();
     }
 
-    /** @param door that has answered */
-    record Answer(NodeOrder.Target door, Reply said) {}
+    record Answer(NodeOrder.Target target, Reply reply) {}
 
     Future<Answer> run() {
         tryNextNode();
@@ -45,30 +48,30 @@ final class ProbeRequest {
             return;
         }
         if (untried.hasNext()) {
-            ask(untried.next());
+            send(untried.next());
         } else if (inFlight == 0) {
             stats.recordError();
-            answer.tryFail("no node served it");
+            answer.tryFail("no node served the request");
         }
     }
 
-    private void ask(NodeOrder.Target door) {
+    private void send(NodeOrder.Target target) {
         inFlight++;
-        Scheduler.Cancellable hedgeTimer = timing.schedule(HEDGE_AFTER_MILLIS, () -> {
-            doors.avoid(door, timing.nowMillis());
+        Scheduler.Cancellable hedgeTimer = scheduler.schedule(HEDGE_AFTER_MILLIS, () -> {
+            nodeOrder.avoid(target, scheduler.nowMillis());
             tryNextNode();
         });
-        call.apply(door).onComplete(said -> {
+        call.apply(target).onComplete(reply -> {
             inFlight--;
             hedgeTimer.cancel();
-            if (said.succeeded() && said.result().isServed()) {
-                answer.tryComplete(new Answer(door, said.result()));
+            if (reply.succeeded() && reply.result().isServed()) {
+                answer.tryComplete(new Answer(target, reply.result()));
                 return;
             }
-            if (said.succeeded()) {
+            if (reply.succeeded()) {
                 stats.recordError();
             } else {
-                doors.avoid(door, timing.nowMillis());
+                nodeOrder.avoid(target, scheduler.nowMillis());
             }
             tryNextNode();
         });

@@ -2,10 +2,9 @@ package io.trivet.console;
 
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 
-/** What one client has seen: the second that runs, and how long its latest operations took. */
+/** Counts a probe client's results in the current second, and keeps its recent latencies. */
 final class ProbeStats {
     private static final int MAX_LATENCIES = 400;
 
@@ -16,7 +15,6 @@ final class ProbeStats {
     private String lastNode = "";
     private boolean everServed;
 
-    /** Served within so many milliseconds, by this node in the end. */
     void recordSuccess(long millis, String node) {
         served++;
         lastNode = node;
@@ -26,24 +24,23 @@ final class ProbeStats {
         }
     }
 
-    /** An answer that said that it could not be done, or that nobody knows. */
     void recordError() {
         errors++;
     }
 
-    /** An answer that must not be: older than what was acknowledged. */
     void recordStaleRead() {
         staleReads++;
     }
 
     /**
-     * The second that is over, as one letter. It counts from the one after its first success.
+     * Resets the counters and returns the second's cell for the strip. The letters are g (green: served), a (amber:
+     * served with errors), r (red: not served), w (wrong: stale read) and n (no data). Measuring starts in the second
+     * after the first success.
      *
-     * @param whole whether this process ran all through it; if not, that nothing was served says nothing
+     * @param uninterrupted false if this controller stalled, in which case a second without a success proves nothing
      */
-    char endSecond(boolean whole) {
-        char cell =
-                !everServed ? 'n' : staleReads > 0 ? 'w' : served == 0 ? (whole ? 'r' : 'n') : errors > 0 ? 'a' : 'g';
+    char endSecond(boolean uninterrupted) {
+        char cell = currentCell(uninterrupted);
         everServed |= served > 0;
         served = 0;
         errors = 0;
@@ -51,15 +48,24 @@ final class ProbeStats {
         return cell;
     }
 
+    private char currentCell(boolean uninterrupted) {
+        if (!everServed) {
+            return 'n';
+        } else if (staleReads > 0) {
+            return 'w';
+        } else if (served == 0) {
+            return uninterrupted ? 'r' : 'n';
+        }
+        return errors > 0 ? 'a' : 'g';
+    }
+
     JsonObject toJson() {
         long[] sorted = latencies.stream().mapToLong(Long::longValue).sorted().toArray();
         return new JsonObject()
                 .put("p50", quantile(sorted, 50))
                 .put("p99", quantile(sorted, 99))
-                .put(
-                        "worst",
-                        sorted.length == 0 ? 0 : Arrays.stream(sorted).max().orElse(0))
-                .put("door", lastNode);
+                .put("worst", quantile(sorted, 100))
+                .put("node", lastNode);
     }
 
     private static long quantile(long[] sorted, int percent) {

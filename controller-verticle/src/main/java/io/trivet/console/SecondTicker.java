@@ -4,36 +4,38 @@ import io.trivet.core.Scheduler;
 import java.util.function.IntConsumer;
 
 /**
- * Calls at the end of each second. It does not drift, and tells of the time in which this process did not run: of whole
- * seconds, and of a second that it stood still in. Whoever stood still himself cannot say what others did meanwhile.
+ * Calls a listener at the end of each second, without drift. Also reports when this process stalled, so that its own
+ * pauses do not show up as outages of the cluster.
  */
 final class SecondTicker {
     private static final long SECOND_MILLIS = 1_000;
     private static final long TICK_MILLIS = 50;
-    /** A beat that comes so much later: this process was frozen, or got no processor. */
+    /** A tick that is this late means that the process was frozen or starved of CPU. */
     private static final long STALL_MILLIS = 400;
 
-    private final Scheduler timing;
+    private final Scheduler scheduler;
     private final IntConsumer onMissedSeconds;
     private final Listener listener;
     private long due;
     private long maxDelayMillis;
     private boolean stopped;
 
-    SecondTicker(Scheduler timing, IntConsumer onMissedSeconds, Listener listener) {
-        this.timing = timing;
+    SecondTicker(Scheduler scheduler, IntConsumer onMissedSeconds, Listener listener) {
+        this.scheduler = scheduler;
         this.onMissedSeconds = onMissedSeconds;
         this.listener = listener;
     }
 
     @FunctionalInterface
     interface Listener {
-        /** @param whole this process ran all through it */
-        void secondEnded(boolean whole);
+        /**
+         * @param uninterrupted whether this process ran during the entire second
+         */
+        void secondEnded(boolean uninterrupted);
     }
 
     void start() {
-        due = timing.nowMillis() + SECOND_MILLIS;
+        due = scheduler.nowMillis() + SECOND_MILLIS;
         scheduleTick();
     }
 
@@ -42,27 +44,27 @@ final class SecondTicker {
     }
 
     private void scheduleTick() {
-        long next = Math.min(due, timing.nowMillis() + TICK_MILLIS);
-        timing.schedule(Math.max(1, next - timing.nowMillis()), () -> tick(next));
+        long next = Math.min(due, scheduler.nowMillis() + TICK_MILLIS);
+        scheduler.schedule(Math.max(1, next - scheduler.nowMillis()), () -> tick(next));
     }
 
     private void tick(long expected) {
         if (stopped) {
             return;
         }
-        maxDelayMillis = Math.max(maxDelayMillis, timing.nowMillis() - expected);
-        if (timing.nowMillis() < due) {
+        maxDelayMillis = Math.max(maxDelayMillis, scheduler.nowMillis() - expected);
+        if (scheduler.nowMillis() < due) {
             scheduleTick();
             return;
         }
-        long missedSeconds = (timing.nowMillis() - due) / SECOND_MILLIS;
+        long missedSeconds = (scheduler.nowMillis() - due) / SECOND_MILLIS;
         due += SECOND_MILLIS * (missedSeconds + 1);
-        boolean whole = maxDelayMillis < STALL_MILLIS;
+        boolean uninterrupted = maxDelayMillis < STALL_MILLIS;
         maxDelayMillis = 0;
         scheduleTick();
         if (missedSeconds > 0) {
             onMissedSeconds.accept((int) Math.min(missedSeconds, Integer.MAX_VALUE));
         }
-        listener.secondEnded(whole);
+        listener.secondEnded(uninterrupted);
     }
 }

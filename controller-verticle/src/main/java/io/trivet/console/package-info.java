@@ -1,2 +1,5 @@
-/** The console: a page that shows a cluster, and what happens to it. */
+/**
+ * The controller's web console, and the probe clients that measure availability for it. Start with {@link
+ * io.trivet.console.Console}. The page's files are in the resource directory {@code page}.
+ */
 package io.trivet.console;

@@ -22,10 +22,10 @@ final class ClusterSnapshotTest {
     }
 
     @Test
-    void ofTwoOfANameTheOneThatIsUpCounts() {
+    void prefersTheWorkerThatIsUpIfTwoShareAName() {
         NodeStatus lost = worker(2, NodeHealth.DOWN);
-        NodeStatus itsHeir = worker(4, NodeHealth.UP);
-        assertEquals(itsHeir, seen(lost, itsHeir));
-        assertEquals(itsHeir, seen(itsHeir, lost));
+        NodeStatus replacement = worker(4, NodeHealth.UP);
+        assertEquals(replacement, seen(lost, replacement));
+        assertEquals(replacement, seen(replacement, lost));
     }
 }

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** What the page is told of w1, which the map knows as worker 1. */
+/** Tests the JSON of w1, which is worker 1 in the map. */
 final class ClusterStateJsonTest {
-    private record OfOne(NodeStatus self) implements ClusterInfo {
+    private record SingleNodeCluster(NodeStatus self) implements ClusterInfo {
         @Override
         public Optional<ClusterMap> map() {
             return Optional.of(MembershipSamples.map(4));
@@ -46,22 +46,23 @@ final class ClusterStateJsonTest {
         }
     }
 
-    private static JsonObject told(OptionalInt number, String store) {
-        Stats vitals = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
-        NodeStatus one = new NodeStatus(new Node("w1", number, "", "", ""), Role.WORKER, NodeHealth.UP, 0, vitals);
-        return new ClusterStateJson(new OfOne(one)).nodes().getJsonObject(0);
+    private static JsonObject nodeJson(OptionalInt number, String store) {
+        Stats stats = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
+        NodeStatus one = new NodeStatus(new Node("w1", number, "", "", ""), Role.WORKER, NodeHealth.UP, 0, stats);
+        return new ClusterStateJson(new SingleNodeCluster(one)).nodes().getJsonObject(0);
     }
 
     @Test
-    void aWorkerThatStartsAgainKeepsItsNumber() {
-        JsonObject starting = told(OptionalInt.empty(), "it waits for others to vouch for its database");
+    void aRestartingWorkerKeepsItsNumber() {
+        JsonObject starting = nodeJson(OptionalInt.empty(), "waiting for the lineage check");
         assertEquals("starting", starting.getString("stage"));
         assertEquals(1, starting.getInteger("number"));
     }
 
     @Test
-    void aWorkerThatEndsIsToldFromOneWithoutADatabase() {
-        assertEquals("ending", told(OptionalInt.of(1), Stats.LEAVING).getString("stage"));
-        assertEquals("serving", told(OptionalInt.of(1), "PostgreSQL is away").getString("stage"));
+    void distinguishesAShutdownFromADatabaseFailure() {
+        assertEquals("stopping", nodeJson(OptionalInt.of(1), Stats.LEAVING).getString("stage"));
+        assertEquals(
+                "serving", nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("stage"));
     }
 }

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ConsolePageTest {
-    private static final String SWITCHBOARD = "http://127.0.0.1:28000";
-    private static final Pattern PARTS = Pattern.compile("(?:href|src)=\"(/[^\"#]+)\"|from \"\\./([^\"]+)\"");
+    private static final String FAULT_SERVER = "http://127.0.0.1:28000";
+    private static final Pattern LINKS = Pattern.compile("(?:href|src)=\"(/[^\"#]+)\"|from \"\\./([^\"]+)\"");
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -36,7 +36,7 @@ final class ConsolePageTest {
     @BeforeEach
     void start() throws Exception {
         Router router = Router.router(vertx);
-        new ConsolePage(vertx, new PagePolicy(Optional.of(URI.create(SWITCHBOARD)))).mount(router);
+        new ConsolePage(vertx, Optional.of(URI.create(FAULT_SERVER))).mount(router);
         server = vertx.createHttpServer()
                 .requestHandler(router)
                 .listen(0, "127.0.0.1")
@@ -61,11 +61,11 @@ final class ConsolePageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"//", "//?%", "/console/../", "/x/../console/js/app.js", "/console//js/app.js"})
-    void whatOnlyLooksLikeAFileOnceItIsTidiedIsLeftToOthers(String path) throws Exception {
+    void ignoresPathsThatMatchOnlyAfterNormalization(String path) throws Exception {
         assertEquals(404, status(path));
     }
 
-    /** As it is: a client of Java refuses to send some of these. */
+    /** Uses a raw socket, because Java's HTTP client rejects some of these paths. */
     private int status(String path) throws Exception {
         try (Socket socket = new Socket("127.0.0.1", server.actualPort())) {
             socket.getOutputStream()
@@ -77,20 +77,20 @@ final class ConsolePageTest {
     }
 
     @Test
-    void servesThePageAndAllThatItNames() throws Exception {
+    void servesThePageAndAllLinkedFiles() throws Exception {
         HttpResponse<String> page = get("/");
         assertEquals(200, page.statusCode());
-        Matcher parts = PARTS.matcher(page.body());
+        Matcher links = LINKS.matcher(page.body());
         int found = 0;
-        for (; parts.find(); found++) {
-            assertEquals(200, get(parts.group(1)).statusCode(), parts.group(1));
+        for (; links.find(); found++) {
+            assertEquals(200, get(links.group(1)).statusCode(), links.group(1));
         }
-        assertTrue(found > 5, "the page names nothing");
+        assertTrue(found > 5, "the page links too few files");
     }
 
     @Test
     void servesEveryModuleThatMainImports() throws Exception {
-        Matcher modules = PARTS.matcher(get("/console/js/main.js").body());
+        Matcher modules = LINKS.matcher(get("/console/js/main.js").body());
         int found = 0;
         for (; modules.find(); found++) {
             assertEquals(200, get("/console/js/" + modules.group(2)).statusCode(), modules.group(2));
@@ -99,10 +99,10 @@ final class ConsolePageTest {
     }
 
     @Test
-    void allowsOwnScriptsOwnCallsAndTheSwitchboardAndNothingElse() throws Exception {
+    void thePolicyAllowsOnlyThisControllerAndTheFaultServer() throws Exception {
         String policy = get("/").headers().firstValue("Content-Security-Policy").orElseThrow();
         assertTrue(policy.contains("default-src 'none'"), policy);
-        assertTrue(policy.endsWith("connect-src 'self' " + SWITCHBOARD), policy);
+        assertTrue(policy.endsWith("connect-src 'self' " + FAULT_SERVER), policy);
         assertFalse(policy.contains("unsafe"), policy);
         assertFalse(policy.contains("*"), policy);
     }
@@ -110,8 +110,8 @@ final class ConsolePageTest {
     @Test
     void servesNothingButTheFilesOfThePage() throws Exception {
         for (String path : new String[] {
-            "/console/PageFiles.class",
-            "/console/..%2fPageFiles.class",
+            "/console/ConsolePage.class",
+            "/console/..%2fConsolePage.class",
             "/console/js/../../page.html",
             "/console/none.js"
         }) {
@@ -120,7 +120,7 @@ final class ConsolePageTest {
     }
 
     @Test
-    void isNotSentAgainToWhoeverHasIt() throws Exception {
+    void answersNotModifiedForAMatchingEtag() throws Exception {
         String tag = get("/").headers().firstValue("ETag").orElseThrow();
         assertEquals(304, get("/", "If-None-Match", tag).statusCode());
     }

@@ -23,26 +23,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What pages are told that look on, over real connections. */
+/** Tests the event stream over real connections. */
 final class LiveUpdatesTest {
-    private static final int PLACES = 64;
+    private static final int MAX_SUBSCRIBERS = 64;
     private static final int LIMIT_MILLIS = 20_000;
     private static final int SMALL = 4_096;
-    /** More than all buffers on the way of a small connection hold. */
+    /** Enough updates to fill all buffers of a connection. */
     private static final int MANY = 400;
 
     private static final String LONG = "x".repeat(20_000);
 
     private final Vertx vertx = Vertx.vertx();
     private final Context loop = vertx.getOrCreateContext();
-    private final LiveUpdates audience = new LiveUpdates();
+    private final LiveUpdates updates = new LiveUpdates();
     private final List<Page> pages = new ArrayList<>();
     private HttpServer server;
 
     @BeforeEach
     void start() throws Exception {
         server = vertx.createHttpServer(new HttpServerOptions().setSendBufferSize(SMALL))
-                .requestHandler(request -> audience.subscribe(request.response()));
+                .requestHandler(request -> updates.subscribe(request.response()));
         onLoop(() -> server.listen(0, "127.0.0.1"));
     }
 
@@ -54,14 +54,14 @@ final class LiveUpdatesTest {
         vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
-    /** All of an audience happens on one loop. */
+    /** LiveUpdates may be used on only one event loop. */
     private <T> T onLoop(Supplier<Future<T>> task) throws Exception {
         Promise<T> done = Promise.promise();
         loop.runOnContext(ignored -> task.get().onComplete(done));
         return done.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
-    private void tell(Runnable task) throws Exception {
+    private void runOnLoop(Runnable task) throws Exception {
         onLoop(() -> {
             task.run();
             return Future.succeededFuture();
@@ -69,10 +69,9 @@ final class LiveUpdatesTest {
     }
 
     private boolean isFull() throws Exception {
-        return onLoop(() -> Future.succeededFuture(audience.isFull()));
+        return onLoop(() -> Future.succeededFuture(updates.isFull()));
     }
 
-    /** A page that has been admitted, for the head of its answer is there. */
     private Page open() throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(SMALL);
@@ -87,7 +86,7 @@ final class LiveUpdatesTest {
     }
 
     private record Page(Socket socket, BufferedReader reader) {
-        /** What is told of a topic, in its first few letters. */
+        /** Returns the first few characters of the topic's next update. */
         String next(String topic) throws IOException {
             String line = reader.readLine();
             while (!line.equals("event: " + topic)) {
@@ -99,34 +98,34 @@ final class LiveUpdatesTest {
     }
 
     @Test
-    void tellsWhoComesHowEverythingIsAndThenOnlyWhatChanges() throws Exception {
-        tell(() -> audience.publishState("nodes", "one"));
+    void sendsTheCurrentStateAndThenOnlyChanges() throws Exception {
+        runOnLoop(() -> updates.publishState("nodes", "one"));
         Page page = open();
         assertEquals("one", page.next("nodes"));
-        tell(() -> audience.publishState("nodes", "one"));
-        tell(() -> audience.publishState("nodes", "two"));
-        tell(() -> audience.publishEvent("traffic", "now"));
+        runOnLoop(() -> updates.publishState("nodes", "one"));
+        runOnLoop(() -> updates.publishState("nodes", "two"));
+        runOnLoop(() -> updates.publishEvent("traffic", "now"));
         assertEquals("two", page.next("nodes"));
         assertEquals("now", page.next("traffic"));
     }
 
     @Test
-    void oweASlowOneTheLatestStateAndHoldsUpNobodyElse() throws Exception {
-        tell(() -> audience.publishState("nodes", "0"));
+    void aSlowPageGetsTheLatestStateWithoutDelayingOthers() throws Exception {
+        runOnLoop(() -> updates.publishState("nodes", "0"));
         Page slow = open();
         Page quick = open();
         assertEquals("0", slow.next("nodes"));
         assertEquals("0", quick.next("nodes"));
         for (int i = 1; i <= MANY; i++) {
             String state = i + " " + LONG;
-            tell(() -> audience.publishState("nodes", state));
+            runOnLoop(() -> updates.publishState("nodes", state));
             assertEquals(String.valueOf(i), number(quick));
         }
-        int told = 0;
+        int received = 0;
         while (!number(slow).equals(String.valueOf(MANY))) {
-            told++;
+            received++;
         }
-        assertTrue(told < MANY - 1, "it was told each of them: nothing was left out");
+        assertTrue(received < MANY - 1, "the slow page should have skipped some states");
     }
 
     private static String number(Page page) throws IOException {
@@ -134,17 +133,17 @@ final class LiveUpdatesTest {
     }
 
     @Test
-    void hasRoomForSoManyAndAgainWhenOneIsGone() throws Exception {
-        tell(() -> audience.publishState("nodes", "one"));
-        for (int i = 0; i < PLACES; i++) {
+    void limitsSubscribersAndFreesClosedStreams() throws Exception {
+        runOnLoop(() -> updates.publishState("nodes", "one"));
+        for (int i = 0; i < MAX_SUBSCRIBERS; i++) {
             assertEquals(false, isFull());
             open().next("nodes");
         }
         assertEquals(true, isFull());
         pages.get(0).socket().close();
-        long begun = System.nanoTime();
+        long startedAt = System.nanoTime();
         while (isFull()) {
-            assertTrue(System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS), "still full");
+            assertTrue(System.nanoTime() - startedAt < TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS), "still full");
             Thread.onSpinWait();
         }
     }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 final class ProbeClientsTest {
     @Test
-    void hasOneKeyOfEachWorkerThatShouldLead() {
+    void choosesOneKeyPerPreferredLeader() {
         ClusterMap map = MembershipSamples.map(128);
-        List<Integer> primaries = OwnKeys.of("c1", "w1", map).stream()
-                .map(key -> map.assignment(OwnKeys.partition(key, map)).preferredLeader())
+        List<Integer> leaders = ProbeClients.chooseKeys("c1", "w1", map).stream()
+                .map(key -> map.assignment(ProbeClients.partitionOf(key, map)).preferredLeader())
                 .sorted()
                 .toList();
-        assertEquals(List.of(0, 1, 2), primaries);
+        assertEquals(List.of(0, 1, 2), leaders);
     }
 }

@@ -14,13 +14,13 @@ final class ProbeHttpClientTest {
     }
 
     @Test
-    void aWriteIsServedOnlyWhenItWasDone() {
+    void onlyASuccessfulWriteCountsAsServed() {
         assertTrue(isServed(HttpMethod.PUT, 200) && isServed(HttpMethod.PUT, 201));
         List.of(400, 401, 404, 503, 504).forEach(status -> assertFalse(isServed(HttpMethod.PUT, status), "" + status));
     }
 
     @Test
-    void aReadIsServedAlsoWhenThereIsNothing() {
+    void aReadOfAMissingKeyCountsAsServed() {
         assertTrue(isServed(HttpMethod.GET, 200) && isServed(HttpMethod.GET, 404));
         List.of(400, 401, 503).forEach(status -> assertFalse(isServed(HttpMethod.GET, status), "" + status));
     }

@@ -13,11 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ProbeRequestTest {
-    private static final long LONGER_THAN_A_MOMENT = 301;
+    private static final long PAST_HEDGE_MILLIS = 301;
 
-    private final ManualScheduler timing = new ManualScheduler();
-    private final ProbeStats notes = new ProbeStats();
-    private final NodeOrder doors = new NodeOrder(
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final ProbeStats stats = new ProbeStats();
+    private final NodeOrder nodeOrder = new NodeOrder(
             () -> List.of(
                     new NodeOrder.Target("w1", "a"), new NodeOrder.Target("w2", "b"), new NodeOrder.Target("w3", "c")),
             "w2");
@@ -25,8 +25,8 @@ final class ProbeRequestTest {
     private final List<Promise<Reply>> answers = new ArrayList<>();
 
     private Future<ProbeRequest.Answer> run() {
-        return new ProbeRequest(doors, timing, notes, door -> {
-                    asked.add(door.name());
+        return new ProbeRequest(nodeOrder, scheduler, stats, target -> {
+                    asked.add(target.name());
                     Promise<Reply> answer = Promise.promise();
                     answers.add(answer);
                     return answer.future();
@@ -35,28 +35,28 @@ final class ProbeRequestTest {
     }
 
     @Test
-    void asksTheOwnNodeFirstAndNobodyElseWhileItAnswers() {
+    void usesOnlyThePreferredNodeIfItAnswers() {
         Future<ProbeRequest.Answer> answer = run();
         answers.get(0).complete(new Reply(true, "1"));
-        timing.advance(LONGER_THAN_A_MOMENT);
-        assertEquals("w2", answer.result().door().name());
+        scheduler.advance(PAST_HEDGE_MILLIS);
+        assertEquals("w2", answer.result().target().name());
         assertEquals(List.of("w2"), asked);
     }
 
     @Test
-    void asksTheNextTooWhenTheFirstIsSilentAndTakesWhoeverAnswersFirst() {
+    void hedgesToTheNextNodeAndTakesTheFirstReply() {
         Future<ProbeRequest.Answer> answer = run();
-        timing.advance(LONGER_THAN_A_MOMENT);
+        scheduler.advance(PAST_HEDGE_MILLIS);
         assertEquals(List.of("w2", "w3"), asked);
         answers.get(0).complete(new Reply(true, "1"));
-        assertEquals("w2", answer.result().door().name());
+        assertEquals("w2", answer.result().target().name());
         answers.get(1).complete(new Reply(true, "1"));
     }
 
     @Test
-    void leavesASilentNodeAloneForAWhile() {
+    void avoidsASilentNodeForAWhile() {
         run();
-        timing.advance(LONGER_THAN_A_MOMENT);
+        scheduler.advance(PAST_HEDGE_MILLIS);
         answers.get(1).complete(new Reply(true, "1"));
         asked.clear();
         run();
@@ -64,7 +64,7 @@ final class ProbeRequestTest {
     }
 
     @Test
-    void failsOnlyWhenNobodyIsLeft() {
+    void failsOnlyAfterAllNodesHaveFailed() {
         Future<ProbeRequest.Answer> answer = run();
         answers.get(0).complete(new Reply(false, ""));
         answers.get(1).fail("refused");

@@ -5,49 +5,49 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.api.Test;
 
 final class ProbeStatsTest {
-    private final ProbeStats notes = new ProbeStats();
+    private final ProbeStats stats = new ProbeStats();
 
     @Test
-    void saysNothingOfTheTimeBeforeTheFirstSuccess() {
-        notes.recordError();
-        assertEquals('n', notes.endSecond(true));
-        notes.recordSuccess(9, "w1");
-        assertEquals('n', notes.endSecond(true));
-        assertEquals('r', notes.endSecond(true));
+    void hasNoDataBeforeTheFirstSuccess() {
+        stats.recordError();
+        assertEquals('n', stats.endSecond(true));
+        stats.recordSuccess(9, "w1");
+        assertEquals('n', stats.endSecond(true));
+        assertEquals('r', stats.endSecond(true));
     }
 
     @Test
-    void tellsServedFromServedWithAnErrorFromWrong() {
-        notes.recordSuccess(9, "w1");
-        notes.endSecond(true);
-        notes.recordSuccess(9, "w1");
-        assertEquals('g', notes.endSecond(true));
-        notes.recordSuccess(9, "w1");
-        notes.recordError();
-        assertEquals('a', notes.endSecond(true));
-        notes.recordSuccess(9, "w1");
-        notes.recordStaleRead();
-        assertEquals('w', notes.endSecond(true));
+    void distinguishesSuccessesErrorsAndStaleReads() {
+        stats.recordSuccess(9, "w1");
+        stats.endSecond(true);
+        stats.recordSuccess(9, "w1");
+        assertEquals('g', stats.endSecond(true));
+        stats.recordSuccess(9, "w1");
+        stats.recordError();
+        assertEquals('a', stats.endSecond(true));
+        stats.recordSuccess(9, "w1");
+        stats.recordStaleRead();
+        assertEquals('w', stats.endSecond(true));
     }
 
     @Test
-    void blamesNobodyForTimeInWhichItStoodStillItself() {
-        notes.recordSuccess(9, "w1");
-        notes.endSecond(true);
-        assertEquals('n', notes.endSecond(false));
-        notes.recordSuccess(9, "w1");
-        assertEquals('g', notes.endSecond(false));
-        notes.recordStaleRead();
-        assertEquals('w', notes.endSecond(false));
+    void aLocalStallIsNotAnOutage() {
+        stats.recordSuccess(9, "w1");
+        stats.endSecond(true);
+        assertEquals('n', stats.endSecond(false));
+        stats.recordSuccess(9, "w1");
+        assertEquals('g', stats.endSecond(false));
+        stats.recordStaleRead();
+        assertEquals('w', stats.endSecond(false));
     }
 
     @Test
-    void reckonsQuantiles() {
+    void computesQuantiles() {
         for (int millis = 1; millis <= 101; millis++) {
-            notes.recordSuccess(millis, "w1");
+            stats.recordSuccess(millis, "w1");
         }
-        assertEquals(51L, notes.toJson().getLong("p50"));
-        assertEquals(100L, notes.toJson().getLong("p99"));
-        assertEquals(101L, notes.toJson().getLong("worst"));
+        assertEquals(51L, stats.toJson().getLong("p50"));
+        assertEquals(100L, stats.toJson().getLong("p99"));
+        assertEquals(101L, stats.toJson().getLong("worst"));
     }
 }

@@ -9,47 +9,49 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class SecondTickerTest {
-    private final ManualScheduler timing = new ManualScheduler();
-    private final List<String> told = new ArrayList<>();
-    private final SecondTicker hand = new SecondTicker(
-            timing, seconds -> told.add(seconds + " missed"), whole -> told.add(whole ? "whole" : "not whole"));
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final List<String> calls = new ArrayList<>();
+    private final SecondTicker ticker = new SecondTicker(
+            scheduler,
+            seconds -> calls.add(seconds + " missed"),
+            uninterrupted -> calls.add(uninterrupted ? "whole" : "not whole"));
 
     @BeforeEach
     void start() {
-        hand.start();
+        ticker.start();
     }
 
     @Test
     void callsAtTheEndOfEachSecond() {
-        timing.advance(999);
-        assertEquals(List.of(), told);
-        timing.advance(2_001);
-        assertEquals(List.of("whole", "whole", "whole"), told);
+        scheduler.advance(999);
+        assertEquals(List.of(), calls);
+        scheduler.advance(2_001);
+        assertEquals(List.of("whole", "whole", "whole"), calls);
     }
 
     @Test
-    void saysOfASecondThatItStoodStillIn() {
-        timing.advance(300);
-        timing.stall(500);
-        timing.advance(1_200);
-        assertEquals(List.of("not whole", "whole"), told);
+    void reportsASecondWithAStall() {
+        scheduler.advance(300);
+        scheduler.stall(500);
+        scheduler.advance(1_200);
+        assertEquals(List.of("not whole", "whole"), calls);
     }
 
     @Test
-    void takesNoOffenceAtASmallDelay() {
-        timing.advance(300);
-        timing.stall(200);
-        timing.advance(500);
-        assertEquals(List.of("whole"), told);
+    void ignoresASmallDelay() {
+        scheduler.advance(300);
+        scheduler.stall(200);
+        scheduler.advance(500);
+        assertEquals(List.of("whole"), calls);
     }
 
     @Test
-    void countsTheSecondsThatItMissedAndKeepsInStep() {
-        timing.advance(300);
-        timing.stall(3_200);
-        timing.advance(499);
-        assertEquals(List.of("2 missed", "not whole"), told);
-        timing.advance(1);
-        assertEquals(List.of("2 missed", "not whole", "whole"), told);
+    void countsMissedSecondsWithoutDrifting() {
+        scheduler.advance(300);
+        scheduler.stall(3_200);
+        scheduler.advance(499);
+        assertEquals(List.of("2 missed", "not whole"), calls);
+        scheduler.advance(1);
+        assertEquals(List.of("2 missed", "not whole", "whole"), calls);
     }
 }

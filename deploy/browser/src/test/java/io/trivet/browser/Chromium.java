@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The browser that is installed, and what its pages do that they must not. */
+/** Opens pages in the installed Chromium, and records their errors and their requests to other hosts. */
 final class Chromium implements AutoCloseable {
-    /** A browser says by itself what was declined. Where that may be: no such key or a condition, no token, no room. */
-    private static final Map<String, String> MAY_BE_DECLINED = Map.of(
+    /**
+     * Chromium logs every failed request. Missing keys, failed preconditions, a missing token and overload are
+     * expected.
+     */
+    private static final Map<String, String> EXPECTED_FAILURES = Map.of(
             "/v1/kv/",
             "status of 4",
             "/v1/watch?",
@@ -32,38 +35,38 @@ final class Chromium implements AutoCloseable {
             .chromium()
             .launch(new BrowserType.LaunchOptions()
                     .setExecutablePath(Path.of(System.getProperty("browser", "/usr/bin/chromium")))
-                    // It runs in a container as root, and opens our own pages only.
+                    // The sandbox does not work for root in a container. The tests open only Trivet's own pages.
                     .setArgs(List.of("--no-sandbox")));
-    private final List<String> wrong = new CopyOnWriteArrayList<>();
+    private final List<String> problems = new CopyOnWriteArrayList<>();
 
     Page open(String url, int width, ColorScheme scheme) {
         Page page = browser.newPage(
                 new Browser.NewPageOptions().setViewportSize(width, 900).setColorScheme(scheme));
         page.onConsoleMessage(message -> {
-            boolean expected = MAY_BE_DECLINED.entrySet().stream()
-                    .anyMatch(may -> message.location().contains(may.getKey())
-                            && message.text().contains(may.getValue()));
+            boolean expected = EXPECTED_FAILURES.entrySet().stream()
+                    .anyMatch(failure -> message.location().contains(failure.getKey())
+                            && message.text().contains(failure.getValue()));
             if (message.type().equals("error") && !expected) {
-                wrong.add(message.text() + " (" + message.location() + ")");
+                problems.add(message.text() + " (" + message.location() + ")");
             }
         });
-        page.onPageError(wrong::add);
+        page.onPageError(problems::add);
         page.onRequest(request -> {
             if (!URI.create(request.url()).getHost().equals("127.0.0.1")) {
-                wrong.add("asked another host: " + request.url());
+                problems.add("request to another host: " + request.url());
             }
         });
         page.navigate(url);
         return page;
     }
 
-    /** Nothing went wrong in any page since the last time: no error in the console, no request to another host. */
+    /** Closes the page, and fails if any page has had a problem since the last call. */
     void close(Page page) {
-        String told = page.locator("#toast").textContent();
+        String toast = page.locator("#toast").textContent();
         page.close();
-        List<String> found = List.copyOf(wrong);
-        wrong.clear();
-        assertEquals(List.of(), found, "the page last told: " + told);
+        List<String> found = List.copyOf(problems);
+        problems.clear();
+        assertEquals(List.of(), found, "last toast: " + toast);
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** A cluster of deploy/local, started as anybody would start it. */
+/** A cluster with a fault server, started through the deploy/local script. */
 record ConsoleCluster(Path data, int port) implements AutoCloseable {
     private static final Path PROGRAM = Path.of("..", "local");
     private static final long LIMIT_SECONDS = 180;
@@ -30,7 +30,7 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
 
     static ConsoleCluster start() throws IOException {
         Path data = Files.createTempDirectory("trivet-browser").toRealPath();
-        // PostgreSQL, which does not run as root, has to pass through.
+        // PostgreSQL may run as another user, which needs to enter this directory.
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
         ConsoleCluster cluster = new ConsoleCluster(data, freePort());
         cluster.run("up", "-d", "--port", Integer.toString(cluster.port));
@@ -42,19 +42,19 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
     }
 
     void run(String... arguments) {
-        List<String> words = new ArrayList<>(List.of(PROGRAM.toString(), "--data", data.toString()));
-        words.addAll(List.of(arguments));
+        List<String> command = new ArrayList<>(List.of(PROGRAM.toString(), "--data", data.toString()));
+        command.addAll(List.of(arguments));
         try {
-            Path said = data.resolveSibling(data.getFileName() + ".log");
-            Process process = new ProcessBuilder(words)
+            Path log = data.resolveSibling(data.getFileName() + ".log");
+            Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
-                    .redirectOutput(said.toFile())
+                    .redirectOutput(log.toFile())
                     .start();
             boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
-            String text = Files.readString(said, StandardCharsets.UTF_8);
-            Files.delete(said);
-            assertEquals(true, ended, () -> words + " does not end:\n" + text);
-            assertEquals(0, process.exitValue(), () -> words + " said:\n" + text);
+            String text = Files.readString(log, StandardCharsets.UTF_8);
+            Files.delete(log);
+            assertEquals(true, ended, () -> command + " timed out:\n" + text);
+            assertEquals(0, process.exitValue(), () -> command + " failed:\n" + text);
         } catch (IOException e) {
             throw new AssertionError(e);
         } catch (InterruptedException e) {
@@ -63,7 +63,7 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
         }
     }
 
-    /** As some other client writes, and again under the same id until it is there. */
+    /** Writes a key from outside the page. Retries with the same idempotency key until the write succeeds. */
     void put(String key, String value) {
         Random random = ThreadLocalRandom.current();
         OperationId id = OperationId.of(System.currentTimeMillis(), random.nextLong(), random.nextLong());
@@ -80,21 +80,21 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
                 throw new AssertionError(e);
             }
         }
-        assertEquals(2, status / 100, "cannot be written");
+        assertEquals(2, status / 100, "the write failed");
     }
 
-    /** With room for those that are derived from it. */
+    /** Finds a base port for which the derived ports are free too. */
     private static int freePort() {
         for (int i = 0; i < ATTEMPTS; i++) {
             int port = ThreadLocalRandom.current().nextInt(9_000, 12_000);
             boolean free = IntStream.of(0, 10_000, 20_000)
-                    .flatMap(part -> IntStream.rangeClosed(port + part, port + part + 6))
+                    .flatMap(offset -> IntStream.rangeClosed(port + offset, port + offset + 6))
                     .allMatch(LocalPorts::isFree);
             if (free) {
                 return port;
             }
         }
-        throw new IllegalStateException("no ports");
+        throw new IllegalStateException("No free port range found");
     }
 
     @Override

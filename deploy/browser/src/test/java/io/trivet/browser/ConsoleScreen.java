@@ -9,23 +9,23 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The page in words: what is on it, and what is done with it. */
+/** The page object for the console: user actions, and waits for what the page shows. */
 record ConsoleScreen(Page page) {
-    /** Copies are made anew within seconds on a machine at rest. */
-    static final double PATIENCE = 60_000;
+    /** Generous, because some waits include rebuilding replicas on a busy machine. */
+    static final double TIMEOUT_MILLIS = 60_000;
 
     private static final Path PICTURES = Path.of("target", "pictures");
 
-    void go(String view) {
+    void showView(String view) {
         page.click("nav a[href='#" + view + "']");
     }
 
-    /** The page is told once what the switchboard wanted before it was started anew. */
+    /** Gives the page an outdated fault server key once, as after a restart of the cluster. */
     void reloadWithAnOldKey() {
         page.route(
                 url -> url.endsWith("/console/about"),
                 route -> {
-                    JsonObject about = new JsonObject(route.fetch().text()).put("switchboard_key", "an old one");
+                    JsonObject about = new JsonObject(route.fetch().text()).put("fault_server_key", "an old one");
                     route.fulfill(new Route.FulfillOptions().setBody(about.encode()));
                 },
                 new Page.RouteOptions().setTimes(1));
@@ -40,25 +40,25 @@ record ConsoleScreen(Page page) {
         page.fill("#new-key", key);
         page.press("#new-key", "Enter");
         assertThat(page.locator(".key-name")).hasText(key);
-        assertThat(page.locator("#key-detail .said")).not().hasText("Reading …");
+        assertThat(page.locator("#key-detail .message")).not().hasText("Reading …");
     }
 
-    void save(String how, String value, String said) {
+    void save(String button, String value, String expectedMessage) {
         page.fill("#value", value);
-        page.click("[data-key-act=\"" + how + "\"]");
-        assertThat(page.locator("#key-detail .said")).containsText(said);
+        page.click("[data-key-act=\"" + button + "\"]");
+        assertThat(page.locator("#key-detail .message")).containsText(expectedMessage);
     }
 
-    void awaitState(String part, String word) {
-        assertThat(page.locator("[data-part=" + part + "] .pill")).hasText(word);
+    void awaitState(String name, String label) {
+        assertThat(page.locator("[data-node=" + name + "] .pill")).hasText(label);
     }
 
     void awaitHeadline(String text) {
         assertThat(page.locator("#headline")).hasText(text);
     }
 
-    /** From now on every move that the page shows is noted: with few keys one is over before anybody has looked. */
-    void noteMoves() {
+    /** Records every partition move that the page shows. With few keys, a move is too short to catch by polling. */
+    void recordMoves() {
         page.evaluate("""
                 () => {
                   const moves = document.querySelector(".moves"), noted = (window.notedMoves = []);
@@ -67,42 +67,42 @@ record ConsoleScreen(Page page) {
                 }""");
     }
 
-    void awaitNotedMove(String words) {
-        await("window.notedMoves.some((shown) => shown.includes('" + words + "'))");
+    void awaitRecordedMove(String text) {
+        await("window.notedMoves.some((shown) => shown.includes('" + text + "'))");
     }
 
-    /** Returns when JavaScript says so. Asked from outside again and again: the page itself may evaluate nothing. */
+    /** Waits for a JavaScript condition. Polls from outside, because the page's security policy forbids eval. */
     void await(String condition) {
         try {
             page.waitForCondition(
                     () -> Boolean.TRUE.equals(page.evaluate(condition)),
-                    new Page.WaitForConditionOptions().setTimeout(PATIENCE));
+                    new Page.WaitForConditionOptions().setTimeout(TIMEOUT_MILLIS));
         } catch (TimeoutError late) {
             throw new AssertionError(
-                    "Not so: " + condition + ". The page says: " + said("#headline") + " It last told: "
-                            + said("#toast"),
+                    "Timed out waiting for " + condition + ". Headline: " + textOf("#headline") + " Last toast: "
+                            + textOf("#toast"),
                     late);
         }
     }
 
-    private String said(String part) {
-        return page.locator(part).textContent();
+    private String textOf(String name) {
+        return page.locator(name).textContent();
     }
 
-    /** So many seconds of every client's row are known. */
+    /** Waits until every row of the strip has data for the given number of seconds. */
     void awaitSeconds(int seconds) {
         await("[...document.querySelectorAll('.cells')].length > 0 && [...document.querySelectorAll('.cells')]"
                 + ".every(row => [...row.children].filter(box => box.dataset.cell !== 'n').length >= " + seconds + ")");
     }
 
-    /** A letter for each second, by client: as shown, the latest last. */
+    /** One string per client with one letter per second, oldest first. */
     List<String> rowsOfTheStrip() {
         return page.locator(".cells").all().stream()
                 .map(row -> (String) row.evaluate("row => [...row.children].map(box => box.dataset.cell).join('')"))
                 .toList();
     }
 
-    void picture(String name) {
+    void screenshot(String name) {
         page.screenshot(new Page.ScreenshotOptions().setPath(PICTURES.resolve(name + ".png")));
     }
 }

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Every panel of the console. All tests share a cluster, which each leaves whole or healing; the tour comes last. */
+/** Tests every panel of the console. The tests share one cluster and run in order. Each undoes its faults. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsoleTest {
     private static final int CELLS_OF_THE_RING = 3 * 128;
-    private static final int DESK = 1_280;
+    private static final int DESKTOP = 1_280;
     private static final int PHONE = 390;
     private static final List<String> VIEWS = List.of("cluster", "keys", "status", "proof");
-    /** Client-seconds that may be without a success: the machine has two cores for a dozen processes and a browser. */
+    /** The number of client-seconds that may go unserved. A small machine struggles with a cluster plus a browser. */
     private static final int TOLERATED = Integer.getInteger("browser.tolerate", 0);
 
     private static ConsoleCluster cluster;
@@ -41,7 +41,7 @@ final class ConsoleTest {
 
     @BeforeAll
     static void start() throws IOException {
-        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.PATIENCE);
+        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.TIMEOUT_MILLIS);
         chromium = new Chromium();
         disk = new DiskStallMonitor();
         cluster = ConsoleCluster.start();
@@ -58,27 +58,28 @@ final class ConsoleTest {
 
     @BeforeEach
     void open() {
-        look(DESK, ColorScheme.LIGHT);
+        openPage(DESKTOP, ColorScheme.LIGHT);
     }
 
     @AfterEach
-    void nothingWentWrong() {
+    void closePageAndCheckErrors() {
         chromium.close(page);
     }
 
-    /** Whoever looks again closes the former page first: each of them costs the cluster a fifth of a core. */
-    private void look(int width, ColorScheme scheme) {
+    /** Close the previous page first, because each open page costs a fifth of a CPU core. */
+    private void openPage(int width, ColorScheme scheme) {
         page = chromium.open(cluster.url(), width, scheme);
         screen = new ConsoleScreen(page);
     }
 
     @Test
     @Order(1)
-    void showsEachPartitionWithThreeCopiesAndEachNodeWithItsState() {
+    void showsThreeReplicasPerPartitionAndTheStateOfEachNode() {
         assertThat(page.locator(".ring .cell")).hasCount(CELLS_OF_THE_RING);
         List.of("c1", "w1", "w2", "w3", "w4").forEach(name -> screen.awaitState(name, "serving"));
-        assertThat(page.locator("#headline")).hasText("All is well.");
-        assertThat(page.locator("#story")).containsText("The cluster serves: 128 partitions on 4 workers.");
+        assertThat(page.locator("#headline")).hasText("The cluster is healthy.");
+        assertThat(page.locator("#recent-events"))
+                .containsText("The cluster is available: 128 partitions on 4 workers.");
     }
 
     @Test
@@ -93,38 +94,37 @@ final class ConsoleTest {
         screen.awaitSeconds(10);
         screen.press("pause w2");
         screen.awaitState("w2", "paused");
-        assertThat(page.locator("#headline")).hasText("w2 is paused. Every key is served.");
+        assertThat(page.locator("#headline")).hasText("w2 is paused. All keys are available.");
         assertThat(page.locator(".mark-at")).containsText("pause w2");
         screen.awaitSeconds(26);
-        screen.picture("paused");
+        screen.screenshot("paused");
         assertServed();
         screen.press("unpause w2");
         screen.awaitState("w2", "serving");
-        assertThat(page.locator("#story")).containsText(Pattern.compile("w2 stopped answering; .*nothing was lost"));
+        assertThat(page.locator("#recent-events"))
+                .containsText(Pattern.compile("w2 stopped answering; .*nothing was lost"));
     }
 
     private void assertServed() {
         List<String> rows = screen.rowsOfTheStrip();
         long without = rows.stream().mapToLong(ConsoleTest::unexplained).sum();
         assertTrue(without <= TOLERATED, () -> without + " client-seconds without a success: " + rows);
-        assertTrue(
-                rows.stream().noneMatch(row -> row.contains("w")),
-                () -> "something was read that must not be: " + rows);
+        assertTrue(rows.stream().noneMatch(row -> row.contains("w")), () -> "stale read: " + rows);
     }
 
     private static long unexplained(String row) {
         return IntStream.range(0, row.length())
-                .filter(i -> row.charAt(i) == 'r' && !disk.stoodStill(row.length() - i))
+                .filter(i -> row.charAt(i) == 'r' && !disk.stalledAround(row.length() - i))
                 .count();
     }
 
     @Test
     @Order(4)
-    void thePageWakesTheVeryControllerThatServesIt() {
+    void resumesTheControllerThatServesThePage() {
         screen.awaitState("c1", "serving");
         screen.press("pause c1");
         screen.awaitState("c1", "paused");
-        assertThat(page.locator("#live")).hasText("c1 is silent");
+        assertThat(page.locator("#live")).hasText("c1 does not answer");
         screen.press("unpause c1");
         screen.awaitState("c1", "serving");
         assertThat(page.locator("#live")).hasText("live from c1");
@@ -132,44 +132,44 @@ final class ConsoleTest {
 
     @Test
     @Order(5)
-    void writesReadsAndComparesTheCopiesOfAKey() {
-        assertThat(page.locator("#headline")).hasText("All is well.");
-        screen.go("keys");
+    void writesAndReadsAKeyAndComparesItsReplicas() {
+        assertThat(page.locator("#headline")).hasText("The cluster is healthy.");
+        screen.showView("keys");
         String markup = "<img src=x onerror=alert(1)>";
         screen.openKey(markup);
         screen.save("Create", markup, "Saved as version 1");
         assertThat(page.locator("[data-replica]")).hasCount(3);
-        assertThat(page.locator(".copies .pill").first()).hasText("All copies are the same");
+        assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         assertThat(page.locator("#key-list .keys")).containsText(markup);
         screen.save("Create", "again", "does not hold");
         screen.save("Save if unchanged", "again", "Saved as version 2");
         page.selectOption("#from", page.locator("[data-replica]").first().getAttribute("data-replica"));
         page.click("#key-detail form button");
         assertThat(page.locator("#value")).hasValue("again");
-        screen.picture("keys");
+        screen.screenshot("keys");
         page.click("[data-key-act=Delete]");
-        assertThat(page.locator("#key-detail .said")).hasText("Deleted.");
+        assertThat(page.locator("#key-detail .message")).hasText("Deleted.");
     }
 
     @Test
     @Order(6)
-    void showsTheChangesOfAKeyWhereverTheyComeFrom() {
-        screen.go("keys");
+    void showsChangesByAnyClient() {
+        screen.showView("keys");
         screen.openKey("watched");
-        assertThat(page.locator("#key-detail")).containsText("here or elsewhere, it shows at once");
+        assertThat(page.locator("#key-detail")).containsText("Changes by any client appear here immediately");
         screen.save("Create", "from the page", "Saved as version 1");
         assertThat(latestChange()).containsText("version 1: from the page");
         cluster.put("watched", "from outside");
         assertThat(latestChange()).containsText("version 2: from outside");
-        assertThat(page.locator(".copies .pill").first()).hasText("All copies are the same");
-        String leader = page.locator(".copy").filter(leads()).getAttribute("data-replica");
+        assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
+        String leader = page.locator(".replica").filter(leads()).getAttribute("data-replica");
         cluster.run("pause", leader);
         cluster.put("watched", "while its leader is frozen");
         assertThat(latestChange()).containsText("version 3: while its leader is frozen");
-        assertThat(page.locator(".copies .pill").first()).containsText(leader + " does not answer; the others agree");
-        screen.picture("changes");
+        assertThat(page.locator(".replicas .pill").first()).containsText(leader + " does not answer; the others agree");
+        screen.screenshot("changes");
         cluster.run("unpause", leader);
-        assertThat(page.locator(".copies .pill").first()).hasText("All copies are the same");
+        assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         page.click("[data-key-act=Delete]");
         assertThat(latestChange()).containsText("deleted");
     }
@@ -184,8 +184,8 @@ final class ConsoleTest {
 
     @Test
     @Order(7)
-    void showsWorkersControllersRatesAndWhatHappened() {
-        screen.go("status");
+    void showsWorkersControllersRatesAndEvents() {
+        screen.showView("status");
         assertThat(page.locator("#workers tbody tr")).hasCount(4);
         assertThat(page.locator("#controllers tbody tr")).hasCount(1);
         assertThat(page.locator("#rates")).containsText("PUT /v1/kv/{key}");
@@ -194,18 +194,18 @@ final class ConsoleTest {
 
     @Test
     @Order(8)
-    void showsTheVerdictsOfTheBuildWithTheirCommands() {
-        screen.go("proof");
-        assertThat(page.locator("#verdicts .command").first()).containsText("deploy/");
+    void showsTheTestResultsWithTheirCommands() {
+        screen.showView("proof");
+        assertThat(page.locator("#test-results .command").first()).containsText("deploy/");
     }
 
     @Test
     @Order(9)
-    void fitsADeskAndAPhoneInBothThemes() {
-        for (int width : List.of(DESK, PHONE)) {
+    void fitsDesktopAndPhoneInBothThemes() {
+        for (int width : List.of(DESKTOP, PHONE)) {
             for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
                 page.close();
-                look(width, scheme);
+                openPage(width, scheme);
                 screen.awaitState("w1", "serving");
                 VIEWS.forEach(view -> fits(view, width, scheme));
             }
@@ -213,15 +213,15 @@ final class ConsoleTest {
     }
 
     private void fits(String view, int width, ColorScheme scheme) {
-        screen.go(view);
+        screen.showView(view);
         assertThat(page.locator("#view-" + view + " h1")).isVisible();
         assertEquals(width, page.evaluate("document.documentElement.scrollWidth"), view + " is too wide");
-        screen.picture(view + "-" + width + "-" + scheme.name().toLowerCase(Locale.ROOT));
+        screen.screenshot(view + "-" + width + "-" + scheme.name().toLowerCase(Locale.ROOT));
     }
 
     @Test
     @Order(10)
-    void findsItsButtonsAgainWhenTheClusterWasStartedAnew() {
+    void refreshesAnOutdatedFaultServerKey() {
         screen.reloadWithAnOldKey();
         assertThat(page.locator("[data-act=\"pause w1\"]")).isVisible();
     }
@@ -236,8 +236,8 @@ final class ConsoleTest {
         assertThat(page.locator("[data-act=\"unpause w1\"]")).isFocused();
         page.keyboard().press("Enter");
         screen.awaitState("w1", "serving");
-        assertThat(page.locator("[data-part=w1] .actions")).isFocused();
-        screen.go("status");
+        assertThat(page.locator("[data-node=w1] .actions")).isFocused();
+        screen.showView("status");
         page.focus(".skip");
         page.keyboard().press("Enter");
         assertThat(page.locator("#main")).isFocused();
@@ -247,37 +247,37 @@ final class ConsoleTest {
     @Test
     @Order(12)
     void addsAWorkerAndDrainsIt() {
-        screen.noteMoves();
+        screen.recordMoves();
         screen.press("add");
-        screen.awaitNotedMove("→ w5");
-        screen.picture("moving");
+        screen.awaitRecordedMove("→ w5");
+        screen.screenshot("moving");
         screen.awaitState("w5", "serving");
-        screen.awaitHeadline("All is well.");
-        screen.noteMoves();
+        screen.awaitHeadline("The cluster is healthy.");
+        screen.recordMoves();
         screen.press("drain w5");
-        screen.awaitNotedMove("w5 →");
+        screen.awaitRecordedMove("w5 →");
         screen.awaitState("w5", "drained");
-        assertThat(page.locator("[data-part=w5]")).containsText("holds nothing");
-        assertThat(page.locator("#story")).containsText("w5 is drained: it holds nothing any more.");
-        screen.noteMoves();
+        assertThat(page.locator("[data-node=w5]")).containsText("no replicas");
+        assertThat(page.locator("#recent-events")).containsText("w5 is drained: it holds no replicas.");
+        screen.recordMoves();
         screen.press("undrain w5");
-        screen.awaitNotedMove("→ w5");
+        screen.awaitRecordedMove("→ w5");
         screen.awaitState("w5", "serving");
         assertServed();
         cluster.run("remove", "w5");
-        screen.awaitHeadline("All is well.");
+        screen.awaitHeadline("The cluster is healthy.");
     }
 
     @Test
     @Order(13)
-    void saysSoWhenTooManyPagesLookOn() throws IOException {
+    void reportsTooManyOpenPages() throws IOException {
         page.close();
-        ExtraViewers crowd = ExtraViewers.before(cluster.url());
-        look(DESK, ColorScheme.LIGHT);
-        screen.awaitHeadline("Too many pages look on. Close one, and try again.");
+        ExtraViewers viewers = ExtraViewers.connectTo(cluster.url());
+        openPage(DESKTOP, ColorScheme.LIGHT);
+        screen.awaitHeadline("Too many console pages are open. Close one and try again.");
         assertThat(page.locator("#live")).hasText("not live");
-        crowd.leave();
-        screen.awaitHeadline("All is well.");
+        viewers.disconnect();
+        screen.awaitHeadline("The cluster is healthy.");
     }
 
     @Test
@@ -290,8 +290,8 @@ final class ConsoleTest {
             if (page.locator("[data-tour=act]").count() > 0) {
                 page.click("[data-tour=act]");
             }
-            screen.await("[...document.querySelectorAll('#tour .seen')].every(seen => seen.classList.contains('yes'))");
-            screen.picture("tour-" + step);
+            screen.await("[...document.querySelectorAll('#tour .check')].every(check => check.matches('.passed'))");
+            screen.screenshot("tour-" + step);
             page.click("[data-tour=next]");
         }
         assertThat(page.locator("#tour")).isHidden();

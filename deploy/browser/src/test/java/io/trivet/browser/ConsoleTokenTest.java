@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The console of a cluster that wants a token, and that nobody pauses or kills anything of but by hand. */
+/** Tests the console of a cluster that requires a token and has no fault server. */
 final class ConsoleTokenTest {
     private static final String TOKEN = "laß mich ein, 5 €";
 
@@ -21,10 +21,10 @@ final class ConsoleTokenTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.PATIENCE);
+        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.TIMEOUT_MILLIS);
         chromium = new Chromium();
         cluster = new MinimalCluster(new JsonObject().put("TOKEN", TOKEN));
-        cluster.awaitAnswer();
+        cluster.awaitHttp();
     }
 
     @AfterAll
@@ -39,9 +39,9 @@ final class ConsoleTokenTest {
         Page page = chromium.open(cluster.url() + "/", 1_280, ColorScheme.LIGHT);
         enter(page, "another one");
         assertThat(page.locator("#token-refused")).isVisible();
-        new ConsoleScreen(page).picture("token");
+        new ConsoleScreen(page).screenshot("token");
         enter(page, TOKEN);
-        assertThat(page.locator("#headline")).hasText("All is well.");
+        assertThat(page.locator("#headline")).hasText("The cluster is healthy.");
         return page;
     }
 
@@ -51,17 +51,17 @@ final class ConsoleTokenTest {
     }
 
     @Test
-    void asksForTheTokenOnceAndHasEveryPanelUseIt() {
+    void asksForTheTokenOnceAndUsesItInEveryPanel() {
         Page page = open();
         new ConsoleScreen(page).awaitSeconds(2);
         page.click("nav a[href='#keys']");
         page.fill("#new-key", "plum");
         page.press("#new-key", "Enter");
-        assertThat(page.locator("#key-detail")).containsText("it shows at once");
+        assertThat(page.locator("#key-detail")).containsText("appear here immediately");
         page.fill("#value", "ripe");
         page.click("[data-key-act=Save]");
         assertThat(page.locator(".changes")).containsText("version 1: ripe");
-        assertThat(page.locator(".copies .pill").first()).hasText("All copies are the same");
+        assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         assertThat(page.locator("#key-list .keys")).containsText("plum");
         page.click("nav a[href='#status']");
         assertThat(page.locator("#rates")).containsText("PUT /v1/kv/{key}");
@@ -72,7 +72,7 @@ final class ConsoleTokenTest {
     }
 
     @Test
-    void findsKeysBehindAPageOfThoseOfItsOwnClients() {
+    void skipsAPageOfProbeKeys() {
         Page page = open();
         page.route(url -> url.contains("/v1/kv?"), route -> {
             String keys = route.request().url().contains("after=there")
@@ -86,12 +86,12 @@ final class ConsoleTokenTest {
     }
 
     @Test
-    void givesTheCommandOfWhatItCannotDoItself() {
+    void showsCommandsWithoutAFaultServer() {
         Page page = open();
         page.click("[data-act='pause w1']");
-        assertThat(page.locator("#parts .command code")).hasText("docker compose pause w1");
+        assertThat(page.locator("#nodes .command code")).hasText("docker compose pause w1");
         page.click("[data-act='pause pg1']");
-        assertThat(page.locator("#parts .command code")).hasText("docker compose pause pg1");
+        assertThat(page.locator("#nodes .command code")).hasText("docker compose pause pg1");
         chromium.close(page);
     }
 }

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers when the disk, which all databases of a local cluster share, stood still. Nobody can write then, whatever
- * the cluster does, so such a second tells nothing about how a fault was got over.
+ * Records stalls of the disk that all local databases share. No write can succeed during a stall, so such seconds do
+ * not count against the cluster.
  */
 final class DiskStallMonitor implements AutoCloseable {
     private final Queue<Stall> stalls = new ConcurrentLinkedQueue<>();
@@ -26,8 +26,8 @@ final class DiskStallMonitor implements AutoCloseable {
         }
     }
 
-    /** Whether it did so in the second that began so many seconds ago, in the one before, or in the one after. */
-    boolean stoodStill(int secondsAgo) {
+    /** Whether the disk stalled in the given second or in an adjacent second. */
+    boolean stalledAround(int secondsAgo) {
         long begin = System.nanoTime() - TimeUnit.SECONDS.toNanos(secondsAgo);
         long from = begin - TimeUnit.SECONDS.toNanos(1);
         long until = begin + TimeUnit.SECONDS.toNanos(2);

@@ -6,15 +6,15 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/** So many who look on that there is no room for another page. */
+/** Opens as many event streams as the console allows, so that it rejects the next page. */
 record ExtraViewers(List<InputStream> streams) {
-    private static final int PLACES = 64;
-    private static final int MOST_TRIES = 10_000;
+    private static final int MAX_SUBSCRIBERS = 64;
+    private static final int MAX_TRIES = 10_000;
 
-    /** Places that others have just left are free a moment later. */
-    static ExtraViewers before(String url) {
+    /** Retries, because the controller needs a moment to notice streams that have just closed. */
+    static ExtraViewers connectTo(String url) {
         List<InputStream> streams = new ArrayList<>();
-        for (int i = 0; i < MOST_TRIES && streams.size() < PLACES; i++) {
+        for (int i = 0; i < MAX_TRIES && streams.size() < MAX_SUBSCRIBERS; i++) {
             try {
                 streams.add(URI.create(url + "/console/events").toURL().openStream());
             } catch (IOException full) {
@@ -24,7 +24,7 @@ record ExtraViewers(List<InputStream> streams) {
         return new ExtraViewers(streams);
     }
 
-    void leave() throws IOException {
+    void disconnect() throws IOException {
         for (InputStream stream : streams) {
             stream.close();
         }

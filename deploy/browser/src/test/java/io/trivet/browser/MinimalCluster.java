@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The smallest cluster, of single processes as anybody might start them, without a switchboard. */
+/** One controller and one worker, started with {@code vertx run} and without a fault server. */
 final class MinimalCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -28,7 +28,9 @@ final class MinimalCluster implements AutoCloseable {
     private final SingleWorkerCluster cluster = SingleWorkerCluster.onFreePorts();
     private final Path directory;
 
-    /** @param settings of both nodes */
+    /**
+     * @param settings additional settings for both nodes
+     */
     MinimalCluster(JsonObject settings) throws IOException {
         directory = Files.createTempDirectory("trivet-smallest");
         run(
@@ -53,15 +55,15 @@ final class MinimalCluster implements AutoCloseable {
         processes.add(builder.start());
     }
 
-    /** Returns when the page can be opened. */
-    void awaitAnswer() throws IOException, InterruptedException {
+    /** Waits until the controller serves HTTP. */
+    void awaitHttp() throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(url() + "/health/live")).build();
-        long begun = System.nanoTime();
+        long startedAt = System.nanoTime();
         while (!answers(request)) {
-            assertTrue(System.nanoTime() - begun < LIMIT.toNanos(), "does not answer");
-            // Between two looks, a wait for the end that should not come.
-            assertFalse(processes.get(0).waitFor(100, TimeUnit.MILLISECONDS), "has ended");
+            assertTrue(System.nanoTime() - startedAt < LIMIT.toNanos(), "the controller does not answer");
+            // Pauses between polls, and fails early if the controller exits.
+            assertFalse(processes.get(0).waitFor(100, TimeUnit.MILLISECONDS), "the controller has exited");
         }
     }
 

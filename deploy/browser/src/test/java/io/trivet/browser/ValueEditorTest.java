@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a value that others have stored when somebody opens and saves it in the console. */
+/** Tests that editing a value in the console preserves everything that the user did not change. */
 final class ValueEditorTest {
     private static final String KEY = "table";
 
@@ -37,10 +37,10 @@ final class ValueEditorTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.PATIENCE);
+        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.TIMEOUT_MILLIS);
         chromium = new Chromium();
         cluster = new MinimalCluster(new JsonObject());
-        cluster.awaitAnswer();
+        cluster.awaitHttp();
     }
 
     @AfterAll
@@ -52,15 +52,15 @@ final class ValueEditorTest {
     }
 
     @BeforeEach
-    void look() {
+    void openPage() {
         page = chromium.open(cluster.url() + "/", 1_280, ColorScheme.LIGHT);
         screen = new ConsoleScreen(page);
-        screen.awaitHeadline("All is well.");
-        screen.go("keys");
+        screen.awaitHeadline("The cluster is healthy.");
+        screen.showView("keys");
     }
 
     @AfterEach
-    void nothingWentWrong() {
+    void closePageAndCheckErrors() {
         chromium.close(page);
     }
 
@@ -73,24 +73,24 @@ final class ValueEditorTest {
     }
 
     private void store(String type, byte[] value) {
-        RequestOptions terms = RequestOptions.create()
+        RequestOptions options = RequestOptions.create()
                 .setQueryParam("ttl", "1h")
                 .setHeader("Content-Type", type)
                 .setData(value);
-        assertTrue(page.request().put(address(), terms).ok());
+        assertTrue(page.request().put(address(), options).ok());
     }
 
-    /** Another client lets it live for so long from now on, which leaves its ETag. */
+    /** Changes the TTL from outside the page. The ETag stays the same. */
     private void touch(String ttl) {
         assertTrue(page.request().post(address() + "?touch&ttl=" + ttl).ok());
     }
 
-    private Locator said() {
-        return page.locator("#key-detail .said");
+    private Locator message() {
+        return page.locator("#key-detail .message");
     }
 
     @Test
-    void keepsItsTypeItsLineEndsAndItsTimeToLive() {
+    void keepsContentTypeLineEndingsAndTtl() {
         store("text/csv", "a\r\nb");
         screen.openKey(KEY);
         assertThat(page.locator("#value")).hasValue("a\nb");
@@ -102,30 +102,30 @@ final class ValueEditorTest {
     }
 
     @Test
-    void cannotBeSavedWhenItIsNoText() {
+    void aBinaryValueIsReadOnly() {
         store("text/csv", new byte[] {(byte) 0xff, 0});
         screen.openKey(KEY);
-        assertThat(said()).containsText("binary, 2 bytes");
+        assertThat(message()).containsText("binary (2 bytes)");
         assertThat(page.locator("[data-key-act=Save]")).isDisabled();
     }
 
     @Test
-    void cannotBeSavedWhenItsTypeNamesAnotherCharset() {
+    void aValueInAnotherCharsetIsReadOnly() {
         store("text/plain; charset=iso-8859-1", "a");
         screen.openKey(KEY);
-        assertThat(said()).containsText("Its charset is iso-8859-1");
+        assertThat(message()).containsText("charset is iso-8859-1");
         assertThat(page.locator("[data-key-act=Save]")).isDisabled();
     }
 
-    /** A worker that has no copy knows neither its type nor how long it lives. */
+    /** A worker without the key cannot supply its content type or TTL. */
     @Test
-    void cannotBeSavedOverWhatOneWorkerLacks() {
+    void cannotSaveAfterReadingFromAWorkerWithoutTheKey() {
         store("text/csv", "a");
         screen.openKey(KEY);
         page.route(url -> url.contains("consistency=local"), route -> route.fulfill(gone()));
         page.selectOption("#from", new SelectOption().setIndex(1));
         page.click("#key-detail form button");
-        assertThat(said()).containsText("This worker has nothing of it.");
+        assertThat(message()).containsText("This worker does not have the key.");
         assertThat(page.locator("[data-key-act=Save]")).isDisabled();
     }
 
@@ -133,13 +133,13 @@ final class ValueEditorTest {
         return new Route.FulfillOptions().setStatus(404).setBody("{}");
     }
 
-    /** "Unchanged" would be what nobody has seen. */
+    /** Otherwise "Save if unchanged" would overwrite a value that the user has never seen. */
     @Test
-    void isNotTakenForSeenWhenSomebodyTypedWhileItWasRead() {
+    void typingDuringAReadDisablesTheConditionalSave() {
         store("text/csv", "a");
         screen.openKey(KEY);
         List<Route> held = new ArrayList<>();
-        // Those of a route that has had its times go on by themselves.
+        // Do not use setTimes(1): Playwright resumes the held request when such a route expires.
         page.route(address(), route -> {
             if (held.isEmpty()) {
                 held.add(route);
@@ -151,16 +151,16 @@ final class ValueEditorTest {
         page.waitForCondition(() -> !held.isEmpty());
         page.fill("#value", "typed");
         held.get(0).resume();
-        assertThat(said()).containsText("not shown, since you have typed");
+        assertThat(message()).containsText("not shown, because you typed");
         assertThat(page.locator("#value")).hasValue("typed");
         assertThat(page.locator("[data-key-act='Save if unchanged']")).isDisabled();
         page.click("[data-key-act=Save]");
-        assertThat(said()).containsText("Saved as version");
+        assertThat(message()).containsText("Saved as version");
         assertThat(page.locator("[data-key-act='Save if unchanged']")).isEnabled();
     }
 
     @Test
-    void isCalledUtf8WhenItWasAscii() {
+    void savesAsciiAsUtf8() {
         store("text/plain; charset=us-ascii", "a");
         screen.openKey(KEY);
         screen.save("Save", "ä", "Saved as version");
@@ -170,7 +170,7 @@ final class ValueEditorTest {
     }
 
     @Test
-    void livesAsLongAsAnotherHasSaidMeanwhile() {
+    void keepsATtlThatAnotherClientChanged() {
         store("text/csv", "a");
         screen.openKey(KEY);
         touch("5h");
@@ -180,16 +180,16 @@ final class ValueEditorTest {
     }
 
     @Test
-    void isStillThereToBeCreatedWhenItsTimeWasOver() {
+    void keepsTheEditIfTheKeyHasExpired() {
         store("text/csv", "a");
         screen.openKey(KEY);
         touch("1ms");
-        screen.save("Save", "typed", "'Create' makes it anew");
+        screen.save("Save", "typed", "Use 'Create' to store it again");
         page.click("#key-detail form button");
-        assertThat(said()).hasText("There is no value.");
+        assertThat(message()).hasText("The key does not exist.");
         assertThat(page.locator("#value")).hasValue("typed");
         page.click("[data-key-act=Create]");
-        assertThat(said()).containsText("Saved as version");
+        assertThat(message()).containsText("Saved as version");
         assertEquals("typed", page.request().get(address()).text());
     }
 
@@ -200,7 +200,7 @@ final class ValueEditorTest {
         Locator save = page.locator("[data-key-act='Save if unchanged']");
         save.focus();
         save.evaluate("button => { button.click(); button.click(); }");
-        assertThat(said()).containsText("Saved as version");
+        assertThat(message()).containsText("Saved as version");
         assertThat(save).isFocused();
         screen.save("Save if unchanged", "b", "Saved as version");
     }

@@ -1,2 +1,2 @@
-/** The console as a person sees it: in a real browser, before a real cluster. */
+/** Tests the console in a real browser against a real cluster. Run them with deploy/console-test. */
 package io.trivet.browser;

@@ -1,57 +1,57 @@
-// Calls to this controller, with the cluster's token where it wants one.
+// HTTP requests to this controller. Asks the user for the token if the cluster needs one.
 
-const KEPT = "trivet-token";
-let asking;
+const TOKEN_STORAGE_KEY = "trivet-token";
+let pendingPrompt;
 
 function token() {
-  return sessionStorage.getItem(KEPT);
+  return sessionStorage.getItem(TOKEN_STORAGE_KEY);
 }
 
-/** A header field takes letters of one byte only, so each byte becomes one. */
-function bytes(text) {
+/** Header values allow only one-byte characters, so each UTF-8 byte becomes one character. */
+function asHeaderValue(text) {
   return String.fromCharCode(...new TextEncoder().encode(text));
 }
 
-/** Once, however many calls wait for it. */
-function ask(refused) {
-  asking ??= new Promise((resolve) => {
+/** Concurrent requests share one dialog. */
+function promptForToken(wasRejected) {
+  pendingPrompt ??= new Promise((resolve) => {
     const dialog = document.getElementById("token-dialog");
     const input = document.getElementById("token-input");
-    document.getElementById("token-refused").hidden = !refused;
+    document.getElementById("token-refused").hidden = !wasRejected;
     dialog.addEventListener("close", () => {
-      sessionStorage.setItem(KEPT, input.value.trim());
+      sessionStorage.setItem(TOKEN_STORAGE_KEY, input.value.trim());
       input.value = "";
-      asking = undefined;
+      pendingPrompt = undefined;
       resolve();
     }, { once: true });
     dialog.showModal();
   });
-  return asking;
+  return pendingPrompt;
 }
 
 export async function call(path, options = {}) {
   const headers = new Headers(options.headers);
-  const sent = token();
-  if (sent) {
-    headers.set("Authorization", `Bearer ${bytes(sent)}`);
+  const sentToken = token();
+  if (sentToken) {
+    headers.set("Authorization", `Bearer ${asHeaderValue(sentToken)}`);
   }
   const response = await fetch(path, { ...options, headers, cache: "no-store" });
   if (response.status !== 401) {
     return response;
   }
-  // Another call may have asked for it meanwhile.
-  if (sent === token()) {
-    await ask(Boolean(sent));
+  // Another request may have prompted for a new token in the meantime.
+  if (sentToken === token()) {
+    await promptForToken(Boolean(sentToken));
   }
   return call(path, options);
 }
 
-/** The JSON of an answer, or an error whose message says what to do. */
+/** Returns the response's JSON, or throws an error with the server's message. */
 export async function json(path, options) {
   const response = await call(path, options);
   const content = await response.json().catch(() => ({}));
   if (!response.ok) {
-    throw new Error(content.detail ?? `The controller answered ${response.status}.`);
+    throw new Error(content.detail ?? `The controller responded with status ${response.status}.`);
   }
   return content;
 }

@@ -1,10 +1,10 @@
-// The cluster as the page speaks of it: what the controller says, together with what the switchboard sees.
+// Derives what the page shows from the controller's view of the cluster and the fault server's process states.
 
-/** A place in the colour scale for each worker, the same as long as it is there. */
+/** Maps each worker's number to a colour index. */
 export function colours(store) {
   const byNumber = new Map();
   workers(store).map((worker) => worker.number).filter((number) => number !== undefined)
-    .sort((a, b) => a - b).forEach((number, place) => byNumber.set(number, place % 8));
+    .sort((a, b) => a - b).forEach((number, index) => byNumber.set(number, index % 8));
   return byNumber;
 }
 
@@ -12,8 +12,8 @@ export function nodes(store) {
   return store.get("nodes", []);
 }
 
-/** One of each name: while a worker is replaced there are two of its name, and the one that is up counts. */
-export function named(store) {
+/** Two workers share a name while one replaces the other. The worker that is up wins. */
+export function distinctNodes(store) {
   const byName = new Map();
   for (const node of nodes(store)) {
     if (node.health === "up" || byName.get(node.name)?.health !== "up") {
@@ -31,69 +31,69 @@ export function nameOf(store, number) {
   return workers(store).find((worker) => worker.number === number)?.name ?? `worker ${number}`;
 }
 
-/** What the switchboard says of a part: running, paused, ended, or nothing. */
-export function partState(store, name) {
-  return store.get("parts", []).find((part) => part.name === name)?.state;
+/** The state that the fault server reports: "running", "paused" or "ended". Undefined if unknown. */
+export function processState(store, name) {
+  return store.get("processes", []).find((process) => process.name === name)?.state;
 }
 
-/** One word for how a node does, and of which kind that is. */
-export function condition(store, node) {
-  const part = partState(store, node.name);
+/** The label and severity of a node's state. */
+export function nodeState(store, node) {
+  const process = processState(store, node.name);
   if (store.get("busy", new Map()).has(node.name)) {
-    return { word: store.get("busy").get(node.name), kind: "warn" };
+    return { label: store.get("busy").get(node.name), kind: "warn" };
   }
-  if (part === "paused") {
-    return { word: "paused", kind: "harm" };
+  if (process === "paused") {
+    return { label: "paused", kind: "error" };
   }
-  if (part === "ended") {
-    return { word: "not running", kind: "harm" };
+  if (process === "ended") {
+    return { label: "not running", kind: "error" };
   }
   if (node.health !== "up") {
-    return { word: part === "running" ? "coming back" : "silent", kind: part === "running" ? "warn" : "harm" };
+    return { label: process === "running" ? "rejoining" : "unresponsive", kind: process === "running" ? "warn" : "error" };
   }
   if (node.role === "worker" && node.stage !== "serving") {
-    return { word: node.stage, kind: "warn" };
+    return { label: node.stage, kind: "warn" };
   }
-  if (node.role === "worker" && node.store !== "ok") {
-    return { word: "no database", kind: "harm", sentence: `the database of ${node.name} does not answer` };
+  if (node.role === "worker" && node.database !== "ok") {
+    return { label: "no database", kind: "error", sentence: `the database of ${node.name} does not answer` };
   }
-  if (node.plan === "draining") {
-    return copiesOf(store, node.number) > 0 ? { word: "draining", kind: "warn" } : { word: "drained", kind: "warn" };
+  if (node.membership === "draining") {
+    return replicaCount(store, node.number) > 0 ? { label: "draining", kind: "warn" } : { label: "drained", kind: "warn" };
   }
-  return { word: "serving", kind: "well" };
+  return { label: "serving", kind: "ok" };
 }
 
-/** Of how many partitions a worker has a copy, or one that may still count. */
-export function copiesOf(store, number) {
+/** Counts a worker's replicas, including joining replicas. */
+export function replicaCount(store, number) {
   return partitions(store).filter(({ voters, next }) => voters.includes(number) || next.includes(number)).length;
 }
 
-/** What the PostgreSQL of a worker is called. */
-export function database(worker) {
+/** The name of a worker's PostgreSQL. */
+export function databaseOf(worker) {
   return worker.replace(/^w/, "pg");
 }
 
-/** How many partitions cannot be served now: by what the page sees, which is sooner than what the cluster has noticed. */
-export function unserved(store) {
-  const up = live(store);
-  const seen = partitions(store)
+/** Counts the partitions without a quorum. The page may know of a fault before the cluster detects it. */
+export function unavailableCount(store) {
+  const up = liveWorkers(store);
+  const observed = partitions(store)
     .filter(({ voters }) => voters.filter((voter) => up.has(voter)).length <= voters.length / 2).length;
-  return Math.max(seen, store.get("cluster")?.unavailable ?? 0);
+  return Math.max(observed, store.get("cluster")?.unavailable ?? 0);
 }
 
-/** The numbers of the workers that can serve their copies now, as far as is known. */
-export function live(store) {
+/** The numbers of the workers that can serve their replicas, as far as the page knows. */
+export function liveWorkers(store) {
   return new Set(workers(store)
-    .filter((worker) => worker.health !== "down" && worker.store !== undefined)
-    .filter((worker) => [worker.name, database(worker.name)].every((part) => !["paused", "ended"].includes(partState(store, part))))
-    .filter((worker) => ["ok", "unknown"].includes(worker.store))
+    .filter((worker) => worker.health !== "down" && worker.database !== undefined)
+    .filter((worker) => [worker.name, databaseOf(worker.name)].every((process) => !["paused", "ended"].includes(processState(store, process))))
+    .filter((worker) => ["ok", "unknown"].includes(worker.database))
     .map((worker) => worker.number));
 }
 
-/** A partition with names for what stands in its row. */
+/** Expands the controller's compact arrays into objects. */
 export function partitions(store) {
-  return store.get("partitions", []).map(([leader, primary, voters, next], number) =>
-    ({ number, leader, primary, voters, next: next ?? [] }));
+  return store.get("partitions", []).map(([leader, preferredLeader, voters, next], number) =>
+    ({ number, leader, preferredLeader, voters, next: next ?? [] }));
 }
 
 export function count(number, one, many) {

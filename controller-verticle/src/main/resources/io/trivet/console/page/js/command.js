@@ -1,4 +1,4 @@
-// A command to copy.
+// Shows a shell command with a Copy button.
 
 import { h } from "./dom.js";
 
@@ -10,7 +10,7 @@ export function command(text) {
       await navigator.clipboard.writeText(text);
       button.textContent = "Copied";
     } catch {
-      // Browsers let only pages by HTTPS, or of this machine, do it. The user can copy what is selected.
+      // The clipboard is available only over HTTPS or on localhost. Select the text so that the user can copy it.
       getSelection().selectAllChildren(code);
       button.textContent = "Selected";
     }

@@ -1,13 +1,13 @@
-// Elements. Text only ever becomes text: nothing that was stored can turn into markup.
+// Helpers that build DOM elements. Strings always become text nodes, so a stored value can never inject markup.
 
 const SVG = "http://www.w3.org/2000/svg";
 
-/** h("button", { class: "primary", onclick: go }, "Go", [more, children]) */
+/** Creates an HTML element: h("button", { class: "primary", onclick: go }, "Go", [more, children]) */
 export function h(name, attributes = {}, ...children) {
   return fill(document.createElement(name), attributes, children);
 }
 
-/** The same for SVG. */
+/** Creates an SVG element. */
 export function s(name, attributes = {}, ...children) {
   return fill(document.createElementNS(SVG, name), attributes, children);
 }
@@ -26,34 +26,34 @@ function fill(element, attributes, children) {
   return element;
 }
 
-/** Puts these in the place of what an element held. */
+/** Replaces the children of an element. */
 export function show(element, ...children) {
   element.replaceChildren(...children.flat(2).filter((child) => child !== undefined && child !== false));
 }
 
 /**
- * The same where nothing listens, but what is as it was stays, and with it a selection, the focus, and how far something
- * is scrolled.
+ * Like `show`, but keeps unchanged nodes and with them the selection, focus and scroll position. Use it only for nodes
+ * without event listeners.
  */
-export function renew(element, ...children) {
+export function patch(element, ...children) {
   const fresh = element.cloneNode(false);
   show(fresh, ...children);
-  adapt(element, fresh);
+  patchNode(element, fresh);
 }
 
-function adapt(old, fresh) {
+function patchNode(old, fresh) {
   if (!old.cloneNode(false).isEqualNode(fresh.cloneNode(false))) {
     old.replaceWith(fresh);
     return;
   }
-  const had = [...old.childNodes];
-  const wanted = [...fresh.childNodes];
-  had.slice(wanted.length).forEach((node) => node.remove());
-  wanted.forEach((node, place) => (place < had.length ? adapt(had[place], node) : old.append(node)));
+  const oldChildren = [...old.childNodes];
+  const freshChildren = [...fresh.childNodes];
+  oldChildren.slice(freshChildren.length).forEach((node) => node.remove());
+  freshChildren.forEach((node, index) => (index < oldChildren.length ? patchNode(oldChildren[index], node) : old.append(node)));
 }
 
-/** Sets a text only where it differs, so that screen readers do not hear it again. */
-export function say(element, text) {
+/** Leaves an unchanged text alone, so that screen readers do not announce it again. */
+export function setText(element, text) {
   if (element.textContent !== text) {
     element.textContent = text;
   }

@@ -1,7 +1,7 @@
-// The cluster in one sentence.
+// Summarizes the cluster's state in one sentence.
 
-import { condition, count, named, unserved, workers } from "./cluster.js";
-import { say } from "./dom.js";
+import { nodeState, count, distinctNodes, unavailableCount, workers } from "./cluster.js";
+import { setText } from "./dom.js";
 
 export function headline(store, title, line) {
   function sentence() {
@@ -11,26 +11,26 @@ export function headline(store, title, line) {
       return store.get("refusal");
     }
     if (connection === "silent" || connection === "lost") {
-      return `${cluster?.self ?? "The controller"} does not answer. What it showed last is below.`;
+      return `${cluster?.self ?? "The controller"} does not answer. The page shows the last known state.`;
     }
     if (cluster === undefined) {
       return "Connecting …";
     }
     if (cluster.id === undefined) {
-      return `${cluster.self} has not found its cluster yet. It waits for workers that know it, or that can found one.`;
+      return `${cluster.self} has no cluster map yet. It is waiting for the workers to start.`;
     }
-    if (unserved(store) > 0) {
-      return `${cap(count(unserved(store), "partition", "partitions"))} cannot be served until a worker is back.`;
+    if (unavailableCount(store) > 0) {
+      return `${capitalize(count(unavailableCount(store), "partition", "partitions"))} cannot be served until a worker is back.`;
     }
-    const ill = named(store).filter((node) => condition(store, node).kind === "harm");
-    if (ill.length > 0) {
-      const sentences = ill.map((node) => condition(store, node).sentence ?? `${node.name} is ${condition(store, node).word}`);
-      return `${first(sentences.join(", "))}. Every key is served.`;
+    const failed = distinctNodes(store).filter((node) => nodeState(store, node).kind === "error");
+    if (failed.length > 0) {
+      const sentences = failed.map((node) => nodeState(store, node).sentence ?? `${node.name} is ${nodeState(store, node).label}`);
+      return `${startSentence(sentences.join(", "))}. All keys are available.`;
     }
     if (cluster.under_replicated > 0) {
-      return "Copies are being made. Every key is served.";
+      return "Replicas are being rebuilt. All keys are available.";
     }
-    return cluster.moving + cluster.waiting > 0 ? "Partitions are moving. Every key is served." : "All is well.";
+    return cluster.moving + cluster.waiting > 0 ? "Partitions are moving. All keys are available." : "The cluster is healthy.";
   }
 
   function detail() {
@@ -40,32 +40,32 @@ export function headline(store, title, line) {
     }
     const present = workers(store).filter((worker) => worker.health === "up").length;
     const partitions = store.get("partitions", []).length;
-    return `${count(present, "worker", "workers")} up · ${partitions} partitions, ${cluster.replicas} copies of each`
-      + (cluster.keeper ? ` · ${cluster.keeper} decides who holds what` : "");
+    return `${count(present, "worker", "workers")} up · ${partitions} partitions, ${cluster.replicas} replicas each`
+      + (cluster.active_controller ? ` · active controller: ${cluster.active_controller}` : "");
   }
 
-  store.on(["cluster", "nodes", "partitions", "parts", "busy", "connection"], () => {
-    say(title, sentence());
-    say(line, detail());
+  store.on(["cluster", "nodes", "partitions", "processes", "busy", "connection"], () => {
+    setText(title, sentence());
+    setText(line, detail());
   });
 }
 
-/** Names stay as they are written. */
-function first(text) {
-  return text.startsWith("the ") ? cap(text) : text;
+/** Capitalizes the text, unless it starts with a node's name. */
+function startSentence(text) {
+  return text.startsWith("the ") ? capitalize(text) : text;
 }
 
-function cap(text) {
+function capitalize(text) {
   return text[0].toUpperCase() + text.slice(1);
 }
 
-/** The lamp in the page's head. */
-export function lamp(store, element) {
+/** Shows the state of the connection in the page header. */
+export function connectionIndicator(store, element) {
   store.on(["connection", "cluster"], () => {
     const state = store.get("connection");
     element.dataset.state = state;
     const self = store.get("cluster")?.self ?? "the controller";
-    const words = { live: `live from ${self}`, refused: "not live", away: `asking ${self}` };
-    say(element, words[state] ?? `${self} is silent`);
+    const labels = { live: `live from ${self}`, refused: "not live", away: `connecting to ${self}` };
+    setText(element, labels[state] ?? `${self} does not answer`);
   });
 }

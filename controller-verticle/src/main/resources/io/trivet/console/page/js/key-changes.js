@@ -1,56 +1,55 @@
-// The changes of one key as they happen.
+// Lists the changes of one key as they happen.
 
 import { call } from "./api.js";
-import { h, say, show } from "./dom.js";
-import { read } from "./events.js";
-import { when } from "./times.js";
-import { whileSeen } from "./while-seen.js";
+import { h, setText, show } from "./dom.js";
+import { readEvents } from "./server-sent-events.js";
+import { formatTime } from "./format-time.js";
+import { whileVisible } from "./while-visible.js";
 
-const MOST = 12;
-const WORDS = { put: "written", delete: "deleted", expire: "gone, its time was over", reset: "changes may be missing here" };
+const MAX_CHANGES = 12;
+const LABELS = { put: "written", delete: "deleted", expire: "expired", reset: "changes may be missing here" };
 
-/** @param onChange told of each */
-export function follow(key, root, onChange) {
+export function watchKey(key, root, onChange) {
   const list = h("ol", { class: "changes" });
   const note = h("p", { class: "soft small", role: "status" });
-  let last;
+  let lastEventId;
   show(root, list, note);
 
-  function hear(event) {
-    last = event.id ?? last;
+  function onEvent(event) {
+    lastEventId = event.id ?? lastEventId;
     if (event.name === "ready") {
-      say(note, "Whoever writes it, here or elsewhere, it shows at once.");
-    } else if (event.name in WORDS) {
+      setText(note, "Changes by any client appear here immediately.");
+    } else if (event.name in LABELS) {
       add(event.name, JSON.parse(event.data));
     }
   }
 
   function add(name, data) {
-    // A prefix also fits longer keys.
+    // The watch is by prefix, so it also reports longer keys.
     if (data.key !== undefined && data.key !== key) {
       return;
     }
-    const what = name === "put" ? `version ${data.version}: ${data.value?.text ?? `${data.size} bytes`}` : WORDS[name];
-    list.prepend(h("li", {}, h("time", { class: "soft" }, when(data.modified_at ?? Date.now())), h("span", { class: "mono" }, what)));
-    [...list.children].slice(MOST).forEach((old) => old.remove());
+    const description = name === "put" ? `version ${data.version}: ${data.value?.text ?? `${data.size} bytes`}` : LABELS[name];
+    list.prepend(h("li", {}, h("time", { class: "soft" }, formatTime(data.modified_at ?? Date.now())), h("span", { class: "mono" }, description)));
+    [...list.children].slice(MAX_CHANGES).forEach((old) => old.remove());
     onChange();
   }
 
   async function listen(signal) {
     const query = new URLSearchParams({ prefix: key, values: "true" });
-    const headers = last === undefined ? {} : { "Last-Event-ID": last };
+    const headers = lastEventId === undefined ? {} : { "Last-Event-ID": lastEventId };
     const response = await call(`/v1/watch?${query}`, { headers, signal });
     if (!response.ok) {
       throw new Error((await response.json()).detail);
     }
-    await read(response, hear);
+    await readEvents(response, onEvent);
     throw new Error("The stream has ended.");
   }
 
-  /** Streams end with their node, and for slow readers; the last id lets the next one go on where this one was. */
-  return whileSeen((signal) => listen(signal).catch((failure) => {
+  /** A stream ends when its node stops or the page reads too slowly. The next stream resumes at the last event id. */
+  return whileVisible((signal) => listen(signal).catch((failure) => {
     if (!signal.aborted) {
-      say(note, `${failure.message} Trying again …`);
+      setText(note, `${failure.message} Trying again …`);
     }
   }));
 }

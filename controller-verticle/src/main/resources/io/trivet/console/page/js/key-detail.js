@@ -1,11 +1,11 @@
-// One key: its value, what can be done with it, its copies and its changes.
+// The panel for one key: its value, the edit buttons, its replicas and its changes.
 
-import { h, say, show } from "./dom.js";
-import { follow } from "./key-changes.js";
+import { h, setText, show } from "./dom.js";
+import { watchKey } from "./key-changes.js";
 import { replicas } from "./key-replicas.js";
 import { keySource } from "./key-source.js";
-import { load, NOTHING, remove, save } from "./key-value.js";
-import { when } from "./times.js";
+import { load, NO_VALUE, remove, save } from "./key-value.js";
+import { formatTime } from "./format-time.js";
 
 export function keyDetail(store, root, onChange) {
   let close = () => {};
@@ -18,121 +18,121 @@ export function keyDetail(store, root, onChange) {
   };
 }
 
-/** Shows a key until what it returns is called. What is under way for one key never shows up at another. */
+/** Shows a key and returns a function that closes it. Late responses for one key never appear under another key. */
 function openKey(store, key, root, onChange) {
-  let known;
-  let latest = 0;
+  let loaded;
+  let latestRequest = 0;
   const path = `/v1/kv/${encodeURIComponent(key)}`;
   const value = h("textarea", { id: "value", rows: "4", spellcheck: "false" });
   const source = keySource(store);
-  const said = h("p", { class: "said", role: "status" });
-  const copyRoot = h("div", { class: "copies" });
+  const statusLine = h("p", { class: "message", role: "status" });
+  const replicaRoot = h("div", { class: "replicas" });
   const changeRoot = h("div");
-  const reading = h("button", {}, "Read");
-  const saving = act("Save", () => write(known, {}));
-  const savingUnchanged = act("Save if unchanged",
-    () => write(known, known.etag === undefined ? { "If-None-Match": "*" } : { "If-Match": known.etag }),
-    "Only if nobody has written it since you read it");
-  const others = [
-    act("Create", () => write(NOTHING, { "If-None-Match": "*" }), "Only if there is no such key"),
-    act("Delete", () => change("Deleting …", () => remove(path), () => "Deleted."))];
+  const readButton = h("button", {}, "Read");
+  const saveButton = actionButton("Save", () => write(loaded, {}));
+  const saveIfUnchangedButton = actionButton("Save if unchanged",
+    () => write(loaded, loaded.etag === undefined ? { "If-None-Match": "*" } : { "If-Match": loaded.etag }),
+    "Saves only if the key has not changed since you read it");
+  const otherButtons = [
+    actionButton("Create", () => write(NO_VALUE, { "If-None-Match": "*" }), "Saves only if the key does not exist"),
+    actionButton("Delete", () => change("Deleting …", () => remove(path), () => "Deleted."))];
   show(root,
     h("h2", { class: "mono key-name" }, key),
     h("form", { class: "line", onsubmit: (event) => { event.preventDefault(); read(); } },
-      h("label", { for: "from" }, "Read"), source.select, reading),
+      h("label", { for: "from" }, "Read"), source.select, readButton),
     h("label", { for: "value", class: "small soft" }, "Value"), value,
-    h("div", { class: "actions" }, saving, savingUnchanged, others),
-    said,
-    h("h3", {}, "Its copies"), copyRoot,
-    h("h3", {}, "Its changes, from now on"), changeRoot);
-  const copies = replicas(key, copyRoot, store);
-  const changes = follow(key, changeRoot, copies.look);
-  know({ obstacle: "It has not been read" });
+    h("div", { class: "actions" }, saveButton, saveIfUnchangedButton, otherButtons),
+    statusLine,
+    h("h3", {}, "Replicas"), replicaRoot,
+    h("h3", {}, "Live changes"), changeRoot);
+  const replicaView = replicas(key, replicaRoot, store);
+  const changes = watchKey(key, changeRoot, replicaView.refresh);
+  setLoaded({ readOnlyReason: "The value has not been read" });
   read();
 
-  function know(found) {
-    known = found;
-    enable(true);
+  function setLoaded(found) {
+    loaded = found;
+    enableButtons(true);
   }
 
-  /** What is no text, or not known yet, must not be replaced by what the text area makes of it. */
-  function enable(isFree) {
-    [reading, ...others].forEach((button) => { button.disabled = !isFree; });
-    saving.disabled = !isFree || known.obstacle !== undefined;
-    savingUnchanged.disabled = saving.disabled || known.isUnseen === true;
+  /** Saving stays disabled for a value that is unread or not plain text. The text area would corrupt it. */
+  function enableButtons(isIdle) {
+    [readButton, ...otherButtons].forEach((button) => { button.disabled = !isIdle; });
+    saveButton.disabled = !isIdle || loaded.readOnlyReason !== undefined;
+    saveIfUnchangedButton.disabled = saveButton.disabled || loaded.isHiddenByEdit === true;
   }
 
-  /** What is typed while it is under way stays; so does what could not be saved since its key was gone. */
+  /** Keeps the text area's content if the user types during the read, or if the key does not exist. */
   async function read() {
     const before = value.value;
     const from = source.query();
-    await tell("Reading …", () => load(path + from), (found) => {
-      if (found === NOTHING && from !== "") {
-        // Others may have a value, and who saved would not know its type, nor how long it lives.
-        know({ obstacle: "It has not been read" });
-        return "This worker has nothing of it. Read the newest value to edit it.";
+    await runWithStatus("Reading …", () => load(path + from), (found) => {
+      if (found === NO_VALUE && from !== "") {
+        // Other replicas may have a value. Saving now would lose its content type and TTL.
+        setLoaded({ readOnlyReason: "The value has not been read" });
+        return "This worker does not have the key. Read the latest value to edit it.";
       }
-      if (found === NOTHING) {
-        know(found);
-        return "There is no value.";
+      if (found === NO_VALUE) {
+        setLoaded(found);
+        return "The key does not exist.";
       }
-      const isUnseen = value.value !== before;
-      know({ ...found, isUnseen });
-      value.value = isUnseen ? value.value : found.text;
-      return describe(known);
+      const isHiddenByEdit = value.value !== before;
+      setLoaded({ ...found, isHiddenByEdit });
+      value.value = isHiddenByEdit ? value.value : found.text;
+      return describe(loaded);
     });
-    copies.look();
+    replicaView.refresh();
   }
 
   function write(base, condition) {
     return change("Saving …", () => save(path, value.value, base, condition),
-      ({ version }) => `Saved as version ${version}, on a majority of its workers.`);
+      ({ version }) => `Saved as version ${version} on a majority of the replicas.`);
   }
 
-  /** One at a time: the second of a double click would be refused, and the page say that nothing was written. */
-  async function change(doing, deed, done) {
+  /** Allows one change at a time. Otherwise the second half of a double click would fail and hide the first success. */
+  async function change(progressText, request, onSuccess) {
     const focused = document.activeElement;
-    enable(false);
-    await tell(doing, deed, (result) => {
-      known = { ...result, isUnseen: false };
-      return done(result);
+    enableButtons(false);
+    await runWithStatus(progressText, request, (result) => {
+      loaded = { ...result, isHiddenByEdit: false };
+      return onSuccess(result);
     });
-    enable(true);
+    enableButtons(true);
     // A button loses the focus when it is disabled.
     if (document.activeElement === document.body) {
       focused.focus();
     }
     onChange();
-    copies.look();
+    replicaView.refresh();
   }
 
-  /** Only the latest deed counts: what an earlier one is answered after it is old. */
-  async function tell(doing, deed, done) {
-    const turn = ++latest;
-    said.classList.remove("harm");
-    say(said, doing);
+  /** Runs a request and shows its result, unless a newer request has started in the meantime. */
+  async function runWithStatus(progressText, request, onSuccess) {
+    const requestNumber = ++latestRequest;
+    statusLine.classList.remove("error");
+    setText(statusLine, progressText);
     let failure;
-    const result = await deed().catch((thrown) => { failure = thrown; });
-    if (turn === latest) {
-      said.classList.toggle("harm", failure !== undefined);
-      say(said, failure === undefined ? done(result) : failure.message);
+    const result = await request().catch((thrown) => { failure = thrown; });
+    if (requestNumber === latestRequest) {
+      statusLine.classList.toggle("error", failure !== undefined);
+      setText(statusLine, failure === undefined ? onSuccess(result) : failure.message);
     }
   }
 
   return () => {
     source.stop();
-    copies.stop();
+    replicaView.stop();
     changes.stop();
   };
 }
 
-function act(text, onclick, title) {
+function actionButton(text, onclick, title) {
   return h("button", { type: "button", onclick, title, "data-key-act": text }, text);
 }
 
-function describe({ version, replica, expiresAt, obstacle, isUnseen }) {
+function describe({ version, replica, expiresAt, readOnlyReason, isHiddenByEdit }) {
   return `Version ${version}, from ${replica}.`
-    + (isUnseen ? " It is not shown, since you have typed meanwhile." : "")
-    + (expiresAt === undefined ? "" : ` It will be gone at ${when(expiresAt)}.`)
-    + (obstacle === undefined ? "" : ` ${obstacle}, so it can be deleted here, but not edited.`);
+    + (isHiddenByEdit ? " The value is not shown, because you typed during the read." : "")
+    + (expiresAt === undefined ? "" : ` The key expires at ${formatTime(expiresAt)}.`)
+    + (readOnlyReason === undefined ? "" : ` ${readOnlyReason}, so you can delete it here but not edit it.`);
 }

@@ -1,101 +1,101 @@
-// What each worker that holds a key has of it, side by side, as long as the key is open.
+// Shows the replicas of the open key side by side.
 
 import { json } from "./api.js";
 import { colours, workers } from "./cluster.js";
-import { h, renew, show } from "./dom.js";
-import { when } from "./times.js";
+import { h, patch, show } from "./dom.js";
+import { formatTime } from "./format-time.js";
 
-// While copies differ, or somebody is silent, they are looked at again.
-const AGAIN = 1500;
-// Many changes at once are one reason to look.
-const SOON = 150;
+// The replicas are polled while they differ or a worker does not answer.
+const POLL_MILLIS = 1500;
+// A burst of changes causes only one refresh.
+const DEBOUNCE_MILLIS = 150;
 
 export function replicas(key, root, store) {
-  let found;
+  let report;
   let timer;
   let stopped = false;
-  let asking = false;
+  let loading = false;
   let changed = false;
 
-  async function look() {
-    if (asking) {
+  async function refresh() {
+    if (loading) {
       changed = true;
       return;
     }
-    asking = true;
+    loading = true;
     changed = false;
     try {
-      found = await json(`/console/key?key=${encodeURIComponent(key)}`);
+      report = await json(`/console/key?key=${encodeURIComponent(key)}`);
       draw();
     } catch (failure) {
-      found = undefined;
-      show(root, h("p", { class: "said harm" }, failure.message));
+      report = undefined;
+      show(root, h("p", { class: "message error" }, failure.message));
     }
-    asking = false;
-    again();
+    loading = false;
+    scheduleNext();
   }
 
-  function again() {
-    const settled = found !== undefined && found.agree && silent(found).length === 0;
+  function scheduleNext() {
+    const settled = report !== undefined && report.agree && unresponsiveWorkers(report).length === 0;
     if (changed || !settled) {
-      after(changed ? SOON : AGAIN);
+      refreshAfter(changed ? DEBOUNCE_MILLIS : POLL_MILLIS);
     }
   }
 
-  function after(millis) {
+  function refreshAfter(millis) {
     clearTimeout(timer);
     if (!stopped) {
-      timer = setTimeout(() => (document.hidden ? after(AGAIN) : look()), millis);
+      timer = setTimeout(() => (document.hidden ? refreshAfter(POLL_MILLIS) : refresh()), millis);
     }
   }
 
   function draw() {
-    if (found !== undefined) {
-      renew(root, verdict(found), h("div", { class: "copy-cards" }, found.replicas.map((replica) => card(replica, found, store))));
+    if (report !== undefined) {
+      patch(root, summary(report), h("div", { class: "replica-cards" }, report.replicas.map((replica) => card(replica, report, store))));
     }
   }
 
-  // Colours and names of workers are known a moment after the page, and change with the cluster.
-  const off = store.on(["nodes"], draw);
-  look();
+  // Worker colours arrive shortly after the page loads, and change with the cluster.
+  const unsubscribe = store.on(["nodes"], draw);
+  refresh();
   return {
-    look: () => after(SOON),
+    refresh: () => refreshAfter(DEBOUNCE_MILLIS),
     stop() {
       stopped = true;
       clearTimeout(timer);
-      off();
+      unsubscribe();
     },
   };
 }
 
-function silent(found) {
-  return found.replicas.filter((replica) => replica.silent !== undefined).map((replica) => replica.worker);
+function unresponsiveWorkers(report) {
+  return report.replicas.filter((replica) => replica.error !== undefined).map((replica) => replica.worker);
 }
 
-function verdict(found) {
-  const { agree, partition } = found;
-  const away = silent(found);
-  const text = away.length > 0 ? `${away.join(" and ")} ${away.length === 1 ? "does" : "do"} not answer; the others ${agree ? "agree" : "differ"}`
-    : agree ? "All copies are the same" : "The copies differ: one is behind, and will be brought up to date";
-  return h("p", { class: "soft" }, h("span", { class: `pill ${agree && away.length === 0 ? "well" : "warn"}` }, text), ` Partition ${partition}.`);
+function summary(report) {
+  const { agree, partition } = report;
+  const missing = unresponsiveWorkers(report);
+  const text = missing.length > 0 ? `${missing.join(" and ")} ${missing.length === 1 ? "does" : "do"} not answer; the others ${agree ? "agree" : "differ"}`
+    : agree ? "All replicas agree" : "A replica is behind and will be repaired";
+  return h("p", { class: "soft" }, h("span", { class: `pill ${agree && missing.length === 0 ? "ok" : "warn"}` }, text), ` Partition ${partition}.`);
 }
 
-function card(replica, { leader, primary }, store) {
+function card(replica, { leader, preferred_leader: preferredLeader }, store) {
   const worker = workers(store).find((each) => each.name === replica.worker);
-  const role = replica.worker === leader ? "leads" : replica.worker === primary ? "should lead" : "";
-  return h("div", { class: "copy", "data-replica": replica.worker },
+  const role = replica.worker === leader ? "leads" : replica.worker === preferredLeader ? "preferred leader" : "";
+  return h("div", { class: "replica", "data-replica": replica.worker },
     h("div", { class: "name" }, h("i", { class: `dot c${colours(store).get(worker?.number)}` }), replica.worker,
       role !== "" && h("span", { class: "pill" }, role)),
-    replica.silent !== undefined ? h("p", { class: "soft" }, replica.silent)
-      : replica.stamp === undefined ? h("p", { class: "soft" }, "Has nothing of this key.") : facts(replica));
+    replica.error !== undefined ? h("p", { class: "soft" }, replica.error)
+      : replica.stamp === undefined ? h("p", { class: "soft" }, "Does not have this key.") : details(replica));
 }
 
-function facts(replica) {
+function details(replica) {
   const clock = Object.entries(replica.clock).map(([site, count]) => `${site} ${count}`).join(", ");
   return h("dl", {},
     pair("Value", replica.deleted ? "deleted" : text(replica)),
     pair("Version", replica.version), pair("Clock", clock === "" ? "–" : clock), pair("Stamp", replica.stamp),
-    pair("Written", when(replica.written_at)));
+    pair("Written", formatTime(replica.written_at)));
 }
 
 function text({ value, size }) {

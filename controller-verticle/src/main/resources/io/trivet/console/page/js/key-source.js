@@ -1,11 +1,11 @@
-// From whom a key is read: the cluster, or a single worker.
+// Lets the user read a key from the cluster or from a single worker.
 
 import { workers } from "./cluster.js";
 import { h, show } from "./dom.js";
 
-const SURE = h("option", { value: "" }, "the newest value, for sure");
+const LATEST_OPTION = h("option", { value: "" }, "the latest value");
 
-/** Workers come and go while it is open, and none is known when the page is new. A choice stays as long as its worker. */
+/** The options follow the list of workers. The selection stays as long as its worker exists. */
 export function keySource(store) {
   const select = h("select", { id: "from" });
   let shown;
@@ -15,7 +15,7 @@ export function keySource(store) {
     if (names.join() !== shown) {
       shown = names.join();
       const chosen = select.value;
-      show(select, SURE.cloneNode(true), names.map((name) => h("option", { value: name }, `what ${name} has stored, old or new`)));
+      show(select, LATEST_OPTION.cloneNode(true), names.map((name) => h("option", { value: name }, `the value on ${name}, possibly stale`)));
       select.value = names.includes(chosen) ? chosen : "";
     }
   }
@@ -23,7 +23,7 @@ export function keySource(store) {
   draw();
   return {
     select,
-    /** What stands behind the path of a key that is read from there. */
+    /** The query string that reads from the selected source. */
     query: () => (select.value === "" ? "" : `?consistency=local&worker=${encodeURIComponent(select.value)}`),
     stop: store.on(["nodes"], draw),
   };

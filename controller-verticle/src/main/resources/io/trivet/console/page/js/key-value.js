@@ -1,4 +1,4 @@
-// A value on its way to a text area and back: what nobody has edited stays as it was stored.
+// Loads a value for editing and saves it. Everything that the user did not edit is preserved.
 
 import { call } from "./api.js";
 
@@ -6,90 +6,90 @@ const LINE_END = /\r\n|\r|\n/g;
 const ASCII = /(;\s*charset=)"?us-ascii"?/i;
 const OTHER_CHARSET = /;\s*charset="?(?!utf-?8\b)([^\s;"]+)/i;
 
-/** What there is to edit of a key without a value. */
-export const NOTHING = { text: "", lineEnd: "\n", type: "text/plain; charset=utf-8" };
+/** The editor's content for a key that does not exist. */
+export const NO_VALUE = { text: "", lineEnd: "\n", type: "text/plain; charset=utf-8" };
 
-/** Of a value that a text area would give back as another one it says why, as its obstacle. */
+/** Reads a value. The result has a `readOnlyReason` if a text area would alter the value. */
 export async function load(path) {
   const response = await call(path);
   if (response.status === 404) {
-    return NOTHING;
+    return NO_VALUE;
   }
-  await orFail(response);
+  await throwIfFailed(response);
   const { headers } = response;
-  const left = timeLeft(headers);
+  const remainingMillis = remainingTtl(headers);
   return {
     ...textOf(await response.arrayBuffer()),
     ...typeOf(headers),
     etag: headers.get("ETag"),
     version: headers.get("Trivet-Version"),
     replica: headers.get("Trivet-Replica"),
-    // By the clock of this machine, which need not agree with theirs.
-    expiresAt: left === undefined ? undefined : Date.now() + left,
+    // Converted to the browser's clock, which may differ from the cluster's.
+    expiresAt: remainingMillis === undefined ? undefined : Date.now() + remainingMillis,
   };
 }
 
-/** In milliseconds; undefined for ever. */
-function timeLeft(headers) {
+/** In milliseconds, or undefined if the key never expires. */
+function remainingTtl(headers) {
   const expiry = headers.get("Trivet-Expires-At");
   return expiry === null ? undefined : Date.parse(expiry) - Date.parse(headers.get("Date"));
 }
 
-/** What is typed is saved in UTF-8, which must not be called anything else. What was ASCII is UTF-8 already. */
+/** Text is saved as UTF-8, so other charsets are read-only. ASCII is a subset of UTF-8 and is relabelled. */
 function typeOf(headers) {
   const type = headers.get("Content-Type").replace(ASCII, "$1utf-8");
   const charset = type.match(OTHER_CHARSET)?.[1];
-  return charset === undefined ? { type } : { type, obstacle: `Its charset is ${charset}` };
+  return charset === undefined ? { type } : { type, readOnlyReason: `The value's charset is ${charset}` };
 }
 
 function textOf(bytes) {
   try {
     const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-    // To a text area all line ends are the same.
+    // A text area normalizes line endings, so remember the original ones.
     const lineEnd = text.match(LINE_END)?.[0] ?? "\n";
-    return { text, lineEnd, obstacle: text.replace(LINE_END, lineEnd) === text ? undefined : "Its lines end in different ways" };
+    return { text, lineEnd, readOnlyReason: text.replace(LINE_END, lineEnd) === text ? undefined : "The value has mixed line endings" };
   } catch {
-    return { text: "", obstacle: `It is binary, ${bytes.byteLength} bytes` };
+    return { text: "", readOnlyReason: `The value is binary (${bytes.byteLength} bytes)` };
   }
 }
 
-/** Puts a text in the place of what was read before, with its type, its line ends, and the time that it has left. */
+/** Replaces the value that was read before. Keeps its content type, line endings and remaining TTL. */
 export async function save(path, text, before, condition) {
-  const life = before.etag === undefined ? "" : await lifeOf(path, before);
-  const response = await call(path + life, {
+  const ttl = before.etag === undefined ? "" : await ttlQuery(path, before);
+  const response = await call(path + ttl, {
     method: "PUT",
     body: text.replaceAll("\n", before.lineEnd),
     headers: { "Content-Type": before.type, ...condition },
   });
-  await orFail(response);
+  await throwIfFailed(response);
   return { ...before, etag: response.headers.get("ETag") ?? before.etag, version: response.headers.get("Trivet-Version") };
 }
 
-/** To put a value without it would make the key eternal. Asked anew, since a touch meanwhile leaves the ETag. */
-async function lifeOf(path, before) {
+/** A PUT without a TTL would remove the expiry. The TTL is read again, because a touch does not change the ETag. */
+async function ttlQuery(path, before) {
   const response = await call(path, { method: "HEAD" });
   if (response.status === 404 && before.expiresAt === undefined) {
     return "";
   }
   if (response.status !== 404) {
-    await orFail(response);
+    await throwIfFailed(response);
   }
-  const left = response.ok ? timeLeft(response.headers) : 0;
-  if (left < 1) {
-    throw new Error("Its time is over, and nothing was saved. 'Create' makes it anew.");
+  const remainingMillis = response.ok ? remainingTtl(response.headers) : 0;
+  if (remainingMillis < 1) {
+    throw new Error("The key has expired. Nothing was saved. Use 'Create' to store it again.");
   }
-  return left === undefined ? "" : `?ttl=${left}ms`;
+  return remainingMillis === undefined ? "" : `?ttl=${remainingMillis}ms`;
 }
 
 export async function remove(path) {
-  await orFail(await call(path, { method: "DELETE" }));
-  return NOTHING;
+  await throwIfFailed(await call(path, { method: "DELETE" }));
+  return NO_VALUE;
 }
 
-/** An answer to HEAD has no words for what failed. */
-async function orFail(response) {
+/** A response to HEAD has no body, so the status may be all there is to report. */
+async function throwIfFailed(response) {
   if (!response.ok) {
     const { detail } = await response.json().catch(() => ({}));
-    throw new Error(detail ?? `It was answered ${response.status}.`);
+    throw new Error(detail ?? `The request failed with status ${response.status}.`);
   }
 }

@@ -1,44 +1,44 @@
-// Puts the page together.
+// The entry point: connects the panels to the store and to their elements.
 
-import { follow } from "./live.js";
-import { headline, lamp } from "./headline.js";
+import { subscribeToUpdates } from "./live-updates.js";
+import { headline, connectionIndicator } from "./headline.js";
 import { keyDetail } from "./key-detail.js";
 import { keyList } from "./key-list.js";
-import { parts } from "./parts.js";
+import { nodePanel } from "./node-panel.js";
 import { proof } from "./proof.js";
-import { rates } from "./rates.js";
+import { rates } from "./request-rates.js";
 import { ring } from "./ring.js";
 import { status } from "./status.js";
 import { createStore } from "./store.js";
-import { story } from "./story.js";
+import { timeline } from "./timeline.js";
 import { strip } from "./strip.js";
 import { createStripData } from "./strip-data.js";
-import { createSwitchboard } from "./switchboard.js";
+import { createFaultServer } from "./fault-server.js";
 import { theme } from "./theme.js";
 import { tour } from "./tour.js";
 import { views } from "./views.js";
 
-const at = (id) => document.getElementById(id);
+const byId = (id) => document.getElementById(id);
 const store = createStore();
-const seconds = createStripData();
-const switchboard = createSwitchboard(store);
+const stripData = createStripData();
+const faultServer = createFaultServer(store);
 
-theme(at("theme"));
-headline(store, at("headline"), at("subline"));
-lamp(store, at("live"));
-ring(store, at("ring"));
-parts(store, switchboard, at("parts"));
-story(store, at("story"), 7);
-strip(store, seconds, at("strip"));
-tour(store, seconds, switchboard, at("tour"), at("tour-open"));
-status(store, at("status-sub"), at("workers"), at("controllers"));
-story(store, at("timeline"), 60);
-rates(store, at("rates"), () => !at("view-status").hidden);
+theme(byId("theme"));
+headline(store, byId("headline"), byId("subline"));
+connectionIndicator(store, byId("live"));
+ring(store, byId("ring"));
+nodePanel(store, faultServer, byId("nodes"));
+timeline(store, byId("recent-events"), 7);
+strip(store, stripData, byId("strip"));
+tour(store, stripData, faultServer, byId("tour"), byId("tour-open"));
+status(store, byId("status-sub"), byId("workers"), byId("controllers"));
+timeline(store, byId("timeline"), 60);
+rates(store, byId("rates"), () => !byId("view-status").hidden);
 
-const detail = keyDetail(store, at("key-detail"), () => list.refresh());
-const list = keyList(at("key-list"), (key) => detail.open(key));
-const opened = { keys: () => list.refresh(), proof: () => proof(at("verdicts")) };
-views((view) => opened[view]?.());
+const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
+const list = keyList(byId("key-list"), (key) => detail.open(key));
+const onViewShown = { keys: () => list.refresh(), proof: () => proof(byId("test-results")) };
+views((view) => onViewShown[view]?.());
 
-follow(store);
-switchboard.start();
+subscribeToUpdates(store);
+faultServer.start();

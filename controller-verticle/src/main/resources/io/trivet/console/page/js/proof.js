@@ -1,4 +1,4 @@
-// The verdicts that were written down when this was built.
+// Shows the test results that deploy/proof recorded for this build.
 
 import { command } from "./command.js";
 import { h, show } from "./dom.js";
@@ -6,14 +6,14 @@ import { h, show } from "./dom.js";
 export async function proof(root) {
   const response = await fetch("/console/proof.json");
   if (!response.ok) {
-    show(root, h("p", { class: "card soft" }, "This build carries no verdicts. ", h("code", {}, "deploy/proof"), " makes them."));
+    show(root, h("p", { class: "card soft" }, "This build has no recorded test results. ", h("code", {}, "deploy/proof"), " records them."));
     return;
   }
   const { made_at: at, commit, verdicts } = await response.json();
   show(root,
-    h("p", { class: "soft" }, `Made on ${new Date(at).toLocaleDateString([], { dateStyle: "long" })}, from commit `, h("code", {}, commit), "."),
-    h("div", { class: "verdicts" }, verdicts.map(({ what, passed, said, again }) => h("section", { class: "card" },
-      h("h2", {}, what, " ", h("span", { class: `pill ${passed ? "well" : "harm"}` }, passed ? "passed" : "failed")),
+    h("p", { class: "soft" }, `Recorded on ${new Date(at).toLocaleDateString([], { dateStyle: "long" })}, from commit `, h("code", {}, commit), "."),
+    h("div", { class: "test-results" }, verdicts.map(({ what, passed, said, again }) => h("section", { class: "card" },
+      h("h2", {}, what, " ", h("span", { class: `pill ${passed ? "ok" : "error"}` }, passed ? "passed" : "failed")),
       h("pre", { tabindex: "0" }, said),
       command(again)))));
 }

@@ -1,42 +1,42 @@
-// Workers and controllers as tables.
+// The tables of workers and controllers in the Status view.
 
-import { colours, condition, nodes, partitions, workers } from "./cluster.js";
-import { h, renew, say } from "./dom.js";
+import { colours, nodeState, nodes, partitions, workers } from "./cluster.js";
+import { h, patch, setText } from "./dom.js";
 
-export function status(store, sub, workerRoot, controllerRoot) {
+export function status(store, subtitle, workerRoot, controllerRoot) {
   function draw() {
     const cluster = store.get("cluster");
     if (cluster?.id !== undefined) {
-      say(sub, `Cluster ${cluster.id}, map ${cluster.map_version}, as ${cluster.self} sees it.`);
+      setText(subtitle, `Cluster ${cluster.id}, map version ${cluster.map_version}, as ${cluster.self} sees it.`);
     }
     const colour = colours(store);
     const all = partitions(store);
-    table(workerRoot, ["Worker", "State", "Leads", "Copies", "Keys, about", "Commit in PostgreSQL", "Others lag by", "Address"],
+    table(workerRoot, ["Worker", "State", "Leads", "Replicas", "Keys (estimate)", "Commit latency", "Follower lag", "Address"],
       workers(store).map((worker) => [
         h("span", { class: "name" }, h("i", { class: `dot c${colour.get(worker.number)}` }), worker.name),
         pill(worker),
-        worker.leads,
+        worker.leader_count,
         all.filter((partition) => partition.voters.includes(worker.number)).length,
         worker.keys,
-        worker.store === "ok" ? `${(worker.store_micros / 1000).toFixed(1)} ms` : worker.store,
-        worker.behind === 0 ? "nothing" : `${worker.behind} keys`,
+        worker.database === "ok" ? `${(worker.commit_micros / 1000).toFixed(1)} ms` : worker.database,
+        worker.keys_to_repair === 0 ? "none" : `${worker.keys_to_repair} keys`,
         h("code", {}, worker.url)]));
-    table(controllerRoot, ["Controller", "State", "Task", "Address"],
+    table(controllerRoot, ["Controller", "State", "Role", "Address"],
       nodes(store).filter((node) => node.role === "controller").map((node) => [
         h("span", { class: "name" }, node.name), pill(node),
-        cluster?.keeper === node.name ? "decides who holds what" : "stands by", h("code", {}, node.url)]));
+        cluster?.active_controller === node.name ? "active" : "standby", h("code", {}, node.url)]));
   }
 
   function pill(node) {
-    const { word, kind } = condition(store, node);
-    return h("span", { class: `pill ${kind}` }, word);
+    const { label, kind } = nodeState(store, node);
+    return h("span", { class: `pill ${kind}` }, label);
   }
 
-  store.on(["nodes", "partitions", "cluster", "parts"], draw);
+  store.on(["nodes", "partitions", "cluster", "processes"], draw);
 }
 
-export function table(root, heads, rows) {
-  renew(root, h("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": heads[0] }, h("table", {},
-    h("thead", {}, h("tr", {}, heads.map((head) => h("th", { scope: "col" }, head)))),
+export function table(root, headings, rows) {
+  patch(root, h("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": headings[0] }, h("table", {},
+    h("thead", {}, h("tr", {}, headings.map((heading) => h("th", { scope: "col" }, heading)))),
     h("tbody", {}, rows.map((row) => h("tr", {}, row.map((cell) => h("td", {}, cell instanceof Node ? cell : String(cell)))))))));
 }

@@ -1,4 +1,4 @@
-// What is known, by topics, and who wants to hear of it.
+// Holds the page's state by topic, and notifies listeners of changes.
 
 export function createStore() {
   const values = new Map();
@@ -6,34 +6,34 @@ export function createStore() {
   const changed = new Set();
   let scheduled = false;
 
-  function tell() {
+  function notify() {
     scheduled = false;
     const topics = new Set(changed);
     changed.clear();
-    for (const { wanted, listener } of listeners) {
-      if (wanted.some((topic) => topics.has(topic))) {
+    for (const { subscribed, listener } of listeners) {
+      if (subscribed.some((topic) => topics.has(topic))) {
         listener();
       }
     }
   }
 
   return {
-    get: (topic, otherwise) => (values.has(topic) ? values.get(topic) : otherwise),
+    get: (topic, fallback) => (values.has(topic) ? values.get(topic) : fallback),
     set(topic, value) {
-      // Of moments, such as the seconds of the strip, two may come at once, and each has to be heard of.
+      // Deliver a pending value first. Some topics, such as "second", carry events that must not be skipped.
       if (changed.has(topic)) {
-        tell();
+        notify();
       }
       values.set(topic, value);
       changed.add(topic);
       if (!scheduled) {
         scheduled = true;
-        queueMicrotask(tell);
+        queueMicrotask(notify);
       }
     },
-    /** Calls back after any of these topics has changed, until what it returns is called. */
-    on(wanted, listener) {
-      const entry = { wanted, listener };
+    /** Calls the listener after any of these topics changes. Returns a function that unsubscribes. */
+    on(subscribed, listener) {
+      const entry = { subscribed, listener };
       listeners.add(entry);
       return () => listeners.delete(entry);
     },

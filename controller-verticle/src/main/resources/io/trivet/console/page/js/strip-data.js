@@ -1,6 +1,6 @@
-// The seconds of all clients, put into their places. Pure but for what it has been told.
+// The data behind the availability strip: one letter for each client and second. strip.js explains the letters.
 
-const KEPT = 240;
+const MAX_SECONDS = 240;
 
 export function createStripData() {
   const rows = new Map();
@@ -8,32 +8,32 @@ export function createStripData() {
 
   function put(client, n, cell) {
     if (!rows.has(client)) {
-      rows.set(client, { cells: new Map(), figures: {} });
+      rows.set(client, { cells: new Map(), stats: {} });
     }
     const cells = rows.get(client).cells;
     cells.set(n, cell);
-    cells.delete(n - KEPT);
+    cells.delete(n - MAX_SECONDS);
   }
 
   return {
     rows,
     last: () => last,
-    /** All that the controller remembers. */
-    history({ n, at, rows: told }) {
+    /** Replaces all data with the controller's history. */
+    history({ n, at, rows: received }) {
       rows.clear();
-      told.forEach(({ client, cells }) => [...cells].forEach((cell, i) => put(client, n - cells.length + 1 + i, cell)));
+      received.forEach(({ client, cells }) => [...cells].forEach((cell, i) => put(client, n - cells.length + 1 + i, cell)));
       last = { n, at };
     },
     second({ n, at, clients }) {
-      for (const [client, { cell, ...figures }] of Object.entries(clients)) {
+      for (const [client, { cell, ...stats }] of Object.entries(clients)) {
         put(client, n, cell);
-        rows.get(client).figures = figures;
+        rows.get(client).stats = stats;
       }
       [...rows.keys()].filter((client) => !(client in clients)).forEach((client) => rows.delete(client));
       last = { n, at };
     },
     cell: (client, n) => rows.get(client)?.cells.get(n) ?? "n",
-    /** How many of the last seconds were of which kind, over all clients. */
+    /** Counts the cells of each kind in the last seconds, over all clients. */
     sum(seconds) {
       const sum = { g: 0, a: 0, r: 0, w: 0 };
       for (const { cells } of rows.values()) {

@@ -1,19 +1,19 @@
-// Light, dark, or as the system has it.
+// Switches between the light and the dark theme. The default follows the system.
 
-const KEPT = "trivet-theme";
+const THEME_STORAGE_KEY = "trivet-theme";
 const dark = matchMedia("(prefers-color-scheme: dark)");
 
 export function theme(button) {
   function current() {
-    return localStorage.getItem(KEPT) ?? (dark.matches ? "dark" : "light");
+    return localStorage.getItem(THEME_STORAGE_KEY) ?? (dark.matches ? "dark" : "light");
   }
 
   function apply() {
-    const kept = localStorage.getItem(KEPT);
-    if (kept === null) {
+    const stored = localStorage.getItem(THEME_STORAGE_KEY);
+    if (stored === null) {
       delete document.documentElement.dataset.theme;
     } else {
-      document.documentElement.dataset.theme = kept;
+      document.documentElement.dataset.theme = stored;
     }
     const other = current() === "dark" ? "light" : "dark";
     button.textContent = other === "dark" ? "Dark" : "Light";
@@ -21,7 +21,7 @@ export function theme(button) {
   }
 
   button.addEventListener("click", () => {
-    localStorage.setItem(KEPT, current() === "dark" ? "light" : "dark");
+    localStorage.setItem(THEME_STORAGE_KEY, current() === "dark" ? "light" : "dark");
     apply();
   });
   dark.addEventListener("change", apply);

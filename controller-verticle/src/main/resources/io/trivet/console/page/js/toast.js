@@ -1,12 +1,12 @@
-// One sentence at the foot of the page, for a while.
+// Shows a short message at the bottom of the page for a few seconds.
 
-const SHOWN = 7000;
+const VISIBLE_MILLIS = 7000;
 let timer;
 
-export function toast(sentence) {
+export function toast(message) {
   const element = document.getElementById("toast");
-  element.textContent = sentence;
+  element.textContent = message;
   element.hidden = false;
   clearTimeout(timer);
-  timer = setTimeout(() => { element.hidden = true; }, SHOWN);
+  timer = setTimeout(() => { element.hidden = true; }, VISIBLE_MILLIS);
 }

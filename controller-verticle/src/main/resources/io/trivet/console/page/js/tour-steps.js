@@ -1,15 +1,15 @@
-// The tour: what is said at each step, what can be done there, and what has to be seen before it is over.
+// The steps of the guided tour: their texts, their actions, and the checks that complete them.
 
-import { partState, partitions, workers } from "./cluster.js";
+import { processState, partitions, workers } from "./cluster.js";
 
-const SECONDS = 6;
+const GREEN_SECONDS = 6;
 
-/** Of these the first is paused, the second killed: workers that lead something. */
+/** The workers that the tour may pause or kill: those that lead partitions. */
 function candidates(store) {
-  return workers(store).filter((worker) => worker.health === "up" && worker.leads > 0).map((worker) => worker.name);
+  return workers(store).filter((worker) => worker.health === "up" && worker.leader_count > 0).map((worker) => worker.name);
 }
 
-/** Whether there is one to pause and another one to kill. */
+/** The tour needs one worker to pause and another to kill. */
 export function isReady(store) {
   return candidates(store).length > 1;
 }
@@ -22,30 +22,30 @@ function leads(store, name) {
   return partitions(store).filter((partition) => partition.leader === number(store, name)).length;
 }
 
-function should(store, name) {
-  return partitions(store).filter((partition) => partition.primary === number(store, name)).length;
+function preferredCount(store, name) {
+  return partitions(store).filter((partition) => partition.preferredLeader === number(store, name)).length;
 }
 
-function isAway(store, name) {
+function isDown(store, name) {
   const worker = workers(store).find((each) => each.name === name);
-  return ["paused", "ended"].includes(partState(store, name)) || worker?.health !== "up";
+  return ["paused", "ended"].includes(processState(store, name)) || worker?.health !== "up";
 }
 
-/** A step's `seen` gives pairs: what there is to see, and whether it has been seen. */
+/** A step's `checks` returns pairs of a description and whether it holds now. */
 export function steps(store, data) {
   const names = candidates(store);
   const paused = names[1];
   const killed = names.filter((name) => name !== paused).at(-1);
   const allGreen = () => {
-    const sum = data.sum(SECONDS);
+    const sum = data.sum(GREEN_SECONDS);
     return sum.g > 0 && sum.r + sum.w === 0;
   };
-  /** The same of seconds that are all after something has happened. */
+  /** Like `allGreen`, but counts only the seconds after a fault. */
   const greenSince = () => {
     let since;
     return (happened) => {
       since = happened ? since ?? data.last().n : undefined;
-      return happened && data.last().n - since >= SECONDS && allGreen();
+      return happened && data.last().n - since >= GREEN_SECONDS && allGreen();
     };
   };
   const afterThePause = greenSince();
@@ -53,59 +53,59 @@ export function steps(store, data) {
   return [
     {
       title: "Every key lives on three workers",
-      text: "The ring shows all keys, cut into partitions. Each wedge has three cells for its three copies: the outer one "
-        + "is the leader, who answers for the partition, and its colour says who that is. Any two of the three are enough.",
-      seen: () => [["Each partition has a leader", partitions(store).length > 0
+      text: "The ring shows all keys, split into partitions. Each wedge has one cell for each of its three replicas. The outer cell "
+        + "is the leader, which serves the partition. Colours identify the workers. Any two replicas keep a partition available.",
+      checks: () => [["Each partition has a leader", partitions(store).length > 0
         && partitions(store).every((partition) => partition.leader >= 0)]],
     },
     {
-      title: "Clients are at work",
-      text: "While you look on, one client at each node writes numbers and reads them back. Below, each has a row, and each "
-        + "second a cell: green when it was served. They would also notice if a read were stale or a write lost.",
-      seen: () => [["All of them are served", allGreen()]],
+      title: "Test clients are running",
+      text: "While this page is open, one client per node writes numbers and reads them back. The strip has a row for each client "
+        + "and a cell for each second. Green means served. The clients also detect stale reads and lost writes.",
+      checks: () => [["All clients are served", allGreen()]],
     },
     {
       title: `Freeze ${paused}`,
-      text: `A frozen process is worse than a dead one: its connections stay open, and it answers nothing. Pause ${paused}, `
-        + "and look at its part of the ring and at the strip.",
-      action: { action: "pause", name: paused, text: `Pause ${paused}`, word: "pausing" },
-      seen: () => [
-        [`${paused} is frozen`, isAway(store, paused)],
-        ["Others lead what it led", isAway(store, paused) && leads(store, paused) === 0
+      text: `A frozen process is worse than a dead one: its connections stay open, but it never answers. Pause ${paused} `
+        + "and watch the ring and the strip.",
+      action: { action: "pause", name: paused, text: `Pause ${paused}`, label: "pausing" },
+      checks: () => [
+        [`${paused} is frozen`, isDown(store, paused)],
+        ["Its partitions have new leaders", isDown(store, paused) && leads(store, paused) === 0
           && partitions(store).every((partition) => partition.leader >= 0)],
-        ["All clients are still served, some seconds later", afterThePause(isAway(store, paused))],
+        ["All clients are still served a few seconds later", afterThePause(isDown(store, paused))],
       ],
     },
     {
-      title: `Let ${paused} go on`,
-      text: `It wakes up believing that it still leads. Nobody listens to that. It catches up with what it has missed, and gets `
-        + "its share back; after a long pause that takes some seconds, for others have been given its copies meanwhile.",
-      action: { action: "unpause", name: paused, text: `Resume ${paused}`, word: "resuming" },
-      seen: () => [
-        [`${paused} answers`, !isAway(store, paused)],
-        ["It leads its part of the ring again", !isAway(store, paused) && should(store, paused) > 0
-          && leads(store, paused) >= should(store, paused)],
+      title: `Resume ${paused}`,
+      text: `${paused} resumes as an outdated leader, so the other replicas reject its writes. It catches up and gets `
+        + "its partitions back. After a long pause this takes a few seconds, because its replicas have moved to other workers.",
+      action: { action: "unpause", name: paused, text: `Resume ${paused}`, label: "resuming" },
+      checks: () => [
+        [`${paused} answers`, !isDown(store, paused)],
+        ["It leads its partitions again", !isDown(store, paused) && preferredCount(store, paused) > 0
+          && leads(store, paused) >= preferredCount(store, paused)],
       ],
     },
     {
       title: `Kill ${killed}`,
-      text: `Now one really ends, without a chance to say anything. After some seconds the others make new copies of what it `
-        + "held; the number in the middle of the ring counts down.",
-      action: { action: "kill", name: killed, text: `Kill ${killed}`, word: "being killed" },
-      seen: () => [
-        [`${killed} is gone`, isAway(store, killed)],
-        ["All clients are still served, some seconds later", afterTheKill(isAway(store, killed))],
-        ["Every partition has its copies again", isAway(store, killed) && partitions(store).length > 0
+      text: "Now a worker crashes without warning. After a few seconds the other workers rebuild its "
+        + "replicas. The number in the middle of the ring counts down.",
+      action: { action: "kill", name: killed, text: `Kill ${killed}`, label: "being killed" },
+      checks: () => [
+        [`${killed} is gone`, isDown(store, killed)],
+        ["All clients are still served a few seconds later", afterTheKill(isDown(store, killed))],
+        ["Every partition has all its replicas again", isDown(store, killed) && partitions(store).length > 0
           && partitions(store).every((partition) => !partition.voters.includes(number(store, killed)))],
       ],
     },
     {
       title: `Start ${killed} again`,
-      text: "It comes back with its own database, is vouched for by the others, and gets a share again. That was the tour. "
-        + "Break what you like, two things at once too: whatever cannot be served is refused, never answered wrongly.",
-      action: { action: "start", name: killed, text: `Start ${killed}`, word: "starting" },
-      seen: () => [
-        [`${killed} serves again`, !isAway(store, killed)],
+      text: "The other workers confirm that its database was not rolled back, and it gets partitions again. This ends the tour. "
+        + "Try any fault, or two at once. A request may then fail, but it never gets a wrong answer.",
+      action: { action: "start", name: killed, text: `Start ${killed}`, label: "starting" },
+      checks: () => [
+        [`${killed} serves again`, !isDown(store, killed)],
         ["It leads partitions again", leads(store, killed) > 0],
       ],
     },

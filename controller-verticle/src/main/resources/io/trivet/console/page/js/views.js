@@ -1,11 +1,11 @@
-// Which view is shown, by what stands behind the # of the address.
+// Switches between the views according to the URL fragment.
 
 const VIEWS = ["cluster", "keys", "status", "proof"];
 
 export function views(onShow) {
   let shown;
 
-  /** What is no view, such as the link to the content, is a place in the one that is shown. */
+  /** Any other fragment, such as the skip link's, is an anchor within the current view. */
   function apply() {
     const [wanted] = location.hash.slice(1).split("/");
     const view = VIEWS.includes(wanted) ? wanted : shown ?? "cluster";

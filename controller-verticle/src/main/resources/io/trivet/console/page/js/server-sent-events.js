@@ -1,18 +1,18 @@
-// Server-sent events by fetch: unlike EventSource it can bear a token, and be told apart when it is only silent.
+// Reads server-sent events with fetch. Unlike EventSource, this can send a token and detect a silent connection.
 
-/** Calls back with each event of an answer, and each id that comes alone, until that ends. */
-export async function read(response, onEvent, onWord = () => {}) {
+/** Calls `onEvent` for each event until the response ends, also for events that have only an id. */
+export async function readEvents(response, onEvent, onData = () => {}) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
+  let buffered = "";
   for (;;) {
     const { value, done } = await reader.read();
     if (done) {
       return;
     }
-    onWord();
-    rest += value;
-    const blocks = rest.split("\n\n");
-    rest = blocks.pop();
+    onData();
+    buffered += value;
+    const blocks = buffered.split("\n\n");
+    buffered = blocks.pop();
     blocks.map(parse).filter((event) => event.data !== "" || event.id !== undefined).forEach(onEvent);
   }
 }

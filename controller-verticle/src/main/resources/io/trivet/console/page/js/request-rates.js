@@ -1,17 +1,17 @@
-// How many requests this controller answers, by route and outcome, from its own figures.
+// Shows this controller's request rates by route and outcome, computed from /metrics.
 
 import { call } from "./api.js";
 import { h, show } from "./dom.js";
 import { table } from "./status.js";
 
-const LOOK = 2000;
+const POLL_MILLIS = 2000;
 const LINE = /^trivet_http_requests_seconds_count\{(.*)\} (\S+)$/;
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)"/g;
 
 export function rates(store, root, isShown) {
   let before;
 
-  async function look() {
+  async function refresh() {
     if (document.hidden || !isShown() || store.get("connection") !== "live") {
       before = undefined;
       return;
@@ -31,21 +31,21 @@ export function rates(store, root, isShown) {
     const routes = new Map();
     for (const [key, count] of last.counts) {
       const [method, route, status] = key.split(" ");
-      const row = routes.get(`${method} ${route}`) ?? { total: 0, rate: 0, well: 0, declined: 0, failed: 0 };
+      const row = routes.get(`${method} ${route}`) ?? { total: 0, rate: 0, succeeded: 0, rejected: 0, failed: 0 };
       const rate = (count - (first.counts.get(key) ?? 0)) / seconds;
       row.total += count;
       row.rate += rate;
-      row[status < 400 ? "well" : status < 500 ? "declined" : "failed"] += rate;
+      row[status < 400 ? "succeeded" : status < 500 ? "rejected" : "failed"] += rate;
       routes.set(`${method} ${route}`, row);
     }
     const rows = [...routes].sort((a, b) => b[1].rate - a[1].rate || b[1].total - a[1].total);
-    table(root, ["Request", "A second", "Done", "Declined", "Failed", "Since its start"],
-      rows.map(([name, row]) => [h("code", {}, name.replace(/ none$/, " of no such path")), row.rate.toFixed(1), row.well.toFixed(1), row.declined.toFixed(1),
+    table(root, ["Request", "Per second", "Succeeded", "Rejected (4xx)", "Failed (5xx)", "Total since start"],
+      rows.map(([name, row]) => [h("code", {}, name.replace(/ none$/, " (unknown path)")), row.rate.toFixed(1), row.succeeded.toFixed(1), row.rejected.toFixed(1),
         row.failed.toFixed(1), row.total]));
   }
 
   show(root, h("p", { class: "soft" }, "Counting …"));
-  setInterval(() => look().catch(() => { before = undefined; }), LOOK);
+  setInterval(() => refresh().catch(() => { before = undefined; }), POLL_MILLIS);
 }
 
 function parse(text) {
