@@ -25,19 +25,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Counts the memory that one HTTP connection takes for headers, and for pipelined requests that wait. Netty parses
- * these before any request is admitted, and a few kilobytes of short lines become megabytes of objects. A connection
- * that needs more than is left is closed. A connection with one ordinary request at a time is never closed.
+ * Limits the memory that one HTTP connection uses for headers and queued pipelined requests.
+ *
+ * <p>Netty parses both before a request is admitted, and many short header lines can become megabytes of objects. A
+ * connection that exceeds the budget is closed. This never happens to a client that sends one ordinary request at a
+ * time.
  */
 final class ConnectionMemory extends ChannelDuplexHandler {
-    /** Each connection may take this much without counting. The number of connections bounds it. */
+    /** Each connection may use this much outside the budget. The connection limit bounds the total. */
     private static final int FREE_BYTES = 4 << 10;
 
     private static final int MAX_BYTES = 1 << 20;
     private static final int BYTES_PER_REQUEST = 512;
     private static final int BYTES_PER_OBJECT = 128;
 
-    /** Netty does not tell what its decoder holds of an unfinished header. A test fails if these fields change. */
+    /** Netty has no API for the partial headers in its decoder. A test fails if these private fields change. */
     private static final List<Field> DECODER_STATE = Stream.of(HttpObjectDecoder.class, ByteToMessageDecoder.class)
             .flatMap(type -> Stream.of(type.getDeclaredFields()))
             .filter(field -> Set.of("message", "trailer", "value", "parserScratchBuffer", "cumulation")
@@ -48,7 +50,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     private final MemoryBudget memory;
     private final HttpObjectDecoder decoder;
 
-    /** The size of each request that has not been answered, the oldest first. */
+    /** The sizes of the unanswered requests, oldest first. */
     private final ArrayDeque<Long> unanswered = new ArrayDeque<>(2);
 
     private long requestBytes;
@@ -80,7 +82,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
             unanswered.add(0L);
         }
         if (!unanswered.isEmpty()) {
-            // The content of the oldest request is read at once, and counted by its ticket.
+            // The body of the oldest request is read immediately, and its ticket accounts for it.
             long waiting = unanswered.size() > 1 && message instanceof HttpContent part
                     ? BYTES_PER_OBJECT + part.content().readableBytes()
                     : 0;

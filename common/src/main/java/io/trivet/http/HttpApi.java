@@ -31,12 +31,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The HTTP interface of one process: {@link #mount} puts its routes on a router, {@link #createServer} makes a server that
- * treats HTTP as they need it.
+ * Assembles the HTTP API of one node. Call {@link #mount} on a router, then pass that router to {@link #createServer}.
  */
 public final class HttpApi {
     private static final String OPENAPI_FILE = "openapi.yaml";
-    /** Operations that take longer than this part of the time they have wait for others. */
+    /** An operation counts as slow if it takes longer than the default timeout divided by this number. */
     private static final int SLOW_TIMEOUT_DIVISOR = 25;
 
     private static final String KEY_PATH_PREFIX = "/v1/kv/";
@@ -48,74 +47,74 @@ public final class HttpApi {
 
     private final Vertx vertx;
     private final HttpApiSettings settings;
-    private final RequestLimiter admission;
+    private final RequestLimiter limiter;
     private final ConnectionLimiter connections;
     private final MemoryBudget headerMemory;
     private final List<Route> routes;
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
 
-    public HttpApi(Vertx vertx, Backend ports, WatchService watching, HttpApiSettings settings, MemoryBudget memory) {
+    public HttpApi(
+            Vertx vertx, Backend backend, WatchService watchService, HttpApiSettings settings, MemoryBudget memory) {
         // Clients must not be able to take the memory that replication needs.
         MemoryBudget clients = memory.part(memory.limit() * 4 / 5);
         this.vertx = vertx;
-        this.admin = ports.admin();
+        this.admin = backend.admin();
         this.settings = settings;
-        this.admission = new RequestLimiter(
+        this.limiter = new RequestLimiter(
                 settings.capacity(), settings.timeouts().requestMillis() / SLOW_TIMEOUT_DIVISOR, clients);
         this.headerMemory = clients.part(clients.limit() / 4);
         this.connections = new ConnectionLimiter(settings.capacity());
-        String document = readOpenApi();
-        Backend checked = ports.with(timed(requiringMap(ports.cluster(), ports.operations())));
-        Backend queued = LargeValueThrottle.wrap(checked, admission, VertxScheduler.forCurrentEventLoop(vertx), memory);
-        this.routes =
-                new ApiRoutes(vertx, queued, watching, settings, pace(ports.cluster()), clients).all(() -> document);
+
+        Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations())));
+        Backend queued = LargeValueThrottle.wrap(checked, limiter, VertxScheduler.forCurrentEventLoop(vertx), memory);
+        this.routes = new ApiRoutes(
+                        vertx, queued, watchService, settings, startRebalanceTracker(backend.cluster()), clients)
+                .all(readOpenApi());
         this.dispatcher = new HttpDispatcher(
-                vertx, settings, new RouteTable(routes), admission, ports.telemetry(), ports.wallClock());
-        registerMetrics(ports.telemetry());
+                vertx, settings, new RouteTable(routes), limiter, backend.telemetry(), backend.wallClock());
+        registerMetrics(backend.telemetry());
     }
 
-    /** Ends with the verticle that this belongs to. */
-    private RebalanceTracker pace(ClusterInfo cluster) {
-        RebalanceTracker pace = new RebalanceTracker(System::nanoTime);
+    /** The timer stops when the verticle is undeployed. */
+    private RebalanceTracker startRebalanceTracker(ClusterInfo cluster) {
+        RebalanceTracker tracker = new RebalanceTracker(System::nanoTime);
         vertx.setPeriodic(
                 RebalanceTracker.INTERVAL_MILLIS,
-                tick -> pace.sample(cluster.progress().remaining()));
-        return pace;
+                tick -> tracker.sample(cluster.progress().remaining()));
+        return tracker;
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
-        return submission -> cluster.map().isPresent()
-                ? operations.submit(submission)
+        return operation -> cluster.map().isPresent()
+                ? operations.submit(operation)
                 : Future.failedFuture(ClusterLookup.noClusterMap());
     }
 
-    /** Has the admission see how long it takes until something is done. */
+    /** Reports the latency of each served operation to the limiter. */
     private Backend.Operations timed(Backend.Operations operations) {
-        return submission -> {
-            long begun = System.nanoTime();
-            return operations.submit(submission).onSuccess(result -> {
-                // A large value is slow by its size, and has its own queue.
+        return operation -> {
+            long startNanos = System.nanoTime();
+            return operations.submit(operation).onSuccess(result -> {
+                // Large values are slow even without overload, and they have their own queue.
                 if (result instanceof OperationResult.Served
-                        && submission.action().largeBytes() == 0) {
-                    admission.recordLatency(System.nanoTime() - begun);
+                        && operation.action().largeBytes() == 0) {
+                    limiter.recordLatency(System.nanoTime() - startNanos);
                 }
             });
         };
     }
 
-    private void registerMetrics(TelemetrySource instruments) {
-        instruments.gauge("http.requests.limit", "Requests for keys that may be under way now", admission::limit);
-        instruments.gauge("http.requests.active", "Requests for keys that are under way", admission::requests);
-        instruments.gauge(
-                "http.content.active.bytes", "Bytes of requests and answers that are under way", admission::bytes);
-        instruments.gauge("http.connections", "Clients that are connected", connections::open);
-        instruments.counter("http.refused", "Requests refused because there was too much to do", admission::refused);
+    private void registerMetrics(TelemetrySource telemetry) {
+        telemetry.gauge("http.requests.limit", "Current limit on concurrent requests for keys", limiter::limit);
+        telemetry.gauge("http.requests.active", "Requests for keys in progress", limiter::requests);
+        telemetry.gauge("http.content.active.bytes", "Bytes held by request and response bodies", limiter::bytes);
+        telemetry.gauge("http.connections", "Open HTTP connections", connections::open);
+        telemetry.counter("http.refused", "Requests rejected because this node was overloaded", limiter::refused);
     }
 
-    /** What is under way, and what was refused. */
-    RequestLimiter admission() {
-        return admission;
+    RequestLimiter limiter() {
+        return limiter;
     }
 
     List<Route> routes() {
@@ -123,9 +122,9 @@ public final class HttpApi {
     }
 
     /**
-     * Answers whatever no route before has. Paths are matched as they came, not as the router normalizes them, for a
-     * key may hold slashes and dots; so all goes through one handler, which also sees what the router itself would
-     * refuse.
+     * Handles every request that the router's earlier routes do not match. The router normalizes paths, which would
+     * corrupt keys with slashes and dots. So one handler matches the raw path itself, even if the router rejects that
+     * path.
      */
     public void mount(Router router) {
         router.route().last().handler(context -> dispatcher.handle(context.request()));
@@ -133,10 +132,10 @@ public final class HttpApi {
         router.errorHandler(404, context -> dispatcher.handle(context.request()));
     }
 
-    /** Not listening yet. The router is one that this was mounted on. */
+    /** Creates a server that is not listening yet. */
     public HttpServer createServer(Router router, String host, int port) {
-        // There are none here; and as long as there might be, Vert.x itself answers what names another version of HTTP,
-        // with a 501. It reads this once, when the first server of the process is made.
+        // With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
+        // once, when the JVM's first server is created.
         if (System.getProperty(DISABLE_WEBSOCKETS) == null) {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
         }
@@ -149,7 +148,7 @@ public final class HttpApi {
                 });
     }
 
-    /** Pages of other origins must not embed an answer. The header is set here to cover the console's routes too. */
+    /** Stops other origins from embedding responses. The header is set here to cover the console's routes too. */
     private static HttpServerRequest withResourcePolicy(HttpServerRequest request) {
         request.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
         return request;
@@ -157,13 +156,13 @@ public final class HttpApi {
 
     private void handle(HttpServerRequest request, Router router) {
         if (admin.isLeaving()) {
-            // A load balancer redirects only new connections. A kept connection would break when this node stops.
+            // A load balancer redirects only new connections. An open connection would break when this node stops.
             request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
         (isForKey(request) ? dispatcher : router).handle(request);
     }
 
-    /** Nobody but the dispatcher knows these, and they are most by far: the router is spared them. */
+    /** Requests for keys are the hot path, so they bypass the router. */
     private static boolean isForKey(HttpServerRequest request) {
         return request.uri().startsWith(KEY_PATH_PREFIX);
     }
@@ -186,7 +185,7 @@ public final class HttpApi {
     private static String readOpenApi() {
         try (InputStream in = HttpApi.class.getResourceAsStream(OPENAPI_FILE)) {
             if (in == null) {
-                throw new IllegalStateException("the archive is incomplete: no " + OPENAPI_FILE);
+                throw new IllegalStateException("the jar does not contain " + OPENAPI_FILE);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

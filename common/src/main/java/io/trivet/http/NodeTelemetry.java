@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The instruments of a process, as its health checks and its figures have them. */
+/** Connects the HTTP API to this node's health checks and metrics. */
 public final class NodeTelemetry implements TelemetrySource {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
@@ -45,7 +45,7 @@ public final class NodeTelemetry implements TelemetrySource {
 
     @Override
     public void recordRequest(String route, String method, int status, long nanos) {
-        // A method is a word of the client's; labels come from a short list.
+        // Clients can invent methods, and the number of label values must stay bounded.
         String methodLabel = METHODS.contains(method) ? method : "other";
         timers.computeIfAbsent(new RequestLabels(route, methodLabel, status), this::timer)
                 .record(nanos, TimeUnit.NANOSECONDS);
@@ -58,7 +58,7 @@ public final class NodeTelemetry implements TelemetrySource {
 
     @Override
     public void counter(String name, String help, LongSupplier value) {
-        // The meter holds its source weakly; what the supplier looks at lives as long as this does.
+        // Micrometer holds only a weak reference to the supplier.
         sources.add(value);
         metrics.functionCounter(name, help, value, LongSupplier::getAsLong);
     }
@@ -66,7 +66,7 @@ public final class NodeTelemetry implements TelemetrySource {
     private Timer timer(RequestLabels labels) {
         return metrics.timer(
                 "http.requests",
-                "How long requests took until their answers were sent",
+                "Time from the start of a request until its response was sent",
                 "route",
                 labels.route,
                 "method",

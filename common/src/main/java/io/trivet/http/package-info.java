@@ -1,2 +1,2 @@
-/** The HTTP interface to the data, which controllers and workers both serve: three faces of one store. */
+/** The HTTP API that every node serves. Start with {@code ApiRoutes}, which lists all routes. */
 package io.trivet.http;

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may call: hosts, origins and tokens. */
+/** Tests the checks of the Host header, the Origin header and the token. */
 class AccessGuardTest {
-    private static final HttpTestServer STAGE =
+    private static final HttpTestServer SERVER =
             new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Access(Optional.empty(), List.of("Trivet.example"))));
     private static final String TOKEN = "s3cret-token";
     private static final HttpTestServer LOCKED =
@@ -23,13 +23,13 @@ class AccessGuardTest {
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
         LOCKED.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
+        SERVER.reset();
         LOCKED.reset();
     }
 
@@ -47,7 +47,7 @@ class AccessGuardTest {
                 "TRIVET.example:443"
             })
     void ownHostsAreServed(String host) {
-        STAGE.get("/v1/kv/a", "Host: " + host).is(404);
+        SERVER.get("/v1/kv/a", "Host: " + host).is(404);
     }
 
     @ParameterizedTest
@@ -62,13 +62,13 @@ class AccessGuardTest {
                 "256.1.1.1",
                 "127.0.0.1.evil.example"
             })
-    void otherHostsAreNot(String host) {
-        STAGE.get("/v1/kv/a", "Host: " + host).problem(403, "host-not-allowed");
-        STAGE.get("/health/live", "Host: " + host).problem(403, "host-not-allowed");
+    void rejectsOtherHosts(String host) {
+        SERVER.get("/v1/kv/a", "Host: " + host).problem(403, "host-not-allowed");
+        SERVER.get("/health/live", "Host: " + host).problem(403, "host-not-allowed");
     }
 
     @Test
-    void anyHostIsServedWhenThatIsSet() {
+    void wildcardAllowsAnyHost() {
         LOCKED.get("/health/live", "Host: whatever.example").is(200);
     }
 
@@ -91,24 +91,24 @@ class AccessGuardTest {
         "localhost, file://, 403",
     })
     void pagesOfOtherOriginsMayNotWrite(String host, String origin, int status) {
-        STAGE.put("/v1/kv/a", "1", "Host: " + host, "Origin: " + origin).is(status);
-        STAGE.get("/v1/kv/b", "Host: " + host, "Origin: " + origin).is(404);
+        SERVER.put("/v1/kv/a", "1", "Host: " + host, "Origin: " + origin).is(status);
+        SERVER.get("/v1/kv/b", "Host: " + host, "Origin: " + origin).is(404);
         if (status == 403) {
-            STAGE.post("/v1/kv/a?increment=1", "Host: " + host, "Origin: " + origin)
+            SERVER.post("/v1/kv/a?increment=1", "Host: " + host, "Origin: " + origin)
                     .problem(403, "origin-not-allowed");
-            STAGE.delete("/v1/kv/a", "Host: " + host, "Origin: " + origin).problem(403, "origin-not-allowed");
-            assertTrue(STAGE.workers.states.isEmpty());
+            SERVER.delete("/v1/kv/a", "Host: " + host, "Origin: " + origin).problem(403, "origin-not-allowed");
+            assertTrue(SERVER.workers.states.isEmpty());
         }
     }
 
     @Test
-    void oneForeignOriginOfTwoIsEnough() {
-        STAGE.put("/v1/kv/a", "1", "Origin: http://localhost", "Origin: http://evil.example")
+    void checksEveryOriginHeader() {
+        SERVER.put("/v1/kv/a", "1", "Origin: http://localhost", "Origin: http://evil.example")
                 .is(403);
     }
 
     @Test
-    void aTokenIsAskedForWhereOneIsSet() {
+    void requiresTheConfiguredToken() {
         LOCKED.put("/v1/kv/a", "1", "Authorization: Bearer " + TOKEN).is(201);
         LOCKED.get("/v1/kv/a", "authorization: bearer   " + TOKEN).is(200);
         LOCKED.get("/v1/kv/a").problem(401, "unauthenticated").has("www-authenticate", "Bearer realm=\"trivet\"");
@@ -128,7 +128,7 @@ class AccessGuardTest {
                 "s3cret-token",
                 "Bearer s3cret-token, Bearer s3cret-token"
             })
-    void noOtherTokenWillDo(String field) {
+    void rejectsWrongTokens(String field) {
         LOCKED.get("/v1/kv/a", "Authorization: " + field).problem(401, "unauthenticated");
     }
 

@@ -25,57 +25,57 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an operator tells the cluster to do, and what the answer says. */
+/** Tests admin commands and their responses. */
 class AdminEndpointsTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
     private static final String ID = FakeAdminCluster.MAP.clusterId().toString();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
-        STAGE.cluster.orders.clear();
-        STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP);
-        STAGE.cluster.answer = Future.succeededFuture(12L);
-        STAGE.cluster.progress = RebalanceProgress.DONE;
-        STAGE.cluster.twin = false;
-        STAGE.cluster.departure = Future.succeededFuture();
+        SERVER.reset();
+        SERVER.cluster.commands.clear();
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
+        SERVER.cluster.response = Future.succeededFuture(12L);
+        SERVER.cluster.progress = RebalanceProgress.DONE;
+        SERVER.cluster.duplicateName = false;
+        SERVER.cluster.leaveResult = Future.succeededFuture();
     }
 
-    private static void assertGiven(AdminCommand... orders) {
-        assertEquals(List.of(orders), STAGE.cluster.orders);
+    private static void assertExecuted(AdminCommand... commands) {
+        assertEquals(List.of(commands), SERVER.cluster.commands);
     }
 
     private static RawHttpResponse recover(String content) {
-        return STAGE.call("POST", "/v1/recover", content);
+        return SERVER.call("POST", "/v1/recover", content);
     }
 
     @Test
-    void anOrderIsAnsweredByTheMapThatHoldsIt() {
-        STAGE.cluster.progress = new RebalanceProgress(1, 95, 0, 0);
-        RawHttpResponse answer = STAGE.post("/v1/workers/w2/drain").is(202).has("location", "/v1/cluster");
-        assertEquals(12, answer.json().getInteger("map_version"));
-        assertEquals(95, answer.json().getJsonObject("progress").getInteger("waiting"));
-        assertGiven(new AdminCommand.Drain(1));
+    void returnsTheMapVersionOfAnAcceptedCommand() {
+        SERVER.cluster.progress = new RebalanceProgress(1, 95, 0, 0);
+        RawHttpResponse response = SERVER.post("/v1/workers/w2/drain").is(202).has("location", "/v1/cluster");
+        assertEquals(12, response.json().getInteger("map_version"));
+        assertEquals(95, response.json().getJsonObject("progress").getInteger("waiting"));
+        assertExecuted(new AdminCommand.Drain(1));
     }
 
     @Test
-    void workersAreMeantByNameOrNumber() {
-        STAGE.post("/v1/workers/1/drain?timeout=1s").is(202);
-        STAGE.post("/v1/workers/w2/undrain").is(202);
-        STAGE.delete("/v1/workers/w4").is(202);
-        assertGiven(new AdminCommand.Drain(1), new AdminCommand.Undrain(1), new AdminCommand.Remove(3));
+    void acceptsWorkerNamesAndNumbers() {
+        SERVER.post("/v1/workers/1/drain?timeout=1s").is(202);
+        SERVER.post("/v1/workers/w2/undrain").is(202);
+        SERVER.delete("/v1/workers/w4").is(202);
+        assertExecuted(new AdminCommand.Drain(1), new AdminCommand.Undrain(1), new AdminCommand.Remove(3));
     }
 
     @Test
-    void bothFacesRebalance() {
-        STAGE.post("/v1/rebalance").is(202);
-        STAGE.post("/rebalance").is(202);
-        assertGiven(new AdminCommand.Rebalance(), new AdminCommand.Rebalance());
+    void rebalancesAtBothPaths() {
+        SERVER.post("/v1/rebalance").is(202);
+        SERVER.post("/rebalance").is(202);
+        assertExecuted(new AdminCommand.Rebalance(), new AdminCommand.Rebalance());
     }
 
     @ParameterizedTest
@@ -92,66 +92,67 @@ class AdminEndpointsTest {
         "DELETE, /v1/workers/w1?force, 400, unknown-parameter",
         "POST, /v1/rebalance?timeout=x, 400, malformed-parameter",
     })
-    void whatMakesNoSenseIsNotGiven(String method, String target, int status, String type) {
-        STAGE.call(method, target, "").problem(status, type);
-        assertGiven();
+    void doesNotExecuteInvalidCommands(String method, String target, int status, String type) {
+        SERVER.call(method, target, "").problem(status, type);
+        assertExecuted();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/v1/workers/w1/drain", "/v1/rebalance", "/rebalance"})
-    void whatTakesNoContentRefusesIt(String path) {
-        STAGE.call("POST", path, "{}").problem(400, "malformed-content");
-        assertGiven();
+    void rejectsAnUnexpectedBody(String path) {
+        SERVER.call("POST", path, "{}").problem(400, "malformed-content");
+        assertExecuted();
     }
 
     @Test
-    void beforeTheFirstMapNobodyIsSaidNotToExist() {
-        STAGE.cluster.map = Optional.empty();
-        STAGE.post("/v1/workers/w1/drain").problem(503, "unavailable").has("retry-after", "1");
+    void returns503InsteadOf404WithoutAMap() {
+        SERVER.cluster.map = Optional.empty();
+        SERVER.post("/v1/workers/w1/drain").problem(503, "unavailable").has("retry-after", "1");
         recover("{\"lost\":[\"w1\"]}").problem(503, "unavailable");
     }
 
     @Test
-    void whatMustNotBeDoneIsRefusedWithItsReason() {
-        STAGE.cluster.answer = Future.failedFuture(new AdminCommand.RefusedException("Three workers are the least."));
-        RawHttpResponse answer = STAGE.delete("/v1/workers/w1").problem(409, "command-refused");
-        assertEquals("Three workers are the least.", answer.json().getString("detail"));
+    void returnsTheReasonForARefusal() {
+        SERVER.cluster.response =
+                Future.failedFuture(new AdminCommand.RefusedException("At least three workers are required."));
+        RawHttpResponse response = SERVER.delete("/v1/workers/w1").problem(409, "command-refused");
+        assertEquals("At least three workers are required.", response.json().getString("detail"));
     }
 
     @Test
-    void whatNobodyTookWasNotDone() {
-        STAGE.cluster.answer = Future.failedFuture(new UnavailableException("No controller answers."));
-        RawHttpResponse answer =
-                STAGE.post("/v1/rebalance").problem(503, "unavailable").has("retry-after", "1");
-        assertEquals("not-done", answer.json().getString("outcome"));
+    void reportsNotDoneWithoutAController() {
+        SERVER.cluster.response = Future.failedFuture(new UnavailableException("No controller answers."));
+        RawHttpResponse response =
+                SERVER.post("/v1/rebalance").problem(503, "unavailable").has("retry-after", "1");
+        assertEquals("not-done", response.json().getString("outcome"));
         assertEquals(
-                "No controller answers. Nothing was changed.", answer.json().getString("detail"));
+                "No controller answers. Nothing was changed.", response.json().getString("detail"));
     }
 
     @Test
-    void whatMayHaveBeenDoneIsSaidToBeUnknown() {
-        STAGE.cluster.answer =
+    void reportsAnUnknownOutcome() {
+        SERVER.cluster.response =
                 Future.failedFuture(new AdminClient.OutcomeUnknownException("The controller did not answer in time."));
-        RawHttpResponse answer = STAGE.post("/v1/workers/w1/drain").problem(504, "outcome-unknown");
-        assertEquals("unknown", answer.json().getString("outcome"));
-        assertTrue(answer.json().getString("detail").contains("again does no harm"), answer::text);
+        RawHttpResponse response = SERVER.post("/v1/workers/w1/drain").problem(504, "outcome-unknown");
+        assertEquals("unknown", response.json().getString("outcome"));
+        assertTrue(response.json().getString("detail").contains("safe to repeat"), response::text);
     }
 
     @Test
-    void aMistakeInTheServerIsNoRefusal() {
-        STAGE.cluster.answer = Future.failedFuture(new IllegalStateException("of this test"));
-        STAGE.post("/v1/rebalance").problem(500, "internal-error");
+    void returns500ForABug() {
+        SERVER.cluster.response = Future.failedFuture(new IllegalStateException("of this test"));
+        SERVER.post("/v1/rebalance").problem(500, "internal-error");
     }
 
     @Test
-    void whoIsAskedToLeaveSaysWhenNothingRestsOnItAnyMore() {
-        STAGE.post("/v1/leave").is(204);
-        STAGE.cluster.departure =
+    void leaveReportsSuccessRefusalAndTimeout() {
+        SERVER.post("/v1/leave").is(204);
+        SERVER.cluster.leaveResult =
                 Future.failedFuture(new AdminCommand.RefusedException("Without this worker 3 would not be served."));
-        STAGE.post("/v1/leave").problem(409, "command-refused");
-        STAGE.cluster.departure = Promise.<Void>promise().future();
-        STAGE.post("/v1/leave?timeout=100ms").problem(504, "outcome-unknown");
-        assertGiven();
+        SERVER.post("/v1/leave").problem(409, "command-refused");
+        SERVER.cluster.leaveResult = Promise.<Void>promise().future();
+        SERVER.post("/v1/leave?timeout=100ms").problem(504, "outcome-unknown");
+        assertExecuted();
     }
 
     @Test
@@ -168,65 +169,65 @@ class AdminEndpointsTest {
     }
 
     @Test
-    void aConfirmedRecoveryIsGiven() {
+    void executesAConfirmedRecovery() {
         recover("{\"lost\":[\"w1\",\"1\",\"w1\"],\"confirm\":\"" + ID + "\"}").is(202);
-        assertGiven(new AdminCommand.Recover(WorkerSet.of(0, 1)));
+        assertExecuted(new AdminCommand.Recover(WorkerSet.of(0, 1)));
     }
 
-    /** A worker whose disk is lost comes back as another one, under its old name. */
+    /** A worker that lost its disk returns with its old name and a new number. */
     @Test
-    void whoHasComeInThePlaceOfALostWorkerIsNotMeant() {
+    void recoveryIgnoresAReplacementWithTheSameName() {
         WorkerInfo lost = FakeAdminCluster.MAP.worker(3).orElseThrow();
         WorkerInfo other =
                 new WorkerInfo(4, new UUID(7, 4), lost.name(), 1, 0, lost.state(), lost.address(), lost.zone());
-        STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP.withWorker(other));
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP.withWorker(other));
         recover("{\"lost\":[\"w4\"],\"confirm\":\"" + ID + "\"}").is(202);
-        assertGiven(new AdminCommand.Recover(WorkerSet.of(3)));
+        assertExecuted(new AdminCommand.Recover(WorkerSet.of(3)));
     }
 
     @Test
-    void ofTwoLostWorkersOfOneNameNobodyGuesses() {
-        STAGE.cluster.twin = true;
+    void recoveryRejectsAnAmbiguousName() {
+        SERVER.cluster.duplicateName = true;
         String detail = recover("{\"lost\":[\"w4\"],\"confirm\":\"" + ID + "\"}")
                 .problem(409, "command-refused")
                 .json()
                 .getString("detail");
-        assertTrue(detail.contains("with the numbers [3, 4]"), detail);
-        assertGiven();
+        assertTrue(detail.contains("numbers [3, 4]"), detail);
+        assertExecuted();
     }
 
     @Test
-    void anUnconfirmedRecoveryTellsWhatItWouldCost() {
+    void unconfirmedRecoveryDescribesTheLoss() {
         JsonObject problem = recover("{\"lost\":[\"w1\",\"w2\"]}")
                 .problem(409, "not-confirmed")
                 .json();
         String detail = problem.getString("detail");
-        assertTrue(detail.startsWith("Without w1, w2 the survivors"), detail);
-        assertTrue(detail.contains("of 8 partitions 4 have too few survivors"), detail);
-        assertTrue(detail.contains("the last changes of the map"), detail);
-        assertFalse(detail.contains("have none"), detail);
+        assertTrue(detail.startsWith("Recovering without w1, w2 can lose data"), detail);
+        assertTrue(detail.contains("4 of 8 partitions may lose their latest writes"), detail);
+        assertTrue(detail.contains("cluster map may lose its latest changes"), detail);
+        assertFalse(detail.contains("no surviving replica"), detail);
         assertTrue(detail.contains("\"confirm\": \"" + ID + "\""), detail);
         assertEquals(ID, problem.getString("confirm"));
         recover("{\"lost\":[\"w1\",\"w2\"],\"confirm\":\"yes\"}").problem(409, "not-confirmed");
-        assertGiven();
+        assertExecuted();
     }
 
     @Test
-    void aRecoveryTellsWhatHasNoSurvivorAtAll() {
+    void recoveryReportsPartitionsWithoutSurvivors() {
         String detail = recover("{\"lost\":[\"w1\",\"w2\",\"w3\"]}").json().getString("detail");
-        assertTrue(detail.contains("6 have too few survivors"), detail);
-        assertTrue(detail.contains("2 have none, and all their keys are given up"), detail);
+        assertTrue(detail.contains("6 of 8 partitions may lose their latest writes"), detail);
+        assertTrue(detail.contains("2 more have no surviving replica and will lose all their keys"), detail);
         detail = recover("{\"lost\":[\"w4\"]}").json().getString("detail");
         assertTrue(detail.contains("every partition still has a quorum"), detail);
     }
 
     @Test
-    void whoWasRemovedBeforeIsLostToo() {
+    void recoveryCountsRemovedWorkersAsLost() {
         WorkerInfo first = FakeAdminCluster.MAP.worker(0).orElseThrow().withState(WorkerInfo.State.REMOVED);
-        STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP.withWorker(first));
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP.withWorker(first));
         String detail = recover("{\"lost\":[\"w2\"]}").json().getString("detail");
-        assertTrue(detail.startsWith("Without w2 the survivors"), detail);
-        assertTrue(detail.contains("of 8 partitions 4 have too few survivors"), detail);
+        assertTrue(detail.startsWith("Recovering without w2 can lose data"), detail);
+        assertTrue(detail.contains("4 of 8 partitions may lose their latest writes"), detail);
     }
 
     @ParameterizedTest
@@ -246,30 +247,30 @@ class AdminEndpointsTest {
             })
     void aRecoveryThatCannotBeReadIsRefused(String content) {
         recover(content).problem(400, "malformed-content");
-        assertGiven();
+        assertExecuted();
     }
 
     @Test
     void onlyWorkersThatTheMapKnowsCanBeLost() {
         recover("{\"lost\":[\"w1\",\"w9\"],\"confirm\":\"" + ID + "\"}").problem(404, "no-such-worker");
-        assertGiven();
+        assertExecuted();
     }
 
     @Test
-    void pagesOfOtherOriginsMayGiveNone() {
-        STAGE.post("/v1/workers/w1/drain", "Origin: http://evil.example").problem(403, "origin-not-allowed");
-        STAGE.delete("/v1/workers/w1", "Origin: http://evil.example").problem(403, "origin-not-allowed");
-        STAGE.post("/v1/rebalance", "Origin: null").problem(403, "origin-not-allowed");
-        assertGiven();
+    void rejectsCrossOriginCommands() {
+        SERVER.post("/v1/workers/w1/drain", "Origin: http://evil.example").problem(403, "origin-not-allowed");
+        SERVER.delete("/v1/workers/w1", "Origin: http://evil.example").problem(403, "origin-not-allowed");
+        SERVER.post("/v1/rebalance", "Origin: null").problem(403, "origin-not-allowed");
+        assertExecuted();
     }
 
     @Test
-    void aTokenIsAskedForWhereOneIsSet() {
+    void requiresTheConfiguredToken() {
         HttpApiSettings locked = HttpApiSettings.DEFAULTS.with(new Access(Optional.of("s3cret"), List.of()));
-        try (HttpTestServer stage = new HttpTestServer(locked)) {
-            stage.post("/v1/rebalance").problem(401, "unauthenticated");
-            stage.delete("/v1/workers/w1").problem(401, "unauthenticated");
-            stage.post("/v1/rebalance", "Authorization: Bearer s3cret").is(202);
+        try (HttpTestServer server = new HttpTestServer(locked)) {
+            server.post("/v1/rebalance").problem(401, "unauthenticated");
+            server.delete("/v1/workers/w1").problem(401, "unauthenticated");
+            server.post("/v1/rebalance", "Authorization: Bearer s3cret").is(202);
         }
     }
 }

@@ -19,23 +19,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many operations in one request. */
+/** Tests {@code POST /v1/batch}. */
 class BatchEndpointTest {
-    private static final HttpTestServer STAGE =
+    private static final HttpTestServer SERVER =
             new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Sizes(1_000, 200_000, 1_000, 16 << 10, 16 << 10)));
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
+        SERVER.reset();
     }
 
     private static RawHttpResponse send(String path, String... operations) {
-        return STAGE.call("POST", path, "{\"operations\": [" + String.join(",", operations) + "]}");
+        return SERVER.call("POST", path, "{\"operations\": [" + String.join(",", operations) + "]}");
     }
 
     private static List<JsonObject> batch(String... operations) {
@@ -52,8 +52,8 @@ class BatchEndpointTest {
     }
 
     @Test
-    void everyOperationIsAnsweredByItself() {
-        STAGE.put("/v1/kv/b", "2", "Content-Type: text/plain").is(201);
+    void returnsOneResultPerOperation() {
+        SERVER.put("/v1/kv/b", "2", "Content-Type: text/plain").is(201);
         List<JsonObject> results = batch(
                 "{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"é\"},\"ttl\":\"1h\"}",
                 "{\"op\":\"get\",\"key\":\"b\"}",
@@ -69,11 +69,11 @@ class BatchEndpointTest {
         JsonObject problem = results.get(4).getJsonObject("problem");
         assertEquals("urn:trivet:problem:precondition-failed", problem.getString("type"));
         assertTrue(results.stream().allMatch(result -> result.containsKey("operation")));
-        STAGE.get("/v1/kv/a")
-                .says("é")
+        SERVER.get("/v1/kv/a")
+                .hasBody("é")
                 .has("content-type", "text/plain")
                 .has("etag", results.get(0).getString("etag"));
-        STAGE.get("/v1/kv/d").has("content-type", "image/x").has("content-length", "3");
+        SERVER.get("/v1/kv/d").has("content-type", "image/x").has("content-length", "3");
     }
 
     @Test
@@ -89,7 +89,7 @@ class BatchEndpointTest {
 
     @Test
     void afterAnUnknownOutcomeNothingMoreIsDoneToThatKey() {
-        STAGE.workers.silentAbout = Optional.of(Bytes.utf8("a"));
+        SERVER.workers.silentAbout = Optional.of(Bytes.utf8("a"));
         List<JsonObject> results = results(
                 "/v1/batch?timeout=200ms",
                 "{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"1\"}}",
@@ -98,12 +98,12 @@ class BatchEndpointTest {
                 "{\"op\":\"get\",\"key\":\"a\"}");
         assertEquals(List.of(504, 201, 503, 503), statuses(results));
         String detail = results.get(2).getJsonObject("problem").getString("detail");
-        assertTrue(detail.contains("not begun"), detail);
+        assertTrue(detail.contains("skipped"), detail);
     }
 
     @Test
-    void anItemCanBeSentAgainUnderItsId() {
-        STAGE.workers.mood = Behavior.DOING_SILENTLY;
+    void retriesAnOperationWithItsIdempotencyKey() {
+        SERVER.workers.behavior = Behavior.APPLY_SILENTLY;
         String item = "{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"1\"}%s}";
         JsonObject lost = send("/v1/batch?timeout=200ms", item.formatted(""))
                 .json()
@@ -112,13 +112,13 @@ class BatchEndpointTest {
         assertEquals(504, lost.getInteger("status"));
         String detail = lost.getJsonObject("problem").getString("detail");
         assertTrue(detail.contains("\"idempotency_key\": \"" + lost.getString("operation") + "\""), detail);
-        STAGE.workers.mood = Behavior.WELL;
+        SERVER.workers.behavior = Behavior.HEALTHY;
         String id = ",\"idempotency_key\":\"" + lost.getString("operation") + "\"";
         assertEquals(List.of(201), statuses(batch(item.formatted(id))));
-        STAGE.get("/v1/kv/a").has("trivet-version", "1");
+        SERVER.get("/v1/kv/a").has("trivet-version", "1");
     }
 
-    /** Who sends one relies on it, so it must not be passed over. */
+    /** A client relies on these headers, so they must not be ignored. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -127,16 +127,16 @@ class BatchEndpointTest {
                 "If-Unmodified-Since: Fri, 18 Dec 2026 19:00:00 GMT",
                 "If-None-Match: \"a\"",
             })
-    void aFieldForASingleOperationRefusesTheBatch(String field) {
-        int before = STAGE.workers.sends.get();
+    void rejectsPerOperationHeaders(String field) {
+        int before = SERVER.workers.sends.get();
         String content = "{\"operations\": [{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"1\"}}]}";
-        STAGE.call("POST", "/v1/batch", content, field).problem(400, "malformed-header");
-        assertEquals(before, STAGE.workers.sends.get());
+        SERVER.call("POST", "/v1/batch", content, field).problem(400, "malformed-header");
+        assertEquals(before, SERVER.workers.sends.get());
     }
 
     @Test
-    void aThousandThatAreRefusedAtOnceDoNotNest() {
-        STAGE.workers.mood = Behavior.AWAY;
+    void immediateFailuresDoNotOverflowTheStack() {
+        SERVER.workers.behavior = Behavior.UNREACHABLE;
         String get = "{\"op\":\"get\",\"key\":\"a\"}";
         JsonArray results = send("/v1/batch?timeout=100ms", (get + ",").repeat(999) + get)
                 .is(200)
@@ -145,22 +145,22 @@ class BatchEndpointTest {
         assertEquals(1_000, results.size());
     }
 
-    /** Else a few large batches would be thousands of operations at once, and all of them late. */
+    /** Otherwise a few large batches would start thousands of operations, and all of them would time out. */
     @Test
-    void notAllOfALargeBatchIsBegunAtOnce() {
-        STAGE.workers.mood = Behavior.SILENT;
+    void limitsParallelOperations() {
+        SERVER.workers.behavior = Behavior.SILENT;
         String[] puts = IntStream.range(0, 200)
                 .mapToObj("{\"op\":\"put\",\"key\":\"k%d\",\"value\":{\"text\":\"1\"}}"::formatted)
                 .toArray(String[]::new);
         List<Integer> begun = statuses(results("/v1/batch?timeout=1s", puts)).stream()
                 .filter(status -> status == 504)
                 .toList();
-        assertTrue(!begun.isEmpty() && begun.size() <= 32, "begun before the time was over: " + begun.size());
+        assertTrue(!begun.isEmpty() && begun.size() <= 32, "started before the timeout: " + begun.size());
     }
 
     @Test
     void theValuesOfAnAnswerAreBounded() {
-        STAGE.put("/v1/kv/a", "x".repeat(1_000)).is(201);
+        SERVER.put("/v1/kv/a", "x".repeat(1_000)).is(201);
         String get = "{\"op\":\"get\",\"key\":\"a\"}";
         List<JsonObject> results = batch((get + ",").repeat(299) + get);
         assertEquals(
@@ -207,14 +207,14 @@ class BatchEndpointTest {
                 "{\"operations\":[{\"op\":\"increment\",\"key\":\"a\"}]}",
             })
     void oneMalformedOperationRefusesThemAll(String content) {
-        int before = STAGE.workers.sends.get();
-        RawHttpResponse answer = STAGE.call("POST", "/v1/batch", content).is(400);
-        assertEquals("application/problem+json", answer.headers().get("content-type"));
-        assertEquals(before, STAGE.workers.sends.get());
+        int before = SERVER.workers.sends.get();
+        RawHttpResponse response = SERVER.call("POST", "/v1/batch", content).is(400);
+        assertEquals("application/problem+json", response.headers().get("content-type"));
+        assertEquals(before, SERVER.workers.sends.get());
     }
 
     @Test
-    void aThousandOperationsAreTheMost() {
+    void limitsOperationCountAndValueSize() {
         String get = "{\"op\":\"get\",\"key\":\"a\"}";
         assertEquals(1_000, batch((get + ",").repeat(999) + get).size());
         send("/v1/batch", (get + ",").repeat(1_000) + get).problem(400, "malformed-content");

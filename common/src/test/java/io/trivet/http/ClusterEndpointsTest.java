@@ -17,31 +17,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node tells of itself and of the cluster. */
+/** Tests the endpoints that show the state of the node and the cluster. */
 class ClusterEndpointsTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
-        STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP);
-        STAGE.cluster.self = FakeAdminCluster.worker(0);
-        STAGE.cluster.progress = RebalanceProgress.DONE;
-        STAGE.cluster.down = Set.of(3);
-        STAGE.ports.ready = true;
+        SERVER.reset();
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
+        SERVER.cluster.self = FakeAdminCluster.worker(0);
+        SERVER.cluster.progress = RebalanceProgress.DONE;
+        SERVER.cluster.down = Set.of(3);
+        SERVER.backend.ready = true;
     }
 
     private static JsonObject json(String path) {
-        return STAGE.get(path).is(200).has("content-type", "application/json").json();
+        return SERVER.get(path).is(200).has("content-type", "application/json").json();
     }
 
     @Test
-    void theClusterAtAGlance() {
+    void showsTheCluster() {
         JsonObject cluster = json("/v1/cluster");
         assertEquals(8, cluster.getInteger("partitions"));
         assertEquals(6, cluster.getInteger("partitions_led"));
@@ -54,9 +54,9 @@ class ClusterEndpointsTest {
     }
 
     @Test
-    void howFarTheClusterIs() {
+    void showsRebalanceProgress() {
         assertEquals(0, json("/v1/cluster").getJsonObject("progress").getInteger("seconds_left"));
-        STAGE.cluster.progress = new RebalanceProgress(2, 5, 3, 1);
+        SERVER.cluster.progress = new RebalanceProgress(2, 5, 3, 1);
         JsonObject progress = json("/v1/cluster").getJsonObject("progress");
         assertEquals(2, progress.getInteger("moving"));
         assertEquals(5, progress.getInteger("waiting"));
@@ -66,14 +66,13 @@ class ClusterEndpointsTest {
     }
 
     @Test
-    void whichPartitionsAreNotServedAndWhy() {
-        STAGE.cluster.down = Set.of(2, 3);
+    void explainsUnavailablePartitions() {
+        SERVER.cluster.down = Set.of(2, 3);
         String why = json("/v1/cluster").getString("unavailable_because");
-        assertTrue(
-                why.startsWith("Partitions 1, 2, 5, 6 wait for more than half of those who hold them: w3, w4 "), why);
-        STAGE.cluster.down = Set.of(0, 1);
+        assertTrue(why.startsWith("No quorum for partitions 1, 2, 5, 6: w3, w4 "), why);
+        SERVER.cluster.down = Set.of(0, 1);
         why = json("/v1/cluster").getString("unavailable_because");
-        assertTrue(why.startsWith("Partitions 0, 3, 4, 7 and the map of the cluster wait"), why);
+        assertTrue(why.startsWith("No quorum for partitions 0, 3, 4, 7 and the cluster map:"), why);
     }
 
     private static List<Integer> partitions(String query) {
@@ -83,20 +82,20 @@ class ClusterEndpointsTest {
     }
 
     @Test
-    void partitionsAreFoundByWhatIsTheMatterWithThem() {
+    void filtersPartitionsByState() {
         assertEquals(List.of(), partitions("state=moving"));
         assertEquals(List.of(1, 2, 3, 5, 6, 7), partitions("state=under_replicated"));
         assertEquals(List.of(), partitions("state=unavailable"));
-        STAGE.cluster.down = Set.of(2, 3);
+        SERVER.cluster.down = Set.of(2, 3);
         assertEquals(List.of(1, 2, 5, 6), partitions("state=unavailable"));
         assertEquals("2", json("/v1/partitions?state=unavailable&limit=2").getString("next"));
         assertEquals(List.of(5, 6), partitions("state=unavailable&limit=2&after=2"));
         assertFalse(json("/v1/partitions?state=unavailable&limit=2&after=2").containsKey("next"));
         WorkerSet next = WorkerSet.of(0, 1, 3);
-        STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP.withPartition(
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP.withPartition(
                 4, FakeAdminCluster.MAP.config(4).beginChange(next), 0));
         assertEquals(List.of(4), partitions("state=moving"));
-        STAGE.get("/v1/partitions?state=lost").problem(400, "malformed-parameter");
+        SERVER.get("/v1/partitions?state=lost").problem(400, "malformed-parameter");
     }
 
     @Test
@@ -110,9 +109,9 @@ class ClusterEndpointsTest {
         assertEquals("ok", worker.getString("database"));
         assertEquals(true, worker.getBoolean("map_voter"));
         assertEquals(false, json("/v1/workers/w4").getBoolean("map_voter"));
-        STAGE.get("/v1/workers/c1").problem(404, "no-such-worker");
-        STAGE.get("/v1/workers/%zz").problem(404, "no-such-worker");
-        STAGE.get("/v1/workers/").problem(404, "no-such-path");
+        SERVER.get("/v1/workers/c1").problem(404, "no-such-worker");
+        SERVER.get("/v1/workers/%zz").problem(404, "no-such-worker");
+        SERVER.get("/v1/workers/").problem(404, "no-such-path");
     }
 
     @Test
@@ -126,7 +125,7 @@ class ClusterEndpointsTest {
         assertEquals(
                 0,
                 json("/v1/partitions?after=9999999").getJsonArray("partitions").size());
-        STAGE.get("/v1/partitions?after=x").problem(400, "malformed-parameter");
+        SERVER.get("/v1/partitions?after=x").problem(400, "malformed-parameter");
     }
 
     @Test
@@ -141,11 +140,11 @@ class ClusterEndpointsTest {
         mapping.put("primary", mapping.remove("preferred_leader"));
         assertEquals(mapping, json("/mapping?key=a/b%20c"));
         assertEquals(mapping, json("/map?key=a/b%20c"));
-        STAGE.get("/v1/mapping").problem(400, "malformed-key");
+        SERVER.get("/v1/mapping").problem(400, "malformed-key");
     }
 
     @Test
-    void theEnvelopesViews() {
+    void showsStatusInTheJsonAndTextApis() {
         assertEquals(json("/nodes"), json("/workers"));
         JsonObject node = json("/nodes").getJsonArray("workers").getJsonObject(3);
         assertEquals("DOWN", node.getString("status"));
@@ -154,28 +153,28 @@ class ClusterEndpointsTest {
         assertEquals("well", json("/status").getString("store"));
         assertEquals("w1", json("/status").getString("node_id"));
         assertEquals(new JsonObject().put("status", "UP").put("workers_count", 4), json("/health"));
-        String lines = STAGE.get("/api/kv/workers").is(200).text();
+        String lines = SERVER.get("/api/kv/workers").is(200).text();
         assertTrue(lines.startsWith("w1: UP, 10 keys, leads 2 partitions, http://127.0.0.1:8001\n"), lines);
     }
 
     @Test
-    void probesSayWhy() {
-        STAGE.ports.ready = false;
-        JsonObject report = STAGE.get("/health/ready").is(503).json();
+    void failedProbesGiveAReason() {
+        SERVER.backend.ready = false;
+        JsonObject report = SERVER.get("/health/ready").is(503).json();
         assertEquals("DOWN", report.getString("status"));
         assertEquals(
                 "No map has been seen yet.",
                 report.getJsonArray("checks").getJsonObject(0).getString("text"));
-        STAGE.get("/health").is(503);
-        STAGE.get("/health/live").is(200);
+        SERVER.get("/health").is(503);
+        SERVER.get("/health/live").is(200);
         assertEquals(false, json("/status").getBoolean("ready"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/v1/cluster", "/v1/partitions", "/v1/mapping?key=a", "/map?key=a"})
-    void beforeTheFirstMapThereIsNothingToTell(String path) {
-        STAGE.cluster.map = Optional.empty();
-        STAGE.get(path).problem(503, "unavailable").has("retry-after", "1");
+    void returns503WithoutAMap(String path) {
+        SERVER.cluster.map = Optional.empty();
+        SERVER.get(path).problem(503, "unavailable").has("retry-after", "1");
         json("/v1/workers");
         json("/status");
         json("/nodes");
@@ -184,17 +183,17 @@ class ClusterEndpointsTest {
 
     @Test
     void everyRequestIsMeasuredUnderItsRoute() {
-        STAGE.get("/v1/kv/secret%2Fkey").is(404);
-        STAGE.get("/nothing/here").is(404);
-        STAGE.get("/metrics").is(200).has("content-type", "text/plain; version=0.0.4; charset=utf-8");
-        // The last answer to an earlier test may be counted only now.
+        SERVER.get("/v1/kv/secret%2Fkey").is(404);
+        SERVER.get("/nothing/here").is(404);
+        SERVER.get("/metrics").is(200).has("content-type", "text/plain; version=0.0.4; charset=utf-8");
+        // The last response of an earlier test may be recorded late.
         List<String> expected = List.of("GET /v1/kv/{key} 404", "GET none 404", "GET /metrics 200");
-        HttpTestServer.awaitThat(() -> STAGE.ports.answered.containsAll(expected));
-        assertTrue(STAGE.ports.answered.stream().noneMatch(answered -> answered.contains("secret")));
+        HttpTestServer.awaitThat(() -> SERVER.backend.answered.containsAll(expected));
+        assertTrue(SERVER.backend.answered.stream().noneMatch(answered -> answered.contains("secret")));
     }
 
     @Test
-    void whatIsUnderWayCanBeSeen() {
+    void registersLoadMetrics() {
         assertEquals(
                 Set.of(
                         "http.requests.active",
@@ -202,9 +201,9 @@ class ClusterEndpointsTest {
                         "http.content.active.bytes",
                         "http.connections",
                         "http.refused"),
-                STAGE.ports.figures.keySet());
-        STAGE.get("/health/live").is(200);
+                SERVER.backend.metrics.keySet());
+        SERVER.get("/health/live").is(200);
         HttpTestServer.awaitThat(
-                () -> STAGE.ports.figures.get("http.connections").getAsLong() == 1);
+                () -> SERVER.backend.metrics.get("http.connections").getAsLong() == 1);
     }
 }

@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The connections are stubs, because real test connections come from loopback, which is exempt. */
+/** Tests the limit per address with stub connections. Real ones would come from loopback, which is exempt. */
 class ConnectionLimiterTest {
     private final ConnectionLimiter connections = new ConnectionLimiter(new Capacity(1, 1, 6));
 

@@ -13,15 +13,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/** Tests the memory limits for headers and pipelined requests. */
 class ConnectionMemoryTest {
     private static final String HEAD = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
     private static final String MANY_FIELDS = "a:b\r\n".repeat(3_000);
 
-    private final HttpTestServer stage = new HttpTestServer();
+    private final HttpTestServer server = new HttpTestServer();
 
     @AfterEach
     void close() {
-        stage.close();
+        server.close();
     }
 
     static Stream<String> unfinishedRequests() {
@@ -37,27 +38,27 @@ class ConnectionMemoryTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("unfinishedRequests")
     void countsLongHeadersUntilTheConnectionCloses(String request) {
-        try (RawHttpClient client = stage.connect()) {
+        try (RawHttpClient client = server.connect()) {
             client.send(request);
-            HttpTestServer.awaitThat(() -> stage.memory.used() > 10_000);
+            HttpTestServer.awaitThat(() -> server.memory.used() > 10_000);
         }
-        HttpTestServer.awaitThat(() -> stage.memory.used() == 0);
+        HttpTestServer.awaitThat(() -> server.memory.used() == 0);
     }
 
     @Test
     void closesConnectionsWithLongHeadersWhenTheirMemoryIsUsedUp() {
         List<RawHttpClient> clients = IntStream.range(0, 40)
-                .mapToObj(i -> stage.connect().send(HEAD + MANY_FIELDS))
+                .mapToObj(i -> server.connect().send(HEAD + MANY_FIELDS))
                 .toList();
-        HttpTestServer.awaitThat(() -> stage.memory.used() > 8 << 20);
-        stage.put("/v1/kv/a", "1").is(201);
-        assertTrue(stage.memory.used() < 10 << 20);
+        HttpTestServer.awaitThat(() -> server.memory.used() > 8 << 20);
+        server.put("/v1/kv/a", "1").is(201);
+        assertTrue(server.memory.used() < 10 << 20);
         clients.forEach(RawHttpClient::close);
     }
 
     @Test
     void answersPipelinedRequests() {
-        try (RawHttpClient client = stage.connect()) {
+        try (RawHttpClient client = server.connect()) {
             client.send((HEAD + "\r\n").repeat(500));
             IntStream.range(0, 500).forEach(i -> client.read().is(200));
         }
@@ -67,10 +68,10 @@ class ConnectionMemoryTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void closesAConnectionThatKeepsAskingWithoutReading() {
         String requests = "OPTIONS /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(100);
-        try (RawHttpClient client = stage.connect()) {
+        try (RawHttpClient client = server.connect()) {
             assertThrows(
                     UncheckedIOException.class, () -> IntStream.range(0, 10_000).forEach(i -> client.send(requests)));
         }
-        HttpTestServer.awaitThat(() -> stage.memory.used() == 0);
+        HttpTestServer.awaitThat(() -> server.memory.used() == 0);
     }
 }

@@ -9,9 +9,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A client that reads a stream of server-sent events, a block at a time, and keeps the last id as browsers do. */
+/** Reads server-sent events block by block and remembers the last id, as a browser does. */
 final class EventStreamClient implements AutoCloseable {
-    private static final int PATIENCE = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     private final HttpURLConnection connection;
     private final BufferedReader lines;
@@ -21,7 +21,7 @@ final class EventStreamClient implements AutoCloseable {
         try {
             connection = (HttpURLConnection)
                     URI.create("http://127.0.0.1:" + port + target).toURL().openConnection();
-            connection.setReadTimeout(PATIENCE);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
             for (String header : headers) {
                 int colon = header.indexOf(':');
                 connection.setRequestProperty(
@@ -41,7 +41,7 @@ final class EventStreamClient implements AutoCloseable {
         return lastId;
     }
 
-    /** The next block that is more than an id or a comment; empty at the end of the stream. */
+    /** Returns the next event, skipping ids and comments. Empty at the end of the stream. */
     Optional<String> next() {
         Optional<String> block = block();
         while (block.filter(text -> text.isEmpty() || text.startsWith(":") || text.startsWith("retry"))
@@ -51,7 +51,7 @@ final class EventStreamClient implements AutoCloseable {
         return block;
     }
 
-    /** The next block with this beginning, of whatever kind. */
+    /** Returns the next block that starts with the given text. */
     String until(String beginning) {
         Optional<String> block = block();
         while (block.isPresent() && !block.get().startsWith(beginning)) {
@@ -60,7 +60,7 @@ final class EventStreamClient implements AutoCloseable {
         return block.orElseThrow();
     }
 
-    /** Reads on until the stream has told a later id. */
+    /** Reads until a new id arrives. */
     String nextId() {
         String before = lastId;
         while (lastId.equals(before)) {

@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client is told when it is not simply done, and what its retry does then. */
+/** Tests the responses to failed requests, and the effect of retrying them. */
 class FailedRequestTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
-        STAGE.ports.holders = WorkerSet.of(0, 1, 2, 3);
-        STAGE.ports.mistake = Optional.empty();
+        SERVER.reset();
+        SERVER.backend.holders = WorkerSet.of(0, 1, 2, 3);
+        SERVER.backend.failure = Optional.empty();
     }
 
     private static String id(long millisAgo) {
@@ -37,105 +37,105 @@ class FailedRequestTest {
     }
 
     @Test
-    void aWriteThatNobodyAnsweredForIsUnknownAndItsRetryFindsOut() {
-        STAGE.workers.mood = Behavior.DOING_SILENTLY;
-        RawHttpResponse lost = STAGE.post("/v1/kv/n?increment=1&timeout=300ms").problem(504, "outcome-unknown");
+    void aRetryResolvesAnUnknownOutcome() {
+        SERVER.workers.behavior = Behavior.APPLY_SILENTLY;
+        RawHttpResponse lost = SERVER.post("/v1/kv/n?increment=1&timeout=300ms").problem(504, "outcome-unknown");
         assertEquals("unknown", lost.json().getString("outcome"));
         assertTrue(lost.json().getString("detail").contains("Idempotency-Key: " + lost.operation()));
-        STAGE.workers.mood = Behavior.WELL;
-        RawHttpResponse retried = STAGE.post("/v1/kv/n?increment=1", "Idempotency-Key: " + lost.operation());
-        retried.is(201).says("1").has("trivet-operation", lost.operation());
-        STAGE.get("/v1/kv/n").says("1");
+        SERVER.workers.behavior = Behavior.HEALTHY;
+        RawHttpResponse retried = SERVER.post("/v1/kv/n?increment=1", "Idempotency-Key: " + lost.operation());
+        retried.is(201).hasBody("1").has("trivet-operation", lost.operation());
+        SERVER.get("/v1/kv/n").hasBody("1");
     }
 
     @Test
     void aReadIsNeverUnknown() {
-        STAGE.workers.mood = Behavior.SILENT;
-        RawHttpResponse answer = STAGE.get("/v1/kv/n?timeout=200ms").problem(503, "unavailable");
-        answer.has("retry-after", "1");
-        assertEquals("not-done", answer.json().getString("outcome"));
-        assertFalse(answer.operation().isEmpty());
+        SERVER.workers.behavior = Behavior.SILENT;
+        RawHttpResponse response = SERVER.get("/v1/kv/n?timeout=200ms").problem(503, "unavailable");
+        response.has("retry-after", "1");
+        assertEquals("not-done", response.json().getString("outcome"));
+        assertFalse(response.operation().isEmpty());
     }
 
     @Test
-    void aWriteThatReachedNobodyWasNotDone() {
-        STAGE.workers.mood = Behavior.AWAY;
-        RawHttpResponse answer = STAGE.put("/v1/kv/a?timeout=200ms", "1").problem(503, "unavailable");
-        answer.has("retry-after", "1");
-        assertEquals("not-done", answer.json().getString("outcome"));
-        assertTrue(answer.json().getString("detail").contains("nothing was written"));
+    void anUnsentWriteIsNotDone() {
+        SERVER.workers.behavior = Behavior.UNREACHABLE;
+        RawHttpResponse response = SERVER.put("/v1/kv/a?timeout=200ms", "1").problem(503, "unavailable");
+        response.has("retry-after", "1");
+        assertEquals("not-done", response.json().getString("outcome"));
+        assertTrue(response.json().getString("detail").contains("Nothing was changed"));
     }
 
-    /** Another node could do it at once. */
+    /** The client should try another node instead of waiting. */
     @Test
-    void aNodeThatHasJustStartedLetsNobodyWait() {
-        STAGE.workers.mood = Behavior.SILENT;
-        STAGE.cluster.map = Optional.empty();
-        STAGE.put("/v1/kv/a?timeout=30s", "1").problem(503, "unavailable").has("retry-after", "1");
-        STAGE.get("/v1/kv/a?timeout=30s").problem(503, "unavailable").has("retry-after", "1");
-        STAGE.cluster.map = Optional.of(FakeAdminCluster.MAP);
+    void failsFastWithoutAMap() {
+        SERVER.workers.behavior = Behavior.SILENT;
+        SERVER.cluster.map = Optional.empty();
+        SERVER.put("/v1/kv/a?timeout=30s", "1").problem(503, "unavailable").has("retry-after", "1");
+        SERVER.get("/v1/kv/a?timeout=30s").problem(503, "unavailable").has("retry-after", "1");
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
     }
 
     @Test
-    void aWriteThatNobodyHasTimeForIsOverload() {
-        STAGE.workers.mood = Behavior.OVERLOADED;
-        STAGE.put("/v1/kv/a?timeout=200ms", "1").problem(503, "overloaded").has("retry-after", "1");
-        STAGE.get("/v1/kv/a?timeout=200ms").problem(503, "overloaded");
+    void reportsOverloadedWorkers() {
+        SERVER.workers.behavior = Behavior.OVERLOADED;
+        SERVER.put("/v1/kv/a?timeout=200ms", "1").problem(503, "overloaded").has("retry-after", "1");
+        SERVER.get("/v1/kv/a?timeout=200ms").problem(503, "overloaded");
     }
 
     @Test
     void everyAnswerOfAWorkerNamesItsOperation() {
-        for (RawHttpResponse answer : new RawHttpResponse[] {
-            STAGE.put("/v1/kv/a", "1"),
-            STAGE.get("/v1/kv/a"),
-            STAGE.get("/v1/kv/b"),
-            STAGE.put("/v1/kv/a", "1", "If-None-Match: *"),
-            STAGE.delete("/v1/kv/b"),
+        for (RawHttpResponse response : new RawHttpResponse[] {
+            SERVER.put("/v1/kv/a", "1"),
+            SERVER.get("/v1/kv/a"),
+            SERVER.get("/v1/kv/b"),
+            SERVER.put("/v1/kv/a", "1", "If-None-Match: *"),
+            SERVER.delete("/v1/kv/b"),
         }) {
-            assertEquals(7, UUID.fromString(answer.operation()).version());
+            assertEquals(7, UUID.fromString(response.operation()).version());
         }
     }
 
     @Test
     void theSameRequestUnderTheSameIdIsDoneOnce() {
         String key = "Idempotency-Key: " + id(0);
-        RawHttpResponse first = STAGE.post("/v1/kv/n?increment=2", key).is(201).says("2");
-        STAGE.post("/v1/kv/n?increment=2&timeout=1s", key).is(201).says("2").has("etag", first.etag());
-        STAGE.post("/v1/kv/n?increment=2", key.replace(": ", ": \"") + "\"")
+        RawHttpResponse first = SERVER.post("/v1/kv/n?increment=2", key).is(201).hasBody("2");
+        SERVER.post("/v1/kv/n?increment=2&timeout=1s", key).is(201).hasBody("2").has("etag", first.etag());
+        SERVER.post("/v1/kv/n?increment=2", key.replace(": ", ": \"") + "\"")
                 .is(201)
-                .says("2");
-        STAGE.get("/v1/kv/n").says("2");
+                .hasBody("2");
+        SERVER.get("/v1/kv/n").hasBody("2");
     }
 
     @Test
     void anotherRequestUnderTheSameIdIsRefused() {
         String key = "Idempotency-Key: " + id(0);
-        STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/plain").is(201);
-        STAGE.put("/v1/kv/a", "2", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");
-        STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/css").problem(422, "idempotency-key-reused");
-        STAGE.put("/v1/kv/a?ttl=1h", "1", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");
-        STAGE.put("/v1/kv/a", "1", key, "Content-Type: text/plain", "If-Match: *")
+        SERVER.put("/v1/kv/a", "1", key, "Content-Type: text/plain").is(201);
+        SERVER.put("/v1/kv/a", "2", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");
+        SERVER.put("/v1/kv/a", "1", key, "Content-Type: text/css").problem(422, "idempotency-key-reused");
+        SERVER.put("/v1/kv/a?ttl=1h", "1", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");
+        SERVER.put("/v1/kv/a", "1", key, "Content-Type: text/plain", "If-Match: *")
                 .is(422);
-        STAGE.delete("/v1/kv/a", key).problem(422, "idempotency-key-reused");
-        STAGE.get("/v1/kv/a").says("1").has("trivet-version", "1");
+        SERVER.delete("/v1/kv/a", key).problem(422, "idempotency-key-reused");
+        SERVER.get("/v1/kv/a").hasBody("1").has("trivet-version", "1");
     }
 
     @Test
-    void aRetryFindsWhatAnotherFaceHasDone() {
+    void recognizesARetryThroughAnotherApi() {
         String key = "Idempotency-Key: " + id(0);
-        STAGE.put("/kv/a", "{\"value\":\"x\"}", key).is(201);
-        STAGE.put("/v1/kv/a", "x", key, "Content-Type: text/plain").is(201);
-        STAGE.put("/api/kv/a", "x", key).is(201);
-        STAGE.get("/v1/kv/a").has("trivet-version", "1");
+        SERVER.put("/kv/a", "{\"value\":\"x\"}", key).is(201);
+        SERVER.put("/v1/kv/a", "x", key, "Content-Type: text/plain").is(201);
+        SERVER.put("/api/kv/a", "x", key).is(201);
+        SERVER.get("/v1/kv/a").has("trivet-version", "1");
     }
 
     @Test
-    void aRefusalUnderAnIdStaysARefusal() {
+    void aRetryRepeatsAFailedPrecondition() {
         String key = "Idempotency-Key: " + id(0);
-        STAGE.put("/v1/kv/a", "1", key, "If-Match: *").is(412);
-        STAGE.put("/v1/kv/a", "2").is(201);
-        STAGE.put("/v1/kv/a", "1", key, "If-Match: *").is(412);
-        STAGE.get("/v1/kv/a").says("2");
+        SERVER.put("/v1/kv/a", "1", key, "If-Match: *").is(412);
+        SERVER.put("/v1/kv/a", "2").is(201);
+        SERVER.put("/v1/kv/a", "1", key, "If-Match: *").is(412);
+        SERVER.get("/v1/kv/a").hasBody("2");
     }
 
     @ParameterizedTest
@@ -150,44 +150,44 @@ class FailedRequestTest {
                 "0190163g-8694-739b-aea5-966c26f8ad91",
                 "{0190163d-8694-739b-aea5-966c26f8ad91}",
             })
-    void whatIsNoUuidOfVersion7IsRefused(String id) {
-        RawHttpResponse answer =
-                STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id).problem(400, "malformed-idempotency-key");
-        assertTrue(answer.json().getString("detail").contains("version 7"));
+    void idempotencyKeysMustBeVersion7Uuids(String id) {
+        RawHttpResponse response =
+                SERVER.put("/v1/kv/a", "1", "Idempotency-Key: " + id).problem(400, "malformed-idempotency-key");
+        assertTrue(response.json().getString("detail").contains("version 7"));
     }
 
     @Test
-    void idsHaveToBeOfThisMinute() {
-        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(40_000)).problem(400, "idempotency-key-too-old");
-        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(-90_000)).problem(400, "idempotency-key-from-the-future");
-        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(20_000)).is(201);
-        STAGE.put("/v1/kv/a", "1", "Idempotency-Key: " + id(0), "Idempotency-Key: " + id(1))
+    void idempotencyKeysMustBeRecent() {
+        SERVER.put("/v1/kv/a", "1", "Idempotency-Key: " + id(40_000)).problem(400, "idempotency-key-too-old");
+        SERVER.put("/v1/kv/a", "1", "Idempotency-Key: " + id(-90_000)).problem(400, "idempotency-key-from-the-future");
+        SERVER.put("/v1/kv/a", "1", "Idempotency-Key: " + id(20_000)).is(201);
+        SERVER.put("/v1/kv/a", "1", "Idempotency-Key: " + id(0), "Idempotency-Key: " + id(1))
                 .is(400);
     }
 
     @Test
-    void allReplicasAreWaitedForWhenThatIsAsked() {
-        STAGE.put("/v1/kv/a?acks=all", "1").is(201).has("trivet-replicas", "3/3");
-        STAGE.ports.holders = WorkerSet.of(0, 1, 2, 3).minus(WorkerSet.of(replica("a")));
-        STAGE.put("/v1/kv/a?acks=all", "2").is(200).has("trivet-replicas", "2/3");
-        STAGE.post("/v1/kv/n?increment=1&acks=all").is(201);
-        STAGE.put("/v1/kv/a", "3").is(200).hasNo("trivet-replicas");
-        STAGE.put("/v1/kv/a?acks=2", "3").problem(400, "malformed-parameter");
-        STAGE.delete("/v1/kv/a?acks=all").problem(400, "unknown-parameter");
+    void acksAllWaitsForAllReplicas() {
+        SERVER.put("/v1/kv/a?acks=all", "1").is(201).has("trivet-replicas", "3/3");
+        SERVER.backend.holders = WorkerSet.of(0, 1, 2, 3).minus(WorkerSet.of(replica("a")));
+        SERVER.put("/v1/kv/a?acks=all", "2").is(200).has("trivet-replicas", "2/3");
+        SERVER.post("/v1/kv/n?increment=1&acks=all").is(201);
+        SERVER.put("/v1/kv/a", "3").is(200).hasNo("trivet-replicas");
+        SERVER.put("/v1/kv/a?acks=2", "3").problem(400, "malformed-parameter");
+        SERVER.delete("/v1/kv/a?acks=all").problem(400, "unknown-parameter");
     }
 
     @Test
-    void aMistakeIsNotTheClients() {
-        STAGE.ports.mistake = Optional.of(new IllegalStateException("made by a test"));
-        RawHttpResponse answer = STAGE.get("/v1/kv").problem(500, "internal-error");
-        assertEquals("unknown", answer.json().getString("outcome"));
-        assertFalse(answer.text().contains("made by a test"));
-        STAGE.put("/v1/kv/a?acks=all", "1").is(201).has("trivet-replicas", "0/3");
-        STAGE.put("/kv/a", "{\"value\":1}").is(200);
+    void internalErrorsLeakNoDetailsAndFailNoCommittedWrite() {
+        SERVER.backend.failure = Optional.of(new IllegalStateException("made by a test"));
+        RawHttpResponse response = SERVER.get("/v1/kv").problem(500, "internal-error");
+        assertEquals("unknown", response.json().getString("outcome"));
+        assertFalse(response.text().contains("made by a test"));
+        SERVER.put("/v1/kv/a?acks=all", "1").is(201).has("trivet-replicas", "0/3");
+        SERVER.put("/kv/a", "{\"value\":1}").is(200);
     }
 
     private static int replica(String key) {
-        String name = STAGE.get("/v1/mapping?key=" + key).json().getString("preferred_leader");
+        String name = SERVER.get("/v1/mapping?key=" + key).json().getString("preferred_leader");
         return Integer.parseInt(name.substring(1)) - 1;
     }
 }

@@ -23,7 +23,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Workers w1 to w4, numbered from 0, and controller c1. Partition p is on the workers p, p + 1 and p + 2 modulo 4. */
+/**
+ * A fake cluster of controller c1 and workers w1 to w4, numbered from 0. Partition p is on workers p, p + 1 and p + 2,
+ * modulo 4.
+ */
 final class FakeAdminCluster implements ClusterInfo, AdminClient {
     static final int PARTITIONS = 8;
     static final ClusterMap MAP = firstMap();
@@ -32,13 +35,13 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     volatile NodeStatus self = worker(0);
     volatile RebalanceProgress progress = RebalanceProgress.DONE;
     volatile Set<Integer> down = Set.of(3);
-    /** Another w4 that is down, too: number 4. */
-    volatile boolean twin;
+    /** Adds a second worker named w4, which has number 4 and is also down. */
+    volatile boolean duplicateName;
 
-    volatile Future<Long> answer = Future.succeededFuture(2L);
-    volatile Future<Void> departure = Future.succeededFuture();
+    volatile Future<Long> response = Future.succeededFuture(2L);
+    volatile Future<Void> leaveResult = Future.succeededFuture();
     private volatile boolean leaving;
-    final List<AdminCommand> orders = new CopyOnWriteArrayList<>();
+    final List<AdminCommand> commands = new CopyOnWriteArrayList<>();
 
     private static ClusterMap firstMap() {
         List<WorkerInfo> workers = IntStream.range(0, 4)
@@ -56,8 +59,8 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
                 .mapToObj(p -> new ClusterMap.Assignment(
                         PartitionConfig.of(0, WorkerSet.of(p % 4, (p + 1) % 4, (p + 2) % 4)), p % 4))
                 .toList();
-        PartitionConfig electors = PartitionConfig.of(0, WorkerSet.of(0, 1, 2));
-        return ClusterMap.initial(new UUID(1, 2), 3, workers, partitions, electors);
+        PartitionConfig mapVoters = PartitionConfig.of(0, WorkerSet.of(0, 1, 2));
+        return ClusterMap.initial(new UUID(1, 2), 3, workers, partitions, mapVoters);
     }
 
     static NodeStatus worker(int number) {
@@ -68,11 +71,11 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
         Node node = new Node(
                 "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", "0.1.0");
         NodeHealth health = isDown ? NodeHealth.DOWN : NodeHealth.UP;
-        Stats vitals = new Stats(isDown ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
-        return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, vitals);
+        Stats stats = new Stats(isDown ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
+        return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, stats);
     }
 
-    private static NodeStatus twin() {
+    private static NodeStatus duplicateName() {
         Node node = new Node("w4", OptionalInt.of(4), "http://127.0.0.1:8005", "z", "0.1.0");
         return new NodeStatus(node, Role.WORKER, NodeHealth.DOWN, 9_000, Stats.UNKNOWN);
     }
@@ -95,7 +98,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     @Override
     public List<NodeStatus> nodes() {
         return Stream.concat(
-                        twin ? Stream.of(controller(), twin()) : Stream.of(controller()),
+                        duplicateName ? Stream.of(controller(), duplicateName()) : Stream.of(controller()),
                         IntStream.range(0, 4).mapToObj(number -> worker(number, down.contains(number))))
                 .toList();
     }
@@ -112,8 +115,8 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
 
     @Override
     public Future<Void> leave() {
-        leaving = !departure.failed();
-        return departure;
+        leaving = !leaveResult.failed();
+        return leaveResult;
     }
 
     @Override
@@ -122,9 +125,9 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     }
 
     @Override
-    public Future<Long> execute(AdminCommand order, long timeoutMillis) {
-        orders.add(order);
-        return answer;
+    public Future<Long> execute(AdminCommand command, long timeoutMillis) {
+        commands.add(command);
+        return response;
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Item;
+import io.trivet.http.backend.KeyListing.Page;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.backend.WorkerStorageClient;
@@ -19,19 +21,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 
-/**
- * The ports that are not operations, over the same map in memory. Worker w4 never has anything, and w3 never answers.
- */
+/** Fakes listing, storage access and telemetry. Worker w4 is always empty, and w3 never answers. */
 final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySource {
     static final int SILENT_WORKER = 2;
     static final int EMPTY_WORKER = 3;
 
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
-    final Map<String, LongSupplier> figures = new ConcurrentHashMap<>();
+    final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
     volatile boolean listable = true;
-    volatile Optional<RuntimeException> mistake = Optional.empty();
+    volatile Optional<RuntimeException> failure = Optional.empty();
     private final InMemoryWorkers workers;
 
     FakeBackend(InMemoryWorkers workers) {
@@ -39,14 +39,14 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Future<KeyListing.Page> page(Query query) {
-        mistake.ifPresent(thrown -> {
+    public Future<Page> page(Query query) {
+        failure.ifPresent(thrown -> {
             throw thrown;
         });
         if (!listable) {
             return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));
         }
-        List<KeyListing.Item> all = items(query.after(), query.values()).stream()
+        List<Item> all = items(query.after(), query.values()).stream()
                 .filter(item -> item.key().text().startsWith(query.prefix().text()))
                 .filter(item -> item.expiresAt() > workers.wallClock())
                 .toList();
@@ -59,9 +59,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
-        return answers(worker)
-                .map(yes -> worker == EMPTY_WORKER ? KeyListing.Page.EMPTY : page(items(after, values), limit));
+    public Future<Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
+        return answers(worker).map(yes -> worker == EMPTY_WORKER ? Page.EMPTY : page(items(after, values), limit));
     }
 
     private static Future<Void> answers(int worker) {
@@ -70,27 +69,25 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
                 : Future.succeededFuture();
     }
 
-    private List<KeyListing.Item> items(Bytes after, boolean values) {
-        List<KeyListing.Item> items = new ArrayList<>();
+    private List<Item> items(Bytes after, boolean values) {
+        List<Item> items = new ArrayList<>();
         for (Map.Entry<Bytes, KeyState> entry : workers.states.entrySet()) {
             if (entry.getKey().compareTo(after) > 0) {
                 Row row = new Row(entry.getValue().etag(), entry.getValue());
-                KeyListing.Item.of(entry.getKey(), row, values).ifPresent(items::add);
+                Item.of(entry.getKey(), row, values).ifPresent(items::add);
             }
         }
         return items;
     }
 
-    private static KeyListing.Page page(List<KeyListing.Item> items, int limit) {
-        return items.size() > limit
-                ? new KeyListing.Page(items.subList(0, limit), true)
-                : new KeyListing.Page(items, false);
+    private static Page page(List<Item> items, int limit) {
+        return items.size() > limit ? new Page(items.subList(0, limit), true) : new Page(items, false);
     }
 
     @Override
     public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
-        if (mistake.isPresent()) {
-            return Future.failedFuture(mistake.get());
+        if (failure.isPresent()) {
+            return Future.failedFuture(failure.get());
         }
         return Future.succeededFuture(holders);
     }
@@ -112,12 +109,12 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public void gauge(String name, String help, LongSupplier value) {
-        figures.put(name, value);
+        metrics.put(name, value);
     }
 
     @Override
     public void counter(String name, String help, LongSupplier value) {
-        figures.put(name, value);
+        metrics.put(name, value);
     }
 
     @Override

@@ -12,57 +12,57 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests as bytes on a connection. */
+/** Tests HTTP at the level of bytes on a connection. */
 class HttpConnectionTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
+        SERVER.reset();
     }
 
     @Test
-    void requestsMayBeSentBeforeTheAnswersHaveCome() {
+    void supportsPipelining() {
         StringBuilder all = new StringBuilder();
         for (int i = 0; i < 50; i++) {
             all.append("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n")
                     .append(i + 10);
             all.append("GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n");
         }
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(all.toString());
             for (int i = 0; i < 50; i++) {
                 client.read().is(i == 0 ? 201 : 200);
-                client.read().is(200).says("" + (i + 10));
+                client.read().is(200).hasBody("" + (i + 10));
             }
         }
     }
 
     @Test
     void aRequestMayComeByteByByte() {
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             for (byte each : HttpTestServer.request("PUT", "/v1/kv/a", "hello".getBytes())) {
                 client.send(new byte[] {each});
             }
             client.read().is(201);
         }
-        STAGE.get("/v1/kv/a").says("hello");
+        SERVER.get("/v1/kv/a").hasBody("hello");
     }
 
     @Test
     void theTargetMayBeAWholeUri() {
-        STAGE.put("http://localhost/v1/kv/a%2Fb?ttl=1h", "1").is(201);
-        STAGE.get("HTTP://127.0.0.1:99/v1/kv/a/b").is(200).says("1");
-        STAGE.get("http://localhost").problem(404, "no-such-path");
-        STAGE.get("http://localhost?x=y").problem(404, "no-such-path");
-        // The host of the target counts, and not the field's.
-        STAGE.get("http://evil.example/v1/kv/a/b").problem(403, "host-not-allowed");
-        STAGE.get("http://localhost/v1/kv/a/b", "Host: evil.example").is(200);
+        SERVER.put("http://localhost/v1/kv/a%2Fb?ttl=1h", "1").is(201);
+        SERVER.get("HTTP://127.0.0.1:99/v1/kv/a/b").is(200).hasBody("1");
+        SERVER.get("http://localhost").problem(404, "no-such-path");
+        SERVER.get("http://localhost?x=y").problem(404, "no-such-path");
+        // The host in the target overrides the Host header.
+        SERVER.get("http://evil.example/v1/kv/a/b").problem(403, "host-not-allowed");
+        SERVER.get("http://localhost/v1/kv/a/b", "Host: evil.example").is(200);
     }
 
     @ParameterizedTest
@@ -78,8 +78,8 @@ class HttpConnectionTest {
                 "/v1/kv/a\u0001",
                 "*",
             })
-    void whatIsNoTargetIsRefused(String target) {
-        assertTrue(STAGE.get(target).status() / 100 == 4);
+    void rejectsMalformedTargets(String target) {
+        assertTrue(SERVER.get(target).status() / 100 == 4);
     }
 
     @ParameterizedTest
@@ -102,29 +102,29 @@ class HttpConnectionTest {
                 "GET /v1/kv/a HTTP/1.0; 404",
             })
     void malformedRequestsAreRefusedWithAProblem(String lines, int status) {
-        try (RawHttpClient client = STAGE.connect()) {
-            RawHttpResponse answer =
+        try (RawHttpClient client = SERVER.connect()) {
+            RawHttpResponse response =
                     client.send(lines.replace("\\r\\n", "\r\n") + "\r\n\r\n").read();
-            assertEquals(status, answer.status(), answer::text);
-            answer.has("content-type", "application/problem+json").has("x-content-type-options", "nosniff");
-            answer.has("cross-origin-resource-policy", "same-origin");
+            assertEquals(status, response.status(), response::text);
+            response.has("content-type", "application/problem+json").has("x-content-type-options", "nosniff");
+            response.has("cross-origin-resource-policy", "same-origin");
         }
     }
 
     @ParameterizedTest
     @CsvSource({"/v1/kv/a", "/v1/cluster", "/health/live", "/metrics", "/unknown", "/%zz"})
     void otherOriginsMayNotEmbedAnAnswer(String path) {
-        STAGE.get(path).has("cross-origin-resource-policy", "same-origin");
+        SERVER.get(path).has("cross-origin-resource-policy", "same-origin");
     }
 
     @Test
     void hugeHeadersAreRefused() {
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send("GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(17_000) + "\r\n\r\n");
             client.read().problem(431, "headers-too-large");
             assertTrue(client.isClosedByServer());
         }
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send("GET /v1/kv/" + "x".repeat(17_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
             client.read().problem(414, "uri-too-long");
             assertTrue(client.isClosedByServer());
@@ -132,8 +132,8 @@ class HttpConnectionTest {
     }
 
     @Test
-    void anOldClientIsServedAndLetGo() {
-        try (RawHttpClient client = STAGE.connect()) {
+    void closesAnHttp10ConnectionAfterTheResponse() {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send("PUT /v1/kv/a HTTP/1.0\r\nContent-Length: 1\r\nExpect: 100-continue\r\n\r\n1")
                     .read()
                     .is(201);
@@ -143,7 +143,7 @@ class HttpConnectionTest {
 
     @Test
     void aConnectionIsKeptUntilItsClientWantsItClosed() {
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]))
                     .read()
                     .is(404);
@@ -155,7 +155,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void oneConnectionTooManyIsTurnedAway() {
+    void closesConnectionsAboveTheLimit() {
         try (HttpTestServer small = new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Capacity(10, 1 << 20, 3)));
                 RawHttpClient first = small.connect();
                 RawHttpClient second = small.connect();
@@ -171,10 +171,10 @@ class HttpConnectionTest {
     }
 
     @Test
-    void upgradesAreNotTakenUp() {
-        STAGE.get("/v1/kv/a", "Connection: Upgrade", "Upgrade: websocket", "Sec-WebSocket-Version: 13")
+    void ignoresUpgrades() {
+        SERVER.get("/v1/kv/a", "Connection: Upgrade", "Upgrade: websocket", "Sec-WebSocket-Version: 13")
                 .is(404);
-        STAGE.get("/v1/kv/a", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c", "HTTP2-Settings: AA")
+        SERVER.get("/v1/kv/a", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c", "HTTP2-Settings: AA")
                 .is(404);
     }
 }

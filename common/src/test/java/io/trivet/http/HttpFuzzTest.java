@@ -13,7 +13,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Twenty thousand requests with something wrong about them do no harm, and none is answered with a 5xx. */
+/** Checks that malformed requests neither harm the server nor cause a 5xx response. */
 class HttpFuzzTest {
     private static final int REQUESTS = 20_000;
 
@@ -28,33 +28,33 @@ class HttpFuzzTest {
     @Test
     void malformedRequestsDoNoHarm() {
         ConcurrentHashMap<Integer, Integer> statuses = new ConcurrentHashMap<>();
-        try (HttpTestServer stage =
+        try (HttpTestServer server =
                 new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Timeouts(5_000, 60, 60, 60_000)))) {
             ForkJoinPool clients = new ForkJoinPool(CLIENTS);
             try {
                 clients.submit(() ->
-                                IntStream.range(0, REQUESTS).parallel().forEach(i -> send(stage, SEED + i, statuses)))
+                                IntStream.range(0, REQUESTS).parallel().forEach(i -> send(server, SEED + i, statuses)))
                         .join();
             } finally {
                 clients.shutdownNow();
             }
             assertTrue(statuses.keySet().stream().allMatch(status -> status < 500), () -> "" + new TreeMap<>(statuses));
             assertTrue(statuses.size() > 11, () -> "too tame: " + new TreeMap<>(statuses));
-            HttpTestServer.awaitThat(() -> stage.api().admission().requests() == 0);
-            assertEquals(0, stage.api().admission().bytes());
-            stage.put("/v1/kv/after", "all is well").is(201);
-            stage.get("/v1/kv/after").is(200).says("all is well");
+            HttpTestServer.awaitThat(() -> server.api().limiter().requests() == 0);
+            assertEquals(0, server.api().limiter().bytes());
+            server.put("/v1/kv/after", "all is well").is(201);
+            server.get("/v1/kv/after").is(200).hasBody("all is well");
         }
     }
 
     /** A proxy could take such bytes for part of the previous request (CVE-2026-50020). Empty lines are legal. */
     @Test
     void controlCharactersBeforeTheRequestLineAreRejected() {
-        try (HttpTestServer stage = new HttpTestServer(HttpApiSettings.DEFAULTS)) {
+        try (HttpTestServer server = new HttpTestServer(HttpApiSettings.DEFAULTS)) {
             IntStream.range(0, 128)
                     .filter(c -> Character.isISOControl(c) && c != '\r' && c != '\n')
                     .forEach(c -> {
-                        try (RawHttpClient client = stage.connect()) {
+                        try (RawHttpClient client = server.connect()) {
                             client.send((char) c + "GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n");
                             assertEquals(400, client.read().status(), "character " + c);
                         }
@@ -62,10 +62,10 @@ class HttpFuzzTest {
         }
     }
 
-    /** Whatever the request makes of the one after it, the server ends the connection in the end. */
-    private static void send(HttpTestServer stage, long seed, ConcurrentHashMap<Integer, Integer> statuses) {
+    /** The server must eventually close the connection, even if the malformed request swallows the next one. */
+    private static void send(HttpTestServer server, long seed, ConcurrentHashMap<Integer, Integer> statuses) {
         byte[] request = MalformedRequests.of(seed);
-        try (RawHttpClient client = stage.connect()) {
+        try (RawHttpClient client = server.connect()) {
             client.trySend(request).trySend(LAST);
             Optional<Integer> status = client.readStatus();
             while (status.isPresent()) {

@@ -23,12 +23,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** A real server on a port of its own, before a real gateway, before workers that are a map in memory. */
+/** Runs a real HTTP server and a real gateway against in-memory workers. */
 final class HttpTestServer implements AutoCloseable {
     final InMemoryWorkers workers = new InMemoryWorkers(FakeAdminCluster.MAP);
     final FakeAdminCluster cluster = new FakeAdminCluster();
     final InMemoryChangeSource leaders = new InMemoryChangeSource();
-    final FakeBackend ports = new FakeBackend(workers);
+    final FakeBackend backend = new FakeBackend(workers);
     private final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);
     private final int port;
@@ -65,7 +65,7 @@ final class HttpTestServer implements AutoCloseable {
                 new Random(1)::nextLong,
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
-        Backend all = new Backend(gateway::submit, ports, ports, cluster, cluster, ports, workers::wallClock);
+        Backend all = new Backend(gateway::submit, backend, backend, cluster, cluster, backend, workers::wallClock);
         hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),
@@ -82,7 +82,7 @@ final class HttpTestServer implements AutoCloseable {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!holds.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited in vain");
+                throw new AssertionError("the condition did not become true within 20 s");
             }
             Thread.onSpinWait();
         }
@@ -104,7 +104,7 @@ final class HttpTestServer implements AutoCloseable {
         return hub;
     }
 
-    /** On the event loop that all this lives on. */
+    /** Runs the task on the server's event loop and waits for it. */
     void run(Runnable task) {
         Promise<Void> done = Promise.promise();
         await(context.future()).runOnContext(turn -> {
@@ -122,13 +122,13 @@ final class HttpTestServer implements AutoCloseable {
         return new RawHttpClient(port);
     }
 
-    /** Everything of an earlier test is gone. */
+    /** Clears the state that an earlier test left. */
     void reset() {
         workers.states.clear();
-        workers.mood = InMemoryWorkers.Behavior.WELL;
+        workers.behavior = InMemoryWorkers.Behavior.HEALTHY;
         workers.silentAbout = Optional.empty();
         workers.clockAhead.set(0);
-        ports.answered.clear();
+        backend.answered.clear();
         client.close();
         client = connect();
     }
@@ -155,13 +155,13 @@ final class HttpTestServer implements AutoCloseable {
 
     RawHttpResponse call(String method, String target, String body, String... headers) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        RawHttpResponse answer =
+        RawHttpResponse response =
                 client.send(request(method, target, bytes, headers)).read();
-        if (answer.header("connection").filter("close"::equals).isPresent()) {
+        if (response.header("connection").filter("close"::equals).isPresent()) {
             client.close();
             client = connect();
         }
-        return answer;
+        return response;
     }
 
     static byte[] request(String method, String target, byte[] body, String... headers) {

@@ -17,36 +17,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One leader of everything, which tells of what changes in memory. On the event loop that it is asked on. */
+/** Reports in-memory changes as the single leader of all partitions. Runs on the caller's event loop. */
 final class InMemoryChangeSource implements ChangeSource {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
-    private static final int MOST_VALUE = 64 << 10;
+    private static final int MAX_VALUE_BYTES = 64 << 10;
 
-    private final List<Noted> changes = new ArrayList<>();
+    private final List<RecordedChange> changes = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
     private long number = 1;
     private long forgotten;
 
     volatile Optional<ClusterMap> map = Optional.of(FakeAdminCluster.MAP);
 
-    private record Noted(long number, int partition, Change change) {}
+    private record RecordedChange(long number, int partition, Change change) {}
 
     private record Waiting(ChangePoll poll, Promise<ChangeBatch> answer) {}
 
     void changed(Bytes key, Row row) {
-        changes.add(
-                new Noted(++number, FakeAdminCluster.MAP.partitionOf(key.array()), Change.of(key, row, MOST_VALUE)));
-        tell();
+        changes.add(new RecordedChange(
+                ++number, FakeAdminCluster.MAP.partitionOf(key.array()), Change.of(key, row, MAX_VALUE_BYTES)));
+        answerPolls();
     }
 
-    /** What has changed so far cannot be told any more, not even to those who watch. */
+    /** Drops all recorded changes, so that watchers see a gap. */
     void forget() {
         forgotten = ++number;
         changes.clear();
-        tell();
+        answerPolls();
     }
 
-    private void tell() {
+    private void answerPolls() {
         List<Waiting> all = List.copyOf(waiting);
         waiting.clear();
         all.forEach(one -> one.answer.complete(answer(one.poll)));
@@ -76,12 +76,12 @@ final class InMemoryChangeSource implements ChangeSource {
     private ChangeBatch answer(ChangePoll poll) {
         List<PartitionChanges> parts = new ArrayList<>();
         poll.positions().stream()
-                .filter(place -> !poll.isLongPoll() || isNews(place))
+                .filter(place -> !poll.isLongPoll() || hasChanges(place))
                 .forEach(place -> parts.add(part(place)));
         return new ChangeBatch(parts, List.of());
     }
 
-    private boolean isNews(PartitionPosition place) {
+    private boolean hasChanges(PartitionPosition place) {
         WatchPosition from = place.position();
         return from.equals(WatchPosition.NONE)
                 || from.sequence() < forgotten
@@ -92,15 +92,15 @@ final class InMemoryChangeSource implements ChangeSource {
         WatchPosition from = place.position();
         boolean missing = !from.equals(WatchPosition.NONE) && from.sequence() < forgotten;
         boolean fresh = from.equals(WatchPosition.NONE) || missing;
-        List<Change> told = fresh ? List.of() : since(place);
-        return new PartitionChanges(place.partition(), from, new WatchPosition(BALLOT, number), missing, told);
+        List<Change> received = fresh ? List.of() : since(place);
+        return new PartitionChanges(place.partition(), from, new WatchPosition(BALLOT, number), missing, received);
     }
 
     private List<Change> since(PartitionPosition place) {
         return changes.stream()
-                .filter(noted -> noted.partition == place.partition()
-                        && noted.number > place.position().sequence())
-                .map(Noted::change)
+                .filter(recorded -> recorded.partition == place.partition()
+                        && recorded.number > place.position().sequence())
+                .map(RecordedChange::change)
                 .toList();
     }
 }

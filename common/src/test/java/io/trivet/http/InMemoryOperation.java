@@ -5,6 +5,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Stamp;
@@ -14,11 +15,11 @@ import io.trivet.core.data.WriteReply.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** One operation on one key, by the rules of the store. */
+/** Applies one operation to the state of one key, as a leader would. */
 final class InMemoryOperation {
     static final Ballot BALLOT = Ballot.of(1, 1, 0);
     static final KeyState NOTHING = KeyState.absent(VectorClock.NONE, OperationId.NONE);
-    private static final int MOST_IDS = 128;
+    private static final int MAX_IDS = 128;
 
     private final long step;
     private final long wallClock;
@@ -39,7 +40,7 @@ final class InMemoryOperation {
         return state;
     }
 
-    OperationOutcome apply(Operation operation, boolean marked) {
+    OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
         Optional<RecentOperations.Entry> earlier = state.recent().find(operation.id());
         if (earlier.isPresent()) {
             boolean same = earlier.get().fingerprint() == operation.fingerprint();
@@ -47,26 +48,26 @@ final class InMemoryOperation {
         }
         Optional<Kind> refusal = operation.precondition().check(state);
         WriteReply reply = refusal.isPresent() ? reply(refusal.get(), 0) : act(operation.action());
-        if (!reply.isDecline() || marked) {
+        if (!reply.isDecline() || mayBeDuplicate) {
             record(operation, reply);
         }
         return new OperationOutcome.Done(reply);
     }
 
-    private WriteReply act(Operation.Action action) {
+    private WriteReply act(Action action) {
         Kind stored = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
-        if (action instanceof Operation.Action.Put put) {
-            long expiry = put.ttlMillis() == Operation.Action.NO_TTL ? KeyState.NEVER : wallClock + put.ttlMillis();
+        if (action instanceof Action.Put put) {
+            long expiry = put.ttlMillis() == Action.NO_TTL ? KeyState.NEVER : wallClock + put.ttlMillis();
             change(new KeyState.Content.Value(put.value(), put.mediaType()), true, expiry);
             return reply(stored, 0);
         }
-        if (action instanceof Operation.Action.Increment increment) {
+        if (action instanceof Action.Increment increment) {
             return increment(increment.delta(), stored);
         }
         if (!state.isPresent()) {
             return reply(Kind.ABSENT, 0);
         }
-        if (action instanceof Operation.Action.Touch touch) {
+        if (action instanceof Action.Touch touch) {
             change(state.content(), false, wallClock + touch.ttlMillis());
             return reply(Kind.TOUCHED, 0);
         }
@@ -104,7 +105,7 @@ final class InMemoryOperation {
                 state.expiresAt(),
                 state.writtenAt(),
                 state.clock(),
-                state.recent().with(List.of(recorded), MOST_IDS, 0, each -> false));
+                state.recent().with(List.of(recorded), MAX_IDS, 0, each -> false));
     }
 
     private WriteReply reply(Kind kind, long number) {

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.routing.WorkerClient;
@@ -20,24 +21,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
-/** Workers that are one map in memory, and answer as a test wants them to. */
+/** Fakes all workers with one in-memory map. Tests control how they respond. */
 final class InMemoryWorkers implements WorkerClient {
-    /** How they answer. */
     enum Behavior {
-        WELL,
-        /** They take nothing, and say nothing. */
+        HEALTHY,
+        /** Neither applies the operation nor responds. */
         SILENT,
-        /** They do what is asked, and say nothing. */
-        DOING_SILENTLY,
+        /** Applies the operation but does not respond. */
+        APPLY_SILENTLY,
         OVERLOADED,
-        /** Nothing reaches them. */
-        AWAY
+        /** The operation is never sent. */
+        UNREACHABLE
     }
 
     final Map<Bytes, KeyState> states = new ConcurrentSkipListMap<>();
     final AtomicInteger sends = new AtomicInteger();
     final AtomicLong clockAhead = new AtomicLong();
-    volatile Behavior mood = Behavior.WELL;
+    volatile Behavior behavior = Behavior.HEALTHY;
     volatile Optional<Bytes> silentAbout = Optional.empty();
     volatile BiConsumer<Bytes, Row> onChange = (key, row) -> {};
     private final ClusterMap map;
@@ -60,32 +60,32 @@ final class InMemoryWorkers implements WorkerClient {
     public Future<OperationResponse> send(int worker, OperationRequest send) {
         sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
-        return switch (silent ? Behavior.SILENT : mood) {
-            case WELL ->
+        return switch (silent ? Behavior.SILENT : behavior) {
+            case HEALTHY ->
                 Future.succeededFuture(new OperationResponse(outcome(send.operation(), send.mayBeDuplicate()), 0));
             case SILENT -> Promise.<OperationResponse>promise().future();
-            case DOING_SILENTLY -> {
+            case APPLY_SILENTLY -> {
                 outcome(send.operation(), send.mayBeDuplicate());
                 yield Promise.<OperationResponse>promise().future();
             }
             case OVERLOADED ->
                 Future.succeededFuture(new OperationResponse(Rejected.because(OperationOutcome.Reason.OVERLOADED), 0));
-            case AWAY -> Future.failedFuture(new WorkerClient.NeverSentException("they are away"));
+            case UNREACHABLE -> Future.failedFuture(new WorkerClient.NeverSentException("the workers are unreachable"));
         };
     }
 
-    private OperationOutcome outcome(Operation operation, boolean marked) {
+    private OperationOutcome outcome(Operation operation, boolean mayBeDuplicate) {
         Bytes key = operation.key();
         KeyState before = alive(key);
         if (operation.isRead()) {
             int size = before.content().length();
-            if (!((Operation.Action.Get) operation.action()).accepts(size)) {
+            if (!((Action.Get) operation.action()).accepts(size)) {
                 return new OperationOutcome.TooLarge(size);
             }
             return new OperationOutcome.Found(before.isPresent() ? row(key) : Optional.empty());
         }
         InMemoryOperation application = new InMemoryOperation(before, steps.incrementAndGet(), wallClock());
-        OperationOutcome outcome = application.apply(operation, marked);
+        OperationOutcome outcome = application.apply(operation, mayBeDuplicate);
         states.put(key, application.state());
         if (!application.state().etag().equals(before.etag())) {
             onChange.accept(key, row(key).orElseThrow());
@@ -98,7 +98,7 @@ final class InMemoryWorkers implements WorkerClient {
         return state.isExpired(wallClock()) ? InMemoryOperation.gone(state) : state;
     }
 
-    /** As it is stored, expired or not. */
+    /** Returns the stored row, even if it has expired. */
     Optional<Row> row(Bytes key) {
         return Optional.ofNullable(states.get(key)).map(state -> new Row(stamp(state), state));
     }

@@ -17,28 +17,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JSON in, JSON out; and the text face. */
+/** Tests the APIs at {@code /kv} and {@code /api/kv}. */
 class JsonAndTextApiTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
-        STAGE.ports.holders = WorkerSet.of(0, 1, 2, 3);
+        SERVER.reset();
+        SERVER.backend.holders = WorkerSet.of(0, 1, 2, 3);
     }
 
     @Test
-    void aPutTellsWhereTheValueIs() {
-        JsonObject mapping = STAGE.get("/mapping?key=a").is(200).json();
+    void putReturnsTheReplicas() {
+        JsonObject mapping = SERVER.get("/mapping?key=a").is(200).json();
         JsonArray replicas = mapping.getJsonArray("replicas");
         int last = Integer.parseInt(replicas.getString(2).substring(1)) - 1;
-        STAGE.ports.holders = WorkerSet.of(0, 1, 2, 3).minus(WorkerSet.of(last));
-        JsonObject put = STAGE.put("/kv/a", "{\"value\":\"x\"}").is(201).json();
+        SERVER.backend.holders = WorkerSet.of(0, 1, 2, 3).minus(WorkerSet.of(last));
+        JsonObject put = SERVER.put("/kv/a", "{\"value\":\"x\"}").is(201).json();
         assertEquals("a", put.getString("key"));
         assertEquals("x", put.getString("value"));
         assertEquals(1, put.getInteger("version"));
@@ -50,25 +50,25 @@ class JsonAndTextApiTest {
     }
 
     @Test
-    void theKeyMayBeInTheContent() {
-        STAGE.put("/kv", "{\"key\":\"a/b\",\"value\":1}").is(201);
-        STAGE.put("/kv/a%2Fb", "{\"key\":\"a/b\",\"value\":2}").is(200);
-        assertEquals(2, STAGE.get("/kv?key=a/b").is(200).json().getInteger("value"));
-        STAGE.put("/kv/c", "{\"key\":\"a/b\",\"value\":2}").problem(400, "malformed-content");
-        STAGE.put("/kv", "{\"value\":2}").problem(400, "malformed-content");
-        STAGE.get("/kv").problem(400, "malformed-key");
-        STAGE.get("/kv?key=").problem(400, "malformed-key");
+    void theKeyMayBeInTheBody() {
+        SERVER.put("/kv", "{\"key\":\"a/b\",\"value\":1}").is(201);
+        SERVER.put("/kv/a%2Fb", "{\"key\":\"a/b\",\"value\":2}").is(200);
+        assertEquals(2, SERVER.get("/kv?key=a/b").is(200).json().getInteger("value"));
+        SERVER.put("/kv/c", "{\"key\":\"a/b\",\"value\":2}").problem(400, "malformed-content");
+        SERVER.put("/kv", "{\"value\":2}").problem(400, "malformed-content");
+        SERVER.get("/kv").problem(400, "malformed-key");
+        SERVER.get("/kv?key=").problem(400, "malformed-key");
     }
 
     @Test
-    void aGetTellsWhereTheValueWasRead() {
-        STAGE.put("/kv/a", "{\"value\":{\"b\":[1,2.50,1e400,null]}}").is(201);
-        RawHttpResponse answer = STAGE.get("/kv/a").is(200).has("content-type", "application/json");
-        assertTrue(answer.text().contains("\"value\":{\"b\":[1,2.50,1e400,null]}"), answer::text);
-        assertTrue(answer.json().containsKey("source") && answer.json().containsKey("clock"));
-        assertEquals("application/json", answer.json().getString("type"));
-        STAGE.get("/kv/a?consistency=local&worker=w2").is(200);
-        STAGE.get("/kv/b").problem(404, "no-such-key");
+    void getReturnsTheSource() {
+        SERVER.put("/kv/a", "{\"value\":{\"b\":[1,2.50,1e400,null]}}").is(201);
+        RawHttpResponse response = SERVER.get("/kv/a").is(200).has("content-type", "application/json");
+        assertTrue(response.text().contains("\"value\":{\"b\":[1,2.50,1e400,null]}"), response::text);
+        assertTrue(response.json().containsKey("source") && response.json().containsKey("clock"));
+        assertEquals("application/json", response.json().getString("type"));
+        SERVER.get("/kv/a?consistency=local&worker=w2").is(200);
+        SERVER.get("/kv/b").problem(404, "no-such-key");
     }
 
     @ParameterizedTest
@@ -86,11 +86,11 @@ class JsonAndTextApiTest {
                 "{\"value\":-0}; -0; application/json",
             })
     void stringsAreStoredAsTextAndOtherJsonAsItWasWritten(String content, String stored, String type) {
-        STAGE.put("/kv/a", content).is(201);
-        STAGE.get("/v1/kv/a").says(stored).has("content-type", type);
+        SERVER.put("/kv/a", content).is(201);
+        SERVER.get("/v1/kv/a").hasBody(stored).has("content-type", type);
         String value = content.substring(content.indexOf(':') + 1, content.length() - 1)
                 .strip();
-        String shown = STAGE.get("/kv/a").text();
+        String shown = SERVER.get("/kv/a").text();
         assertEquals(
                 type.equals("text/plain") ? new JsonObject(content).getString("value") : value,
                 type.equals("text/plain")
@@ -99,8 +99,8 @@ class JsonAndTextApiTest {
     }
 
     @Test
-    void whatIsNeitherJsonNorTextIsShownAsBase64() {
-        try (RawHttpClient client = STAGE.connect()) {
+    void showsBinaryValuesAsBase64() {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("PUT", "/v1/kv/a", new byte[] {(byte) 0xFF}))
                     .read()
                     .is(201);
@@ -110,43 +110,43 @@ class JsonAndTextApiTest {
         }
         assertEquals(
                 new JsonObject().put("base64", "/w=="),
-                STAGE.get("/kv/a").json().getJsonObject("value"));
-        assertEquals("{x", STAGE.get("/kv/b").json().getString("value"));
-        STAGE.get("/api/kv/a").says("Value: {\"base64\":\"/w==\"} (Source: " + source("a") + ")");
+                SERVER.get("/kv/a").json().getJsonObject("value"));
+        assertEquals("{x", SERVER.get("/kv/b").json().getString("value"));
+        SERVER.get("/api/kv/a").hasBody("Value: {\"base64\":\"/w==\"} (Source: " + source("a") + ")");
     }
 
     private static String source(String key) {
-        return STAGE.get("/kv/" + key).json().getString("source");
+        return SERVER.get("/kv/" + key).json().getString("source");
     }
 
     @Test
-    void theVersionIsTheOneThatAWriteBecomes() {
-        STAGE.put("/kv/a", "{\"value\":1,\"version\":2}").problem(409, "version-conflict");
-        STAGE.put("/kv/a", "{\"value\":1,\"version\":1}").is(201);
+    void putRequiresTheNextVersion() {
+        SERVER.put("/kv/a", "{\"value\":1,\"version\":2}").problem(409, "version-conflict");
+        SERVER.put("/kv/a", "{\"value\":1,\"version\":1}").is(201);
         RawHttpResponse conflict =
-                STAGE.put("/kv/a", "{\"value\":1,\"version\":1}").problem(409, "version-conflict");
+                SERVER.put("/kv/a", "{\"value\":1,\"version\":1}").problem(409, "version-conflict");
         assertEquals(1, conflict.json().getInteger("version"));
-        STAGE.put("/kv/a", "{\"value\":2,\"version\":2}").is(200);
-        STAGE.put("/kv/a", "{\"value\":2,\"version\":0}").problem(400, "malformed-content");
+        SERVER.put("/kv/a", "{\"value\":2,\"version\":2}").is(200);
+        SERVER.put("/kv/a", "{\"value\":2,\"version\":0}").problem(400, "malformed-content");
     }
 
     @Test
-    void theAnswerIsNotTheValueSoItHasNoEtagOfIt() {
-        RawHttpResponse put = STAGE.put("/kv/a", "{\"value\":1}").is(201).hasNo("etag");
-        RawHttpResponse get = STAGE.get("/kv/a").is(200).hasNo("etag").has("cache-control", "no-store");
+    void returnsTheEtagInTheBodyOnly() {
+        RawHttpResponse put = SERVER.put("/kv/a", "{\"value\":1}").is(201).hasNo("etag");
+        RawHttpResponse get = SERVER.get("/kv/a").is(200).hasNo("etag").has("cache-control", "no-store");
         assertEquals(put.json().getString("etag"), get.json().getString("etag"));
-        STAGE.put("/kv/a", "{\"value\":2}", "If-Match: " + get.json().getString("etag"))
+        SERVER.put("/kv/a", "{\"value\":2}", "If-Match: " + get.json().getString("etag"))
                 .is(200);
-        STAGE.put("/kv/a", "{\"value\":2}", "If-Match: " + get.json().getString("etag"))
+        SERVER.put("/kv/a", "{\"value\":2}", "If-Match: " + get.json().getString("etag"))
                 .is(412);
     }
 
     @Test
     void deletingIsAnsweredInJson() {
-        STAGE.put("/kv/a", "{\"value\":1}").is(201);
-        JsonObject deleted = STAGE.delete("/kv/a").is(200).json();
+        SERVER.put("/kv/a", "{\"value\":1}").is(201);
+        JsonObject deleted = SERVER.delete("/kv/a").is(200).json();
         assertTrue(deleted.getBoolean("deleted"));
-        STAGE.delete("/kv?key=a").problem(404, "no-such-key");
+        SERVER.delete("/kv?key=a").problem(404, "no-such-key");
     }
 
     @ParameterizedTest
@@ -171,40 +171,40 @@ class JsonAndTextApiTest {
                 "{\"value\":1,\"version\":99999999999999999999}",
                 "{\"value\":1} // no comment",
             })
-    void whatIsNoEnvelopeIsRefused(String content) {
-        STAGE.put("/kv/a", content).problem(400, "malformed-content");
-        assertTrue(STAGE.workers.states.isEmpty());
+    void rejectsMalformedBodies(String content) {
+        SERVER.put("/kv/a", content).problem(400, "malformed-content");
+        assertTrue(SERVER.workers.states.isEmpty());
     }
 
     @Test
     void jsonOfOtherEncodingsOrTooDeepIsRefused() {
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             byte[] utf16 = "{\"value\":1}".getBytes(StandardCharsets.UTF_16BE);
             client.send(HttpTestServer.request("PUT", "/kv/a", utf16)).read().problem(400, "malformed-content");
             byte[] latin1 = "{\"value\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
             client.send(HttpTestServer.request("PUT", "/kv/a", latin1)).read().problem(400, "malformed-content");
         }
-        STAGE.put("/kv/a", "{\"value\":" + "[".repeat(100_000)).problem(400, "malformed-content");
-        STAGE.put("/kv/a", "{\"value\":\"" + "x".repeat((1 << 20) + 1) + "\"}").problem(413, "content-too-large");
-        assertFalse(STAGE.workers.states.containsKey(Bytes.utf8("a")));
+        SERVER.put("/kv/a", "{\"value\":" + "[".repeat(100_000)).problem(400, "malformed-content");
+        SERVER.put("/kv/a", "{\"value\":\"" + "x".repeat((1 << 20) + 1) + "\"}").problem(413, "content-too-large");
+        assertFalse(SERVER.workers.states.containsKey(Bytes.utf8("a")));
     }
 
     @Test
-    void theTextFaceSpeaksInSentences() {
-        JsonArray replicas = STAGE.get("/map?key=a").json().getJsonArray("replicas");
-        STAGE.call("POST", "/api/kv/a", "héllo")
+    void textApiRespondsInPlainText() {
+        JsonArray replicas = SERVER.get("/map?key=a").json().getJsonArray("replicas");
+        SERVER.call("POST", "/api/kv/a", "héllo")
                 .is(200)
-                .says("Stored successfully. {Synchronous Replicas: [" + String.join(", ", names(replicas))
+                .hasBody("Stored successfully. {Synchronous Replicas: [" + String.join(", ", names(replicas))
                         + "]}, {Asynchronous Replica: none}");
         int last = Integer.parseInt(replicas.getString(2).substring(1)) - 1;
-        STAGE.ports.holders = WorkerSet.of(0, 1, 2, 3).minus(WorkerSet.of(last));
-        STAGE.put("/api/kv/a", "again")
+        SERVER.backend.holders = WorkerSet.of(0, 1, 2, 3).minus(WorkerSet.of(last));
+        SERVER.put("/api/kv/a", "again")
                 .is(200)
-                .says("Stored successfully. {Synchronous Replicas: [" + replicas.getString(0) + ", "
+                .hasBody("Stored successfully. {Synchronous Replicas: [" + replicas.getString(0) + ", "
                         + replicas.getString(1) + "]}, {Asynchronous Replica: " + replicas.getString(2) + "}");
-        STAGE.get("/api/kv/a").is(200).says("Value: again (Source: " + source("a") + ")");
-        STAGE.get("/api/kv/b").problem(404, "no-such-key");
-        STAGE.delete("/api/kv/a").problem(405, "method-not-allowed");
+        SERVER.get("/api/kv/a").is(200).hasBody("Value: again (Source: " + source("a") + ")");
+        SERVER.get("/api/kv/b").problem(404, "no-such-key");
+        SERVER.delete("/api/kv/a").problem(405, "method-not-allowed");
     }
 
     private static List<String> names(JsonArray replicas) {
@@ -213,15 +213,15 @@ class JsonAndTextApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"workers", "%77orkers", "worker/w1", "worker/", "worker/a/b", "worker%2Fw1"})
-    void someKeysHaveNoPlaceOnTheTextFace(String key) {
-        RawHttpResponse answer = STAGE.put("/api/kv/" + key, "1").problem(400, "malformed-key");
-        assertTrue(answer.json().getString("detail").contains("/v1/kv/" + key));
-        assertTrue(STAGE.workers.states.isEmpty());
+    void textApiRejectsReservedKeys(String key) {
+        RawHttpResponse response = SERVER.put("/api/kv/" + key, "1").problem(400, "malformed-key");
+        assertTrue(response.json().getString("detail").contains("/v1/kv/" + key));
+        assertTrue(SERVER.workers.states.isEmpty());
     }
 
     @Test
-    void theTextFaceTakesNothingButText() {
-        try (RawHttpClient client = STAGE.connect()) {
+    void textApiRejectsBinaryValues() {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("PUT", "/api/kv/a", new byte[] {(byte) 0xFF}))
                     .read()
                     .problem(400, "malformed-content");

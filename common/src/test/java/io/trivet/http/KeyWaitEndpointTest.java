@@ -12,10 +12,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code GET /v1/kv/{key}?wait=}: the answer that is held back while it would say nothing new. */
+/** Tests long polls with {@code GET /v1/kv/{key}?wait=}. */
 class KeyWaitEndpointTest {
-    /** Only one request at a time may be under way. */
-    private static final HttpTestServer STAGE = new HttpTestServer(
+    /** Admits one request at a time, which shows that long polls take no slot. */
+    private static final HttpTestServer SERVER = new HttpTestServer(
             new HttpApiSettings(
                     HttpApiSettings.Sizes.DEFAULTS,
                     new Capacity(1, 64 << 20, 100),
@@ -25,117 +25,117 @@ class KeyWaitEndpointTest {
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @AfterEach
     void reset() {
-        STAGE.reset();
-        HttpTestServer.awaitThat(() -> STAGE.hub().watchers() == 0);
+        SERVER.reset();
+        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     private static String etag() {
-        return STAGE.put("/v1/kv/a", "1").header("etag").orElseThrow();
+        return SERVER.put("/v1/kv/a", "1").header("etag").orElseThrow();
     }
 
-    /** One who waits, on a connection of its own, and is seen to. */
+    /** Starts a long poll on a new connection and waits until the server has registered it. */
     private static RawHttpClient waiting(String target, String... headers) {
-        RawHttpClient client = STAGE.connect().send(HttpTestServer.request("GET", target, new byte[0], headers));
-        HttpTestServer.awaitThat(() -> STAGE.hub().watchers() == 1);
+        RawHttpClient client = SERVER.connect().send(HttpTestServer.request("GET", target, new byte[0], headers));
+        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 1);
         return client;
     }
 
     private static void assertAnswers(RawHttpClient client, String value) {
         try (client) {
-            RawHttpResponse answer = client.read().is(200);
-            assertEquals(value, new String(answer.body(), StandardCharsets.UTF_8));
+            RawHttpResponse response = client.read().is(200);
+            assertEquals(value, new String(response.body(), StandardCharsets.UTF_8));
         }
     }
 
     @Test
-    void itIsAnsweredWhenTheValueIsAnother() {
+    void respondsWhenTheValueChanges() {
         RawHttpClient client = waiting("/v1/kv/a?wait=20s", "If-None-Match: " + etag());
-        STAGE.put("/v1/kv/ab", "of another key").is(201);
-        STAGE.put("/v1/kv/a", "2").is(200);
+        SERVER.put("/v1/kv/ab", "of another key").is(201);
+        SERVER.put("/v1/kv/a", "2").is(200);
         assertAnswers(client, "2");
     }
 
     @Test
-    void itIsAnsweredAtOnceWhenItIsAnotherAlready() {
+    void respondsAtOnceIfTheValueHasChanged() {
         String old = etag();
-        STAGE.put("/v1/kv/a", "2");
-        STAGE.get("/v1/kv/a?wait=20s", "If-None-Match: " + old).is(200);
+        SERVER.put("/v1/kv/a", "2");
+        SERVER.get("/v1/kv/a?wait=20s", "If-None-Match: " + old).is(200);
     }
 
     @Test
-    void whoHasSeenNothingWaitsForTheFirst() {
+    void waitsForCreationWithoutAnEtag() {
         RawHttpClient client = waiting("/v1/kv/a?wait=20s");
-        STAGE.put("/v1/kv/a", "1").is(201);
+        SERVER.put("/v1/kv/a", "1").is(201);
         assertAnswers(client, "1");
     }
 
     @Test
-    void whoHasSeenAValueIsToldThatItIsGone() {
+    void respondsWhenTheKeyIsDeleted() {
         String old = etag();
         try (RawHttpClient client = waiting("/v1/kv/a?wait=20s", "If-None-Match: " + old)) {
-            STAGE.delete("/v1/kv/a").is(204);
+            SERVER.delete("/v1/kv/a").is(204);
             client.read().is(404);
         }
-        STAGE.get("/v1/kv/a?wait=20s", "If-None-Match: " + old).is(404);
+        SERVER.get("/v1/kv/a?wait=20s", "If-None-Match: " + old).is(404);
     }
 
     @Test
-    void itIsAnsweredWhenTheValueHasExpired() {
-        String etag = STAGE.put("/v1/kv/a?ttl=1s", "1").header("etag").orElseThrow();
-        STAGE.get("/v1/kv/a?wait=20s", "If-None-Match: " + etag).is(404);
+    void respondsWhenTheValueExpires() {
+        String etag = SERVER.put("/v1/kv/a?ttl=1s", "1").header("etag").orElseThrow();
+        SERVER.get("/v1/kv/a?wait=20s", "If-None-Match: " + etag).is(404);
     }
 
     @Test
-    void whoLeavesEarlyTakesUpNoPlace() {
+    void aDisconnectEndsTheSubscription() {
         waiting("/v1/kv/a?wait=30s").close();
-        HttpTestServer.awaitThat(() -> STAGE.hub().watchers() == 0);
+        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     @Test
-    void whenTheTimeIsOverThereIsNothingNew() {
-        STAGE.get("/v1/kv/a?wait=100ms").is(404);
+    void returnsTheUnchangedStateAtTheTimeout() {
+        SERVER.get("/v1/kv/a?wait=100ms").is(404);
         String etag = etag();
-        STAGE.get("/v1/kv/a?wait=100ms", "If-None-Match: " + etag).is(304);
-        STAGE.head("/v1/kv/a?wait=100ms", "If-None-Match: " + etag).is(304);
+        SERVER.get("/v1/kv/a?wait=100ms", "If-None-Match: " + etag).is(304);
+        SERVER.head("/v1/kv/a?wait=100ms", "If-None-Match: " + etag).is(304);
     }
 
     @Test
-    void allWhoWaitAreAnsweredByOneChange() {
+    void oneChangeWakesAllClients() {
         String etag = etag();
         List<RawHttpClient> clients = new ArrayList<>();
         for (int i = 0; i < 90; i++) {
-            clients.add(STAGE.connect()
+            clients.add(SERVER.connect()
                     .send(HttpTestServer.request("GET", "/v1/kv/a?wait=20s", new byte[0], "If-None-Match: " + etag)));
         }
-        HttpTestServer.awaitThat(() -> STAGE.hub().watchers() == 90);
-        STAGE.put("/v1/kv/a", "2").is(200);
+        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 90);
+        SERVER.put("/v1/kv/a", "2").is(200);
         clients.forEach(client -> assertAnswers(client, "2"));
     }
 
     @Test
-    void whatWasMissedIsLookedFor() {
+    void rereadsAfterMissedChanges() {
         RawHttpClient client = waiting("/v1/kv/a?wait=20s", "If-None-Match: " + etag());
-        STAGE.workers.onChange = (key, row) -> {};
+        SERVER.workers.onChange = (key, row) -> {};
         try {
-            STAGE.put("/v1/kv/a", "2").is(200);
-            STAGE.run(STAGE.leaders::forget);
+            SERVER.put("/v1/kv/a", "2").is(200);
+            SERVER.run(SERVER.leaders::forget);
             assertAnswers(client, "2");
         } finally {
-            STAGE.workers.onChange = STAGE.leaders::changed;
+            SERVER.workers.onChange = SERVER.leaders::changed;
         }
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
-        STAGE.get("/v1/kv/a?wait=31s").problem(400, "malformed-parameter");
-        STAGE.get("/v1/kv/a?wait=1s&consistency=local").problem(400, "malformed-parameter");
-        // It shows when the key is read, and must leave nobody behind who waits.
-        STAGE.get("/v1/kv/a?wait=1s", "If-None-Match: unquoted").problem(400, "malformed-header");
-        STAGE.get("/v1/kv/a?wait=1s&timeout=1h").problem(400, "malformed-parameter");
+    void rejectsInvalidRequests() {
+        SERVER.get("/v1/kv/a?wait=31s").problem(400, "malformed-parameter");
+        SERVER.get("/v1/kv/a?wait=1s&consistency=local").problem(400, "malformed-parameter");
+        // These errors appear only when the key is read. They must not leak the subscription.
+        SERVER.get("/v1/kv/a?wait=1s", "If-None-Match: unquoted").problem(400, "malformed-header");
+        SERVER.get("/v1/kv/a?wait=1s&timeout=1h").problem(400, "malformed-parameter");
     }
 }

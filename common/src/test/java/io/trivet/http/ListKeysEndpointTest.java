@@ -15,34 +15,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lists of keys: of the cluster, and of single workers. */
+/** Tests listing the keys of the cluster and of single workers. */
 class ListKeysEndpointTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
-        STAGE.ports.listable = true;
+        SERVER.reset();
+        SERVER.backend.listable = true;
     }
 
     private static void store(int keys) {
         for (int i = 0; i < keys; i++) {
-            STAGE.put("/v1/kv/k%d".formatted(i + 100), "" + i).is(201);
+            SERVER.put("/v1/kv/k%d".formatted(i + 100), "" + i).is(201);
         }
     }
 
     /** Follows {@code next} to the end. */
-    private static List<String> walk(String path, String member) {
+    private static List<String> walk(String path, String field) {
         List<String> keys = new ArrayList<>();
         String next = "";
         do {
-            JsonObject page = STAGE.get(path + next).is(200).json();
-            for (Object key : page.getJsonArray(member)) {
+            JsonObject page = SERVER.get(path + next).is(200).json();
+            for (Object key : page.getJsonArray(field)) {
                 keys.add(key instanceof JsonObject object ? object.getString("key") : (String) key);
             }
             next = page.containsKey("next") ? "&after=" + page.getString("next") : "";
@@ -51,10 +51,10 @@ class ListKeysEndpointTest {
     }
 
     @Test
-    void anItemTellsAllAboutItsKey() {
-        RawHttpResponse put = STAGE.put("/v1/kv/a?ttl=1h", "héllo", "Content-Type: text/plain");
+    void itemsIncludeMetadata() {
+        RawHttpResponse put = SERVER.put("/v1/kv/a?ttl=1h", "héllo", "Content-Type: text/plain");
         JsonObject item =
-                STAGE.get("/v1/kv").is(200).json().getJsonArray("keys").getJsonObject(0);
+                SERVER.get("/v1/kv").is(200).json().getJsonArray("keys").getJsonObject(0);
         assertEquals("a", item.getString("key"));
         assertEquals(1, item.getInteger("version"));
         assertEquals(6, item.getInteger("size"));
@@ -65,12 +65,12 @@ class ListKeysEndpointTest {
 
     @Test
     void valuesAreTextOrBase64() {
-        STAGE.put("/v1/kv/a", "héllo").is(201);
+        SERVER.put("/v1/kv/a", "héllo").is(201);
         byte[] bytes = {(byte) 0xFF, 0, 1};
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("PUT", "/v1/kv/b", bytes)).read().is(201);
         }
-        JsonArray keys = STAGE.get("/v1/kv?values=true").json().getJsonArray("keys");
+        JsonArray keys = SERVER.get("/v1/kv?values=true").json().getJsonArray("keys");
         assertEquals("héllo", keys.getJsonObject(0).getJsonObject("value").getString("text"));
         String base64 = keys.getJsonObject(1).getJsonObject("value").getString("base64");
         assertEquals(Base64.getEncoder().encodeToString(bytes), base64);
@@ -88,9 +88,9 @@ class ListKeysEndpointTest {
     }
 
     @Test
-    void aPrefixIsAnyBeginning() {
+    void filtersByPrefix() {
         store(25);
-        STAGE.put("/v1/kv/z%2F1", "1").is(201);
+        SERVER.put("/v1/kv/z%2F1", "1").is(201);
         assertEquals(10, walk("/v1/kv?prefix=k11&limit=3", "keys").size());
         assertEquals(List.of("z/1"), walk("/v1/kv?prefix=z/&limit=3", "keys"));
         assertEquals(List.of(), walk("/v1/kv?prefix=x&limit=3", "keys"));
@@ -99,10 +99,10 @@ class ListKeysEndpointTest {
     @Test
     void deletedAndExpiredKeysAreLeftOutAndPagesGoOn() {
         store(10);
-        STAGE.delete("/v1/kv/k100").is(204);
-        STAGE.put("/v1/kv/k101?ttl=1s", "1").is(200);
-        STAGE.put("/v1/kv/k102?ttl=1s", "1").is(200);
-        STAGE.workers.clockAhead.set(2_000);
+        SERVER.delete("/v1/kv/k100").is(204);
+        SERVER.put("/v1/kv/k101?ttl=1s", "1").is(200);
+        SERVER.put("/v1/kv/k102?ttl=1s", "1").is(200);
+        SERVER.workers.clockAhead.set(2_000);
         List<String> left = IntStream.range(103, 110).mapToObj(i -> "k" + i).toList();
         assertEquals(left, walk("/v1/kv?limit=2", "keys"));
         assertEquals(left, walk("/keys?limit=2", "keys"));
@@ -112,12 +112,12 @@ class ListKeysEndpointTest {
     @Test
     void aPageHasAMegabyteAtMost() {
         for (int i = 0; i < 5; i++) {
-            STAGE.put("/v1/kv/k" + i, "x".repeat(400_000)).is(201);
+            SERVER.put("/v1/kv/k" + i, "x".repeat(400_000)).is(201);
         }
-        JsonObject page = STAGE.get("/v1/kv?values=true").json();
+        JsonObject page = SERVER.get("/v1/kv?values=true").json();
         assertEquals(2, page.getJsonArray("keys").size());
         assertEquals(5, walk("/v1/kv?values=true", "keys").size());
-        assertEquals(5, STAGE.get("/v1/kv").json().getJsonArray("keys").size());
+        assertEquals(5, SERVER.get("/v1/kv").json().getJsonArray("keys").size());
         assertEquals(5, walk("/api/kv/worker/w1?limit=1000", "entries").size());
     }
 
@@ -138,30 +138,31 @@ class ListKeysEndpointTest {
                 "after=Af8",
                 "timeout=1"
             })
-    void whatIsNotClearIsRefused(String query) {
-        STAGE.get("/v1/kv?" + query).problem(400, "malformed-parameter");
+    void rejectsInvalidParameters(String query) {
+        SERVER.get("/v1/kv?" + query).problem(400, "malformed-parameter");
     }
 
     @Test
     void aListThatWouldHaveGapsIsRefused() {
-        STAGE.ports.listable = false;
-        RawHttpResponse answer = STAGE.get("/v1/kv").problem(503, "unavailable").has("retry-after", "1");
+        SERVER.backend.listable = false;
+        RawHttpResponse response =
+                SERVER.get("/v1/kv").problem(503, "unavailable").has("retry-after", "1");
         assertEquals(
-                "Partition 3 has no leader at the moment. Send it again after a while. If this goes on, /v1/cluster"
-                        + " shows which workers are down.",
-                answer.json().getString("detail"));
+                "Partition 3 has no leader at the moment. Retry in a moment. If this persists, check"
+                        + " /v1/cluster for workers that are down.",
+                response.json().getString("detail"));
     }
 
     @Test
-    void theKeysOfAWorkerAreItsOwn() {
+    void listsTheKeysOfOneWorker() {
         store(1);
-        assertEquals("w1", STAGE.get("/keys").is(200).json().getString("node_id"));
-        JsonObject other = STAGE.get("/keys?worker=w4").is(200).json();
+        assertEquals("w1", SERVER.get("/keys").is(200).json().getString("node_id"));
+        JsonObject other = SERVER.get("/keys?worker=w4").is(200).json();
         assertEquals("w4", other.getString("node_id"));
         assertEquals(0, other.getJsonArray("keys").size());
-        STAGE.get("/keys?worker=w3").problem(503, "unavailable");
-        STAGE.get("/keys?worker=w9").problem(404, "no-such-worker");
-        STAGE.get("/api/kv/worker/w9").problem(404, "no-such-worker");
-        STAGE.get("/api/kv/worker/%FF").problem(404, "no-such-worker");
+        SERVER.get("/keys?worker=w3").problem(503, "unavailable");
+        SERVER.get("/keys?worker=w9").problem(404, "no-such-worker");
+        SERVER.get("/api/kv/worker/w9").problem(404, "no-such-worker");
+        SERVER.get("/api/kv/worker/%FF").problem(404, "no-such-worker");
     }
 }

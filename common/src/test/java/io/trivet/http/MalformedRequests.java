@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** Requests with something wrong about them, most of the time. One seed makes one request. */
+/** Generates one request from a seed. Most of the requests are malformed. */
 final class MalformedRequests {
     private static final List<String> METHODS = List.of("GET", "PUT", "POST", "DELETE", "HEAD");
     private static final List<String> ODD_METHODS =
@@ -149,7 +149,7 @@ final class MalformedRequests {
     private static final List<String> ODD_VERSIONS =
             List.of("HTTP/1.0", "HTTP/0.9", "HTTP", "", "http/1.1", "HTTP/1.1 x", "HTTP/2.0", "HTTP/1.2");
     private static final int ODDS = 7;
-    private static final int MOST_RANDOM_BYTES = 400;
+    private static final int MAX_RANDOM_BYTES = 400;
 
     private final Random random;
 
@@ -163,7 +163,7 @@ final class MalformedRequests {
 
     private byte[] make() {
         if (random.nextInt(20) == 0) {
-            byte[] noise = new byte[random.nextInt(MOST_RANDOM_BYTES)];
+            byte[] noise = new byte[random.nextInt(MAX_RANDOM_BYTES)];
             random.nextBytes(noise);
             return noise;
         }

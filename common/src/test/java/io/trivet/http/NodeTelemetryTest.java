@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What the HTTP interface says of itself, in the figures of the process. */
+/** Tests the metrics and health checks that the HTTP API exposes. */
 class NodeTelemetryTest {
     private final HealthChecks health = new HealthChecks();
     private final NodeTelemetry telemetry = new NodeTelemetry(health, new Metrics("w1"));
@@ -43,7 +43,7 @@ class NodeTelemetryTest {
     }
 
     @Test
-    void checksAreToldAsTheyAre() {
+    void reportsHealthChecks() {
         health.addLivenessCheck("loop", Optional::empty).addReadinessCheck("map", () -> Optional.of("No map yet."));
         assertEquals(new Report(List.of(new Check("loop", true, ""))), telemetry.live());
         assertEquals(new Report(List.of(new Check("map", false, "No map yet."))), telemetry.ready());

@@ -22,32 +22,32 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** The OpenAPI document says what the routes do, no more and no less. */
+/** Checks that the OpenAPI document matches the routes. */
 class OpenApiTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
     private static final JsonNode DOCUMENT = document();
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     private static JsonNode document() {
         try {
-            RawHttpResponse answer = STAGE.get("/openapi.yaml").is(200).has("content-type", "application/yaml");
+            RawHttpResponse answer = SERVER.get("/openapi.yaml").is(200).has("content-type", "application/yaml");
             return new YAMLMapper().readTree(answer.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void eachOperation(Consumer<Operation> look) {
+    private static void eachOperation(Consumer<Operation> check) {
         DOCUMENT.get("paths")
                 .properties()
                 .forEach(path -> path.getValue().properties().stream()
-                        .filter(member -> !member.getKey().equals("parameters"))
-                        .forEach(member -> look.accept(
-                                new Operation(member.getKey(), path.getKey(), path.getValue(), member.getValue()))));
+                        .filter(field -> !field.getKey().equals("parameters"))
+                        .forEach(field -> check.accept(
+                                new Operation(field.getKey(), path.getKey(), path.getValue(), field.getValue()))));
     }
 
     private record Operation(String method, String path, JsonNode item, JsonNode node) {
@@ -72,7 +72,7 @@ class OpenApiTest {
     void everyRouteIsDescribedAndNothingElse() {
         Set<String> described = new TreeSet<>();
         eachOperation(operation -> described.add(operation.name()));
-        Set<String> served = STAGE.api().routes().stream()
+        Set<String> served = SERVER.api().routes().stream()
                 .map(route -> route.method() + " " + route.path())
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(served, described);
@@ -80,7 +80,7 @@ class OpenApiTest {
     }
 
     @Test
-    void theParametersAreThoseThatAreTaken() {
+    void parametersMatchTheRoutes() {
         eachOperation(operation -> {
             Route route = route(operation);
             Set<String> described = operation
@@ -97,7 +97,7 @@ class OpenApiTest {
     }
 
     private static Route route(Operation operation) {
-        return STAGE.api().routes().stream()
+        return SERVER.api().routes().stream()
                 .filter(route -> (route.method() + " " + route.path()).equals(operation.name()))
                 .findFirst()
                 .orElseThrow();
@@ -149,17 +149,17 @@ class OpenApiTest {
     }
 
     @Test
-    void operationsHaveNamesOfTheirOwn() {
+    void operationIdsAreUnique() {
         Set<String> names = new TreeSet<>();
         eachOperation(operation ->
                 assertTrue(names.add(operation.node().get("operationId").asText()), operation.name()));
     }
 
-    /** What the views and lists really answer has the members that their schemas require, and no others. */
+    /** Real responses contain all required fields and no undocumented ones. */
     @Test
     void answersAreAsDescribed() {
-        STAGE.put("/v1/kv/a?ttl=1h", "1").is(201);
-        STAGE.put("/kv/b", "{\"value\":1}").is(201);
+        SERVER.put("/v1/kv/a?ttl=1h", "1").is(201);
+        SERVER.put("/kv/b", "{\"value\":1}").is(201);
         for (String path : List.of(
                 "/v1/cluster",
                 "/v1/workers",
@@ -174,7 +174,7 @@ class OpenApiTest {
                 "/v1/kv?values=true",
                 "/kv?key=a",
                 "/keys")) {
-            RawHttpResponse answer = STAGE.get(path).is(200);
+            RawHttpResponse answer = SERVER.get(path).is(200);
             String route = path.replaceFirst("[?].*", "").replace("/", "~1");
             JsonNode response = resolved(DOCUMENT.at("/paths/" + route + "/get/responses/200"));
             JsonNode schema = response.at("/content/application~1json/schema");
@@ -184,7 +184,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whoIsNotWellSaysSoInTheExamplesToo() {
+    void healthExamplesMatchTheirStatus() {
         for (String path : List.of("/health", "/health/live", "/health/ready")) {
             JsonNode responses = DOCUMENT.at("/paths/" + path.replace("/", "~1") + "/get/responses");
             assertEquals("UP", status(responses.get("200")), path);
@@ -210,10 +210,10 @@ class OpenApiTest {
         JsonNode schema = resolved(unresolved);
         schema.path("required").forEach(name -> assertTrue(value.has(name.asText()), () -> where + ": no " + name));
         if (schema.has("properties")) {
-            value.properties().forEach(member -> {
-                JsonNode described = schema.get("properties").path(member.getKey());
-                assertFalse(described.isMissingNode(), () -> where + ": not described: " + member.getKey());
-                check(described, member.getValue(), where + "/" + member.getKey());
+            value.properties().forEach(field -> {
+                JsonNode described = schema.get("properties").path(field.getKey());
+                assertFalse(described.isMissingNode(), () -> where + ": not described: " + field.getKey());
+                check(described, field.getValue(), where + "/" + field.getKey());
             });
         }
         if (schema.has("items")) {

@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A client that sends whatever it is told to, and reads answers strictly. */
+/** An HTTP client that sends arbitrary bytes and parses responses strictly. */
 final class RawHttpClient implements AutoCloseable {
-    private static final int PATIENCE = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     private final Socket socket;
     private final InputStream in;
@@ -24,7 +24,7 @@ final class RawHttpClient implements AutoCloseable {
     RawHttpClient(int port) {
         try {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
-            socket.setSoTimeout(PATIENCE);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
             in = new BufferedInputStream(socket.getInputStream());
         } catch (IOException e) {
@@ -42,20 +42,18 @@ final class RawHttpClient implements AutoCloseable {
         }
     }
 
-    /** The server may have closed the connection already, and is right to. */
+    /** Tolerates a connection that the server has already closed. */
     RawHttpClient trySend(byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException closed) {
-            // What was answered before can still be read.
+            // Earlier responses can still be read.
             return this;
         }
         return this;
     }
 
-    /**
-     * Of the next line that begins an answer, wherever answers end; empty when the server has closed the connection.
-     */
+    /** Skips to the next status line and returns its code. Empty if the server has closed the connection. */
     Optional<Integer> readStatus() {
         try {
             Optional<String> line = line();
@@ -70,12 +68,12 @@ final class RawHttpClient implements AutoCloseable {
         }
     }
 
-    /** One char, one byte. */
+    /** Sends each character as one byte. */
     RawHttpClient send(String text) {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** No more will be sent. */
+    /** Closes the sending half of the connection. */
     RawHttpClient finish() {
         try {
             socket.shutdownOutput();
@@ -101,7 +99,7 @@ final class RawHttpClient implements AutoCloseable {
     private Optional<RawHttpResponse> readAny(boolean ofHead) {
         try {
             Optional<String> first = line();
-            return first.isEmpty() ? Optional.empty() : Optional.of(answer(first.get(), ofHead));
+            return first.isEmpty() ? Optional.empty() : Optional.of(response(first.get(), ofHead));
         } catch (IOException e) {
             if (e.getMessage() != null && e.getMessage().contains("reset")) {
                 return Optional.empty();
@@ -110,7 +108,7 @@ final class RawHttpClient implements AutoCloseable {
         }
     }
 
-    private RawHttpResponse answer(String first, boolean ofHead) throws IOException {
+    private RawHttpResponse response(String first, boolean ofHead) throws IOException {
         TreeMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String line = must(line()); !line.isEmpty(); line = must(line())) {
             int colon = line.indexOf(':');
@@ -124,13 +122,13 @@ final class RawHttpClient implements AutoCloseable {
         int length = empty ? 0 : Integer.parseInt(must(Optional.ofNullable(headers.get("content-length"))));
         byte[] body = in.readNBytes(length);
         if (body.length < length) {
-            throw new EOFException("the answer broke off");
+            throw new EOFException("the response is incomplete");
         }
         return new RawHttpResponse(status, headers, body);
     }
 
     private static String must(Optional<String> text) throws IOException {
-        return text.orElseThrow(() -> new EOFException("the answer broke off, or has no length"));
+        return text.orElseThrow(() -> new EOFException("the response is incomplete or has no length"));
     }
 
     /** Empty at the end of the stream. */

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a server answered; header names in lower case. */
+/** A response with fluent assertions. Header names are in lower case. */
 record RawHttpResponse(int status, Map<String, String> headers, byte[] body) {
     Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
@@ -35,7 +35,9 @@ record RawHttpResponse(int status, Map<String, String> headers, byte[] body) {
         return this;
     }
 
-    /** The last part of a problem's type. */
+    /**
+     * @param type the last segment of the problem's URN
+     */
     RawHttpResponse problem(int expected, String type) {
         is(expected);
         assertEquals("application/problem+json", headers.get("content-type"));
@@ -49,7 +51,7 @@ record RawHttpResponse(int status, Map<String, String> headers, byte[] body) {
         return this;
     }
 
-    RawHttpResponse says(String expected) {
+    RawHttpResponse hasBody(String expected) {
         assertEquals(expected, text());
         return this;
     }

@@ -11,79 +11,79 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads at each consistency. */
+/** Tests reads at each consistency level. */
 class ReadConsistencyTest {
-    private static final HttpTestServer STAGE = new HttpTestServer();
+    private static final HttpTestServer SERVER = new HttpTestServer();
     private String etag;
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @BeforeEach
     void store() {
-        STAGE.reset();
-        STAGE.cluster.self = FakeAdminCluster.worker(0);
-        etag = STAGE.put("/v1/kv/a", "1").is(201).etag();
+        SERVER.reset();
+        SERVER.cluster.self = FakeAdminCluster.worker(0);
+        etag = SERVER.put("/v1/kv/a", "1").is(201).etag();
     }
 
     @ParameterizedTest
     @CsvSource({"linearizable, linearizable", "session, session", "causal, session", "local, local"})
     void everyConsistencyIsNamedInTheAnswer(String asked, String answered) {
-        STAGE.get("/v1/kv/a?consistency=" + asked)
+        SERVER.get("/v1/kv/a?consistency=" + asked)
                 .is(200)
-                .says("1")
+                .hasBody("1")
                 .has("trivet-consistency", answered)
                 .has("etag", etag);
     }
 
     @Test
-    void theLastEtagSeenMayBeNamed() {
-        STAGE.get("/v1/kv/a?consistency=session", "Trivet-Seen: " + etag).is(200);
-        STAGE.get("/v1/kv/a?consistency=session", "Trivet-Seen: abc").problem(400, "malformed-header");
-        STAGE.get("/v1/kv/a?consistency=session", "Trivet-Seen: \"abc\"").problem(400, "malformed-header");
+    void validatesTrivetSeen() {
+        SERVER.get("/v1/kv/a?consistency=session", "Trivet-Seen: " + etag).is(200);
+        SERVER.get("/v1/kv/a?consistency=session", "Trivet-Seen: abc").problem(400, "malformed-header");
+        SERVER.get("/v1/kv/a?consistency=session", "Trivet-Seen: \"abc\"").problem(400, "malformed-header");
     }
 
     @Test
-    void aWorkerThatDoesNotServeYetSaysSo() {
-        NodeStatus serving = STAGE.cluster.self;
+    void aLocalReadFailsUntilTheWorkerIsReady() {
+        NodeStatus serving = SERVER.cluster.self;
         NodeStatus.Node node = serving.node();
-        STAGE.cluster.self = new NodeStatus(
+        SERVER.cluster.self = new NodeStatus(
                 new NodeStatus.Node(node.name(), OptionalInt.empty(), node.url(), node.zone(), node.version()),
                 serving.role(),
                 serving.health(),
                 0,
                 serving.stats());
-        STAGE.get("/v1/kv/a?consistency=local").problem(503, "unavailable").has("retry-after", "1");
+        SERVER.get("/v1/kv/a?consistency=local").problem(503, "unavailable").has("retry-after", "1");
     }
 
     @Test
     void aLocalReadShowsWhatOneWorkerStores() {
-        STAGE.get("/v1/kv/a?consistency=local")
+        SERVER.get("/v1/kv/a?consistency=local")
                 .is(200)
                 .has("trivet-replica", "w1")
                 .hasNo("trivet-operation");
-        STAGE.get("/v1/kv/a?consistency=local&worker=w2").is(200).has("trivet-replica", "w2");
-        STAGE.get("/v1/kv/a?consistency=local&worker=1").is(200).has("trivet-replica", "w2");
-        STAGE.get("/v1/kv/a?consistency=local&worker=w4")
+        SERVER.get("/v1/kv/a?consistency=local&worker=w2").is(200).has("trivet-replica", "w2");
+        SERVER.get("/v1/kv/a?consistency=local&worker=1").is(200).has("trivet-replica", "w2");
+        SERVER.get("/v1/kv/a?consistency=local&worker=w4")
                 .problem(404, "no-such-key")
                 .has("trivet-replica", "w4");
-        STAGE.get("/v1/kv/a?consistency=local&worker=w3")
+        SERVER.get("/v1/kv/a?consistency=local&worker=w3")
                 .problem(503, "unavailable")
                 .has("retry-after", "1");
-        STAGE.get("/v1/kv/a?consistency=local&worker=w9").problem(404, "no-such-worker");
-        STAGE.get("/v1/kv/a?consistency=local", "If-None-Match: " + etag).is(304);
+        SERVER.get("/v1/kv/a?consistency=local&worker=w9").problem(404, "no-such-worker");
+        SERVER.get("/v1/kv/a?consistency=local", "If-None-Match: " + etag).is(304);
     }
 
     @Test
-    void aControllerHasToBeToldWhoseStoreIsMeant() {
-        STAGE.cluster.self = FakeAdminCluster.controller();
-        RawHttpResponse answer = STAGE.get("/v1/kv/a?consistency=local").problem(400, "malformed-parameter");
-        assertTrue(answer.json().getString("detail").contains("worker=w1"));
-        STAGE.get("/v1/kv/a?consistency=local&worker=w1").is(200);
-        STAGE.get("/keys").problem(400, "malformed-parameter");
-        STAGE.get("/keys?worker=w1").is(200);
+    void aLocalReadOnAControllerRequiresAWorker() {
+        SERVER.cluster.self = FakeAdminCluster.controller();
+        RawHttpResponse response = SERVER.get("/v1/kv/a?consistency=local").problem(400, "malformed-parameter");
+        assertTrue(response.json().getString("detail").contains("worker=w1"));
+        SERVER.get("/v1/kv/a?consistency=local&worker=w1").is(200);
+        SERVER.get("/keys").problem(400, "malformed-parameter");
+        SERVER.get("/keys?worker=w1").is(200);
     }
 
     @ParameterizedTest
@@ -95,7 +95,7 @@ class ReadConsistencyTest {
                 "worker=w1",
                 "consistency=session&worker=w1"
             })
-    void whatIsNotClearIsRefused(String query) {
-        STAGE.get("/v1/kv/a?" + query).problem(400, "malformed-parameter");
+    void rejectsInvalidParameters(String query) {
+        SERVER.get("/v1/kv/a?" + query).problem(400, "malformed-parameter");
     }
 }

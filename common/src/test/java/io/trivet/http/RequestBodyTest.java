@@ -12,56 +12,56 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Content that is too long, too short, too slow, in pieces or encoded. */
+/** Tests request bodies that are too long, truncated, slow, chunked or encoded. */
 class RequestBodyTest {
-    private static final int MOST = 200_000;
+    private static final int MAX = 200_000;
     private static final HttpApiSettings SETTINGS =
-            HttpApiSettings.DEFAULTS.with(new Sizes(MOST, MOST, MOST, 16 << 10, 16 << 10));
-    private static final HttpTestServer STAGE = new HttpTestServer(SETTINGS);
-    /** For tests that wait for it to lose its patience. */
-    private static final HttpTestServer IMPATIENT =
+            HttpApiSettings.DEFAULTS.with(new Sizes(MAX, MAX, MAX, 16 << 10, 16 << 10));
+    private static final HttpTestServer SERVER = new HttpTestServer(SETTINGS);
+    /** For tests that wait for a timeout. */
+    private static final HttpTestServer SHORT_TIMEOUTS =
             new HttpTestServer(SETTINGS.with(new Timeouts(5_000, 300, 300, 60_000)));
 
     private static final String HEAD = "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n";
 
     @AfterAll
     static void close() {
-        STAGE.close();
-        IMPATIENT.close();
+        SERVER.close();
+        SHORT_TIMEOUTS.close();
     }
 
     @BeforeEach
     void reset() {
-        STAGE.reset();
-        IMPATIENT.reset();
+        SERVER.reset();
+        SHORT_TIMEOUTS.reset();
     }
 
     private static void assertNothingStored() {
-        assertTrue(STAGE.workers.states.isEmpty() && IMPATIENT.workers.states.isEmpty());
-        STAGE.get("/v1/kv/a").is(404);
+        assertTrue(SERVER.workers.states.isEmpty() && SHORT_TIMEOUTS.workers.states.isEmpty());
+        SERVER.get("/v1/kv/a").is(404);
     }
 
     @Test
     void theLargestValueIsTakenAndOneByteMoreIsNot() {
-        STAGE.put("/v1/kv/a", "x".repeat(MOST)).is(201);
-        assertEquals(MOST, STAGE.get("/v1/kv/a").body().length);
-        STAGE.put("/v1/kv/a", "x".repeat(MOST + 1))
+        SERVER.put("/v1/kv/a", "x".repeat(MAX)).is(201);
+        assertEquals(MAX, SERVER.get("/v1/kv/a").body().length);
+        SERVER.put("/v1/kv/a", "x".repeat(MAX + 1))
                 .problem(413, "content-too-large")
                 .has("connection", "close");
-        assertEquals(MOST, STAGE.get("/v1/kv/a").body().length);
+        assertEquals(MAX, SERVER.get("/v1/kv/a").body().length);
     }
 
     @Test
-    void aTooLongContentIsRefusedBeforeItComes() {
-        try (RawHttpClient client = IMPATIENT.connect()) {
+    void rejectsAnOversizedBodyBeforeReadingIt() {
+        try (RawHttpClient client = SHORT_TIMEOUTS.connect()) {
             client.send(HEAD + "Content-Length: 1000000000000\r\n\r\n").read().problem(413, "content-too-large");
             assertTrue(client.isClosedByServer());
         }
     }
 
     @Test
-    void theSenderOfTooLongAContentGetsToReadWhy() {
-        try (RawHttpClient client = STAGE.connect()) {
+    void theSenderOfAnOversizedBodyReceivesTheError() {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + "Content-Length: 3000000\r\n\r\n").send(new byte[3_000_000]);
             client.read().problem(413, "content-too-large");
             assertTrue(client.isClosedByServer());
@@ -70,10 +70,11 @@ class RequestBodyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Content-Length: 10\r\n\r\n12345", "Transfer-Encoding: chunked\r\n\r\n5\r\n12345\r\n"})
-    void contentThatBreaksOffChangesNothing(String rest) {
-        try (RawHttpClient client = STAGE.connect()) {
+    void aTruncatedBodyChangesNothing(String rest) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + rest).finish();
-            assertTrue(client.readAny().filter(answer -> answer.status() < 400).isEmpty());
+            assertTrue(
+                    client.readAny().filter(response -> response.status() < 400).isEmpty());
         }
         assertNothingStored();
     }
@@ -85,8 +86,8 @@ class RequestBodyTest {
                 "Content-Length: 10\r\n\r\n",
                 "Transfer-Encoding: chunked\r\n\r\n"
             })
-    void contentThatDoesNotComeIsNotWaitedForLong(String rest) {
-        try (RawHttpClient client = IMPATIENT.connect()) {
+    void aMissingBodyTimesOut(String rest) {
+        try (RawHttpClient client = SHORT_TIMEOUTS.connect()) {
             client.send(HEAD + rest).read().problem(408, "content-too-slow");
             assertTrue(client.isClosedByServer());
         }
@@ -95,18 +96,18 @@ class RequestBodyTest {
 
     @Test
     void chunksArePutTogether() {
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + "Transfer-Encoding: chunked\r\n\r\n5;x=y\r\nhello\r\n")
                     .send("6\r\n world\r\n0\r\nT: 1\r\n\r\n");
             client.read().is(201);
         }
-        STAGE.get("/v1/kv/a").says("hello world");
+        SERVER.get("/v1/kv/a").hasBody("hello world");
     }
 
     @Test
     void chunksAreBounded() {
-        String chunk = Integer.toHexString(MOST / 2) + "\r\n" + "x".repeat(MOST / 2) + "\r\n";
-        try (RawHttpClient client = STAGE.connect()) {
+        String chunk = Integer.toHexString(MAX / 2) + "\r\n" + "x".repeat(MAX / 2) + "\r\n";
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + "Transfer-Encoding: chunked\r\n\r\n" + chunk + chunk + "0\r\n\r\n")
                     .read()
                     .is(201);
@@ -114,7 +115,7 @@ class RequestBodyTest {
             client.read().problem(413, "content-too-large");
             assertTrue(client.isClosedByServer());
         }
-        STAGE.get("/v1/kv/a").has("trivet-version", "1");
+        SERVER.get("/v1/kv/a").has("trivet-version", "1");
     }
 
     @ParameterizedTest
@@ -138,17 +139,17 @@ class RequestBodyTest {
                 "Content-Length : 5\r\n\r\nhello",
             })
     void framesThatCannotBeTrustedAreRefusedAndClosed(String rest) {
-        try (RawHttpClient client = STAGE.connect()) {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + rest);
-            client.readAny().ifPresent(answer -> assertEquals(400, answer.status(), answer::text));
+            client.readAny().ifPresent(response -> assertEquals(400, response.status(), response::text));
             assertTrue(client.isClosedByServer());
         }
         assertNothingStored();
     }
 
     @Test
-    void aClientThatAsksFirstIsToldToGoOn() {
-        try (RawHttpClient client = STAGE.connect()) {
+    void sends100Continue() {
+        try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + "Expect: 100-continue\r\nContent-Length: 5\r\n\r\n")
                     .read()
                     .is(100);
@@ -158,17 +159,17 @@ class RequestBodyTest {
                     .is(100);
             client.send("2\r\nho\r\n0\r\n\r\n").read().is(200);
         }
-        STAGE.get("/v1/kv/a").says("ho");
+        SERVER.get("/v1/kv/a").hasBody("ho");
     }
 
     @Test
-    void aClientThatAsksFirstIsToldWhyNot() {
+    void sendsAnErrorInsteadOf100Continue() {
         String expect = "Expect: 100-continue\r\n";
-        try (RawHttpClient client = IMPATIENT.connect()) {
+        try (RawHttpClient client = SHORT_TIMEOUTS.connect()) {
             client.send(HEAD + expect + "Content-Length: 200001\r\n\r\n").read().problem(413, "content-too-large");
             assertTrue(client.isClosedByServer());
         }
-        try (RawHttpClient client = IMPATIENT.connect()) {
+        try (RawHttpClient client = SHORT_TIMEOUTS.connect()) {
             client.send("PUT /v1/kv/a?x=y HTTP/1.1\r\nHost: localhost\r\n" + expect + "Content-Length: 5\r\n\r\n");
             client.read().problem(400, "unknown-parameter").has("connection", "close");
             assertTrue(client.isClosedByServer());
@@ -177,23 +178,23 @@ class RequestBodyTest {
 
     @Test
     void otherExpectationsCannotBeMet() {
-        STAGE.put("/v1/kv/a", "x", "Expect: miracles").problem(417, "unknown-expectation");
+        SERVER.put("/v1/kv/a", "x", "Expect: miracles").problem(417, "unknown-expectation");
         assertNothingStored();
     }
 
     @Test
-    void encodedContentIsNotTaken() {
-        STAGE.put("/v1/kv/a", "x", "Content-Encoding: gzip")
+    void rejectsContentEncoding() {
+        SERVER.put("/v1/kv/a", "x", "Content-Encoding: gzip")
                 .problem(415, "unsupported-content-encoding")
                 .has("accept-encoding", "identity");
-        STAGE.put("/v1/kv/a", "x", "Content-Encoding: identity, br").problem(415, "unsupported-content-encoding");
+        SERVER.put("/v1/kv/a", "x", "Content-Encoding: identity, br").problem(415, "unsupported-content-encoding");
         assertNothingStored();
-        STAGE.put("/v1/kv/a", "x", "Content-Encoding: identity").is(201);
+        SERVER.put("/v1/kv/a", "x", "Content-Encoding: identity").is(201);
     }
 
     @Test
-    void aSmallContentThatIsNotWantedLeavesTheConnectionAsItWas() {
-        try (RawHttpClient client = STAGE.connect()) {
+    void keepsTheConnectionAfterASmallRejectedBody() {
+        try (RawHttpClient client = SERVER.connect()) {
             byte[] refused = HttpTestServer.request("PUT", "/v1/kv/a?x=y", new byte[60_000]);
             client.send(refused).read().problem(400, "unknown-parameter").hasNo("connection");
             client.send(refused).send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]));
@@ -202,11 +203,11 @@ class RequestBodyTest {
         }
     }
 
-    /** RFC 9110, section 14.5: stored as the whole, it would take the rest of the value away. */
+    /** Storing a range as the whole value would lose the rest (RFC 9110, section 14.5). */
     @Test
-    void aPartIsNotStoredAsTheWhole() {
-        STAGE.put("/v1/kv/a", "abcdef").is(201);
-        STAGE.put("/v1/kv/a", "xy", "Content-Range: bytes 0-1/6").problem(400, "malformed-header");
-        STAGE.get("/v1/kv/a").says("abcdef");
+    void rejectsContentRange() {
+        SERVER.put("/v1/kv/a", "abcdef").is(201);
+        SERVER.put("/v1/kv/a", "xy", "Content-Range: bytes 0-1/6").problem(400, "malformed-header");
+        SERVER.get("/v1/kv/a").hasBody("abcdef");
     }
 }

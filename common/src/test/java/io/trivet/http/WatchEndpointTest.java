@@ -13,24 +13,24 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code GET /v1/watch}: what is in the stream, and how it is taken up again. */
+/** Tests the events of {@code GET /v1/watch}, and resuming a stream. */
 class WatchEndpointTest {
-    private static final HttpTestServer STAGE =
+    private static final HttpTestServer SERVER =
             new HttpTestServer(HttpApiSettings.DEFAULTS, new WatchSettings(3, 64 << 10, 300));
 
     @AfterAll
     static void close() {
-        STAGE.close();
+        SERVER.close();
     }
 
     @AfterEach
     void reset() {
-        STAGE.reset();
-        HttpTestServer.awaitThat(() -> STAGE.hub().watchers() == 0);
+        SERVER.reset();
+        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     private static EventStreamClient ready(String target, String... headers) {
-        EventStreamClient client = STAGE.watch(target, headers);
+        EventStreamClient client = SERVER.watch(target, headers);
         assertEquals("event: ready\ndata: {\"resumed\":false}", client.until("event: ready"));
         return client;
     }
@@ -45,25 +45,25 @@ class WatchEndpointTest {
     }
 
     @Test
-    void aChangeIsToldAsTheKeyIsListed() {
+    void aPutEventMatchesTheListedKey() {
         try (EventStreamClient client = ready("/v1/watch")) {
             assertEquals("text/event-stream", client.header("Content-Type"));
             assertEquals("no-store", client.header("Cache-Control"));
-            RawHttpResponse written = STAGE.put("/v1/kv/a%20b?ttl=1h", "hello", "Content-Type: text/plain");
-            JsonObject told = put(client);
-            JsonObject listed = new JsonObject(STAGE.get("/v1/kv").text())
+            RawHttpResponse written = SERVER.put("/v1/kv/a%20b?ttl=1h", "hello", "Content-Type: text/plain");
+            JsonObject received = put(client);
+            JsonObject listed = new JsonObject(SERVER.get("/v1/kv").text())
                     .getJsonArray("keys")
                     .getJsonObject(0);
-            assertEquals(listed, told);
-            assertEquals(written.header("etag").orElseThrow(), told.getString("etag"));
+            assertEquals(listed, received);
+            assertEquals(written.header("etag").orElseThrow(), received.getString("etag"));
         }
     }
 
     @Test
-    void aDeletedKeyIsGone() {
-        STAGE.put("/v1/kv/a", "1");
+    void reportsDeletes() {
+        SERVER.put("/v1/kv/a", "1");
         try (EventStreamClient client = ready("/v1/watch")) {
-            STAGE.delete("/v1/kv/a").is(204);
+            SERVER.delete("/v1/kv/a").is(204);
             JsonObject gone = data(client.next().orElseThrow(), "delete");
             assertEquals("a", gone.getString("key"));
             assertEquals(Set.of("key", "modified_at"), gone.fieldNames());
@@ -71,12 +71,12 @@ class WatchEndpointTest {
     }
 
     @Test
-    void onlyThePrefixIsToldAndValuesWhereTheyAreWanted() {
+    void filtersByPrefixAndIncludesValuesOnRequest() {
         try (EventStreamClient all = ready("/v1/watch");
                 EventStreamClient some = ready("/v1/watch?prefix=b%2F&values=true")) {
-            STAGE.put("/v1/kv/a", "1");
-            STAGE.put("/v1/kv/b/c", "2");
-            STAGE.call("PUT", "/v1/kv/b/d", "\u0000\u0001");
+            SERVER.put("/v1/kv/a", "1");
+            SERVER.put("/v1/kv/b/c", "2");
+            SERVER.call("PUT", "/v1/kv/b/d", "\u0000\u0001");
             assertEquals("a", put(all).getString("key"));
             assertEquals(null, put(all).getJsonObject("value"));
             assertEquals(new JsonObject().put("text", "2"), put(some).getJsonObject("value"));
@@ -85,17 +85,17 @@ class WatchEndpointTest {
     }
 
     @Test
-    void aStreamIsTakenUpWhereItEnded() {
+    void resumesFromTheLastId() {
         String id;
         try (EventStreamClient client = ready("/v1/watch")) {
-            STAGE.put("/v1/kv/a", "1");
+            SERVER.put("/v1/kv/a", "1");
             assertEquals("a", put(client).getString("key"));
             id = client.nextId();
         }
-        STAGE.put("/v1/kv/b", "2");
-        STAGE.delete("/v1/kv/a");
-        assertResumes(STAGE.watch("/v1/watch", "Last-Event-ID: " + id));
-        assertResumes(STAGE.watch("/v1/watch?since=" + id));
+        SERVER.put("/v1/kv/b", "2");
+        SERVER.delete("/v1/kv/a");
+        assertResumes(SERVER.watch("/v1/watch", "Last-Event-ID: " + id));
+        assertResumes(SERVER.watch("/v1/watch?since=" + id));
     }
 
     private static void assertResumes(EventStreamClient client) {
@@ -109,21 +109,21 @@ class WatchEndpointTest {
     }
 
     @Test
-    void whatCannotBeToldAnyMoreIsAReset() {
+    void sendsResetAfterLostChanges() {
         String id;
         try (EventStreamClient client = ready("/v1/watch")) {
             id = client.lastId();
-            STAGE.run(STAGE.leaders::forget);
+            SERVER.run(SERVER.leaders::forget);
             JsonObject reset = data(client.next().orElseThrow(), "reset");
             assertTrue(reset.getString("detail").contains("list"), reset::encode);
-            STAGE.put("/v1/kv/a", "1");
+            SERVER.put("/v1/kv/a", "1");
             assertEquals("a", put(client).getString("key"), "the stream goes on");
         }
         assertReset(id);
     }
 
     private static void assertReset(String id) {
-        try (EventStreamClient client = STAGE.watch("/v1/watch", "Last-Event-ID: " + id)) {
+        try (EventStreamClient client = SERVER.watch("/v1/watch", "Last-Event-ID: " + id)) {
             data(client.next().orElseThrow(), "reset");
             assertEquals(
                     "event: ready\ndata: {\"resumed\":false}", client.next().orElseThrow());
@@ -136,21 +136,21 @@ class WatchEndpointTest {
     }
 
     @Test
-    void whatIsNoIdIsRefused() {
-        STAGE.get("/v1/watch", "Last-Event-ID: 17").problem(400, "malformed-parameter");
-        STAGE.get("/v1/watch?since=AAAA").problem(400, "malformed-parameter");
-        STAGE.get("/v1/watch?values=perhaps").problem(400, "malformed-parameter");
-        STAGE.get("/v1/watch?prefx=a").problem(400, "unknown-parameter");
+    void rejectsInvalidIdsAndParameters() {
+        SERVER.get("/v1/watch", "Last-Event-ID: 17").problem(400, "malformed-parameter");
+        SERVER.get("/v1/watch?since=AAAA").problem(400, "malformed-parameter");
+        SERVER.get("/v1/watch?values=perhaps").problem(400, "malformed-parameter");
+        SERVER.get("/v1/watch?prefx=a").problem(400, "unknown-parameter");
     }
 
     @Test
-    void oneTooManyIsTurnedAway() {
+    void limitsTheNumberOfWatchers() {
         try (EventStreamClient a = ready("/v1/watch");
                 EventStreamClient b = ready("/v1/watch");
                 EventStreamClient c = ready("/v1/watch")) {
-            STAGE.get("/v1/watch").problem(503, "overloaded");
-            STAGE.get("/v1/kv/a?wait=100ms").problem(503, "overloaded");
-            STAGE.put("/v1/kv/a", "1");
+            SERVER.get("/v1/watch").problem(503, "overloaded");
+            SERVER.get("/v1/kv/a?wait=100ms").problem(503, "overloaded");
+            SERVER.put("/v1/kv/a", "1");
             for (EventStreamClient each : new EventStreamClient[] {a, b, c}) {
                 assertEquals("a", put(each).getString("key"));
             }
@@ -158,54 +158,54 @@ class WatchEndpointTest {
     }
 
     @Test
-    void withoutAMapNobodyWatches() {
-        STAGE.leaders.map = Optional.empty();
+    void returns503WithoutAMap() {
+        SERVER.leaders.map = Optional.empty();
         try {
-            STAGE.get("/v1/watch").is(503);
+            SERVER.get("/v1/watch").is(503);
         } finally {
-            STAGE.leaders.map = Optional.of(FakeAdminCluster.MAP);
+            SERVER.leaders.map = Optional.of(FakeAdminCluster.MAP);
         }
     }
 
     @Test
-    void aSilentStreamGivesSignsOfLife() {
+    void sendsKeepAlives() {
         try (EventStreamClient client = ready("/v1/watch")) {
             assertEquals(": alive", client.until(":"));
         }
     }
 
     @Test
-    void theHeaderAloneSubscribesNobody() {
-        STAGE.head("/v1/watch").is(200).has("content-type", "text/event-stream");
+    void headLeavesNoSubscription() {
+        SERVER.head("/v1/watch").is(200).has("content-type", "text/event-stream");
     }
 
     @Test
-    void whoReadsSlowlyIsCutOffAndNobodyElse() {
+    void endsOnlyTheStreamOfASlowReader() {
         String value = "x".repeat(60_000);
         try (EventStreamClient slow = ready("/v1/watch?values=true");
                 EventStreamClient quick = ready("/v1/watch")) {
             int written = 0;
-            while (STAGE.hub().watchers() == 2) {
-                STAGE.put("/v1/kv/k" + written, value).is(201);
+            while (SERVER.hub().watchers() == 2) {
+                SERVER.put("/v1/kv/k" + written, value).is(201);
                 assertEquals("k" + written, put(quick).getString("key"));
                 written++;
             }
-            int told = 0;
+            int received = 0;
             String block = slow.next().orElseThrow();
             for (; block.startsWith("event: put"); block = slow.next().orElseThrow()) {
-                assertEquals("k" + told++, data(block, "put").getString("key"), "without a hole");
+                assertEquals("k" + received++, data(block, "put").getString("key"), "without a hole");
             }
             assertEquals("slow", data(block, "end").getString("reason"));
             assertEquals(Optional.empty(), slow.next());
-            assertTrue(told < written, "the rest was dropped");
-            try (EventStreamClient again = STAGE.watch("/v1/watch", "Last-Event-ID: " + slow.lastId())) {
+            assertTrue(received < written, "the rest was dropped");
+            try (EventStreamClient again = SERVER.watch("/v1/watch", "Last-Event-ID: " + slow.lastId())) {
                 again.until("event: ready\ndata: {\"resumed\":true}");
             }
         }
     }
 
     @Test
-    void whoStopsSaysSo() {
+    void sendsEndOnShutdown() {
         try (HttpTestServer stopping = new HttpTestServer()) {
             EventStreamClient client = stopping.watch("/v1/watch");
             client.until("event: ready");

@@ -6,10 +6,10 @@ import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
 /**
- * All that the HTTP interface needs. Every method of every port is called on the event loop that serves the request,
- * and every future is completed on that event loop.
+ * The services that the HTTP endpoints need. They are called on the request's event loop and must complete their
+ * futures there.
  *
- * @param wallClock milliseconds since 1970, to tell users and to see what has expired
+ * @param wallClock returns epoch milliseconds
  */
 public record Backend(
         Operations operations,
@@ -24,12 +24,10 @@ public record Backend(
         return new Backend(other, listing, storage, cluster, admin, telemetry, wallClock);
     }
 
-    /** Where operations go. A gateway's {@code submit} fits. */
+    /** Runs client operations, usually through the gateway. */
     @FunctionalInterface
     public interface Operations {
-        /**
-         * Completes by the submission's deadline. Fails only where nothing was begun, with what to tell the client.
-         */
-        Future<OperationResult> submit(ClientOperation submission);
+        /** Completes by the operation's deadline. The future fails only if the operation was never started. */
+        Future<OperationResult> submit(ClientOperation operation);
     }
 }

@@ -6,22 +6,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** What this process knows of the cluster. Answers at once, from what was heard last. */
+/** This node's view of the cluster, based on the latest heartbeats. No method blocks. */
 public interface ClusterInfo {
-    /** The newest map seen; empty before the first, and while this node has not found the cluster yet. */
+    /** Returns the newest known map. Empty until the cluster is bootstrapped and this node has joined it. */
     Optional<ClusterMap> map();
 
     NodeStatus self();
 
-    /** All nodes heard of, this one included, and the map's workers that were never heard of. */
+    /** Returns all known nodes, including this node and workers in the map that have not sent a heartbeat. */
     List<NodeStatus> nodes();
 
-    /** How far the cluster is from what is planned for it. */
     RebalanceProgress progress();
 
-    /** The controller whose turn it is to keep the map, by name; nothing while none is heard. */
+    /** Returns the name of the active controller, if there is one. */
     Optional<String> activeController();
 
-    /** Who is said to lead a partition. */
+    /** Returns the worker that reports itself as the partition's leader. */
     OptionalInt leader(int partition);
 }

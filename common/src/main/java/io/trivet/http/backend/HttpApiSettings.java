@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The limits of the HTTP interface, and who may use it. */
+/** The limits, timeouts and access rules of the HTTP API. */
 public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts, Access access) {
     private static final SettingType<Long> VALUE_SIZE =
             SettingType.SIZE.where(size -> size > 0 && size <= 2 << 20, "a size from 1B to 2MiB");
@@ -30,22 +30,23 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             time -> time.toMillis() > 30_000, "a duration above 30s (the longest request timeout)");
 
     private static final Setting<Long> MAX_VALUE_SIZE =
-            Setting.of("MAX_VALUE_SIZE", VALUE_SIZE, "1MiB", "The largest value that is stored.");
-    private static final Setting<Long> MAX_BATCH_SIZE = Setting.of(
-            "MAX_BATCH_SIZE", BATCH_SIZE, "8MiB", "The largest batch, and the largest JSON that holds a value.");
+            Setting.of("MAX_VALUE_SIZE", VALUE_SIZE, "1MiB", "The maximum size of a value.");
+    private static final Setting<Long> MAX_BATCH_SIZE =
+            Setting.of("MAX_BATCH_SIZE", BATCH_SIZE, "8MiB", "The maximum body size of a batch, or of a PUT to `/kv`.");
     private static final Setting<Integer> MAX_REQUESTS = Setting.of(
             "MAX_REQUESTS",
             SettingType.integer(1, 1_000_000),
             "4096",
-            "The maximum number of concurrent requests for keys; further ones get 503. The actual"
-                    + " limit starts at 256. It rises while requests are fast, and falls as low as 32 while"
-                    + " most take over 1/25 of `REQUEST_TIMEOUT`.");
+            "The maximum number of concurrent requests for keys; further ones get 503."
+                    + " The actual limit starts at 256."
+                    + " It rises while requests are fast, and falls as low as 32 while most take over 1/25"
+                    + " of `REQUEST_TIMEOUT`.");
     private static final Setting<Long> MAX_REQUEST_BYTES = Setting.of(
             "MAX_REQUEST_BYTES",
             POSITIVE_SIZE,
             "64MiB",
-            "The memory for the content of requests and answers; further requests get 503. It is"
-                    + " never more than a fifth of the heap.");
+            "The memory for request and response bodies; further requests get 503."
+                    + " It is capped at a fifth of the heap.");
     private static final Setting<Integer> MAX_CONNECTIONS = Setting.of(
             "MAX_CONNECTIONS",
             SettingType.integer(1, 1_000_000),
@@ -54,16 +55,16 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",
             SettingType.integer(1, 1_000_000),
-            "How many connections one IP address may hold; further ones are closed. The default is half of"
-                    + " `MAX_CONNECTIONS`. Loopback addresses are exempt. Raise it if all clients come through one"
-                    + " proxy.");
+            "How many connections one IP address may hold; further ones are closed."
+                    + " The default is half of `MAX_CONNECTIONS`. Loopback addresses are exempt."
+                    + " Raise it if all clients come through one proxy.");
     private static final Setting<Duration> REQUEST_TIMEOUT =
             Setting.of("REQUEST_TIMEOUT", TIMEOUT, "5s", "The time limit of a request without a `timeout` parameter.");
     private static final Setting<Duration> CONTENT_TIMEOUT = Setting.of(
             "CONTENT_TIMEOUT",
             AT_LEAST_A_SECOND,
             "30s",
-            "How long the content of a request may take to arrive, and a client to read its answer.");
+            "The time a client has to send a request body, or to read a response.");
     private static final Setting<Duration> IDLE_TIMEOUT = Setting.of(
             "IDLE_TIMEOUT", LONGER_THAN_ANY_REQUEST, "60s", "A connection that is idle for this long is closed.");
 
@@ -71,18 +72,18 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             List.of(MAX_VALUE_SIZE, MAX_BATCH_SIZE, MAX_REQUEST_BYTES),
             settings -> settings.get(MAX_VALUE_SIZE) <= settings.get(MAX_BATCH_SIZE)
                     && settings.get(MAX_BATCH_SIZE) <= settings.get(MAX_REQUEST_BYTES),
-            "MAX_VALUE_SIZE must not exceed MAX_BATCH_SIZE,"
-                    + " and MAX_BATCH_SIZE must not exceed MAX_REQUEST_BYTES.");
+            "MAX_VALUE_SIZE must not exceed MAX_BATCH_SIZE, and MAX_BATCH_SIZE must not exceed"
+                    + " MAX_REQUEST_BYTES.");
 
     private static final SettingGroup.Rule BATCH_FITS_HEAP = new SettingGroup.Rule(
             List.of(MAX_BATCH_SIZE),
             settings -> settings.get(MAX_BATCH_SIZE)
                     <= Priority.BULK.of(MemoryBudget.ofHeap().limit()),
-            "MAX_BATCH_SIZE is more than 7.5 % of the heap, so such a batch would always be rejected."
-                    + " Lower it, or give Java more memory with -Xmx.");
+            "MAX_BATCH_SIZE is more than 7.5 % of the heap, so such a batch would always be"
+                    + " rejected. Lower it, or give Java more memory with -Xmx.");
 
     public static final SettingGroup GROUP = new SettingGroup(
-            "Limits of HTTP",
+            "HTTP limits",
             List.of(
                     MAX_VALUE_SIZE,
                     MAX_BATCH_SIZE,
@@ -99,33 +100,33 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             new HttpApiSettings(Sizes.DEFAULTS, Capacity.DEFAULTS, Timeouts.DEFAULTS, Access.DEFAULTS);
 
     /**
-     * All in bytes.
+     * Size limits in bytes.
      *
-     * @param value the largest value
-     * @param batch the largest content of a batch, and of any JSON that holds a value
-     * @param page about how much of keys and values a page of a list holds
-     * @param line the longest request line
-     * @param headers the longest header section
+     * @param batch limits the body of a batch, and any JSON body that wraps a value
+     * @param page the approximate limit for the keys and values on one page of a listing
+     * @param line limits the request line
      */
     public record Sizes(int value, int batch, int page, int line, int headers) {
         public static final Sizes DEFAULTS = new Sizes(1 << 20, 8 << 20, 1 << 20, 16 << 10, 16 << 10);
 
         public Sizes {
-            Check.that(value > 0 && batch > 0 && page > 0 && line > 0 && headers > 0, "sizes are above 0");
+            Check.that(value > 0 && batch > 0 && page > 0 && line > 0 && headers > 0, "sizes must be positive");
         }
     }
 
     /**
-     * What one process takes on at once; what is over it is refused.
+     * The load that one node accepts at a time.
      *
-     * @param requests that read or write keys
-     * @param bytes of content, of requests and of answers
+     * @param requests counts only requests that read or write keys
+     * @param bytes counts request and response bodies
      */
     public record Capacity(int requests, long bytes, int connections, int connectionsPerAddress) {
         public static final Capacity DEFAULTS = new Capacity(4_096, 64L << 20, 4_096);
 
         public Capacity {
-            Check.that(requests > 0 && bytes > 0 && connections > 0 && connectionsPerAddress > 0, "limits are above 0");
+            Check.that(
+                    requests > 0 && bytes > 0 && connections > 0 && connectionsPerAddress > 0,
+                    "limits must be positive");
         }
 
         /** One address may hold half of the connections. */
@@ -139,39 +140,39 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
     }
 
     /**
-     * All in milliseconds.
+     * Time limits.
      *
-     * @param timeout of a call that names none
-     * @param content how long a request's content may take to arrive
-     * @param linger how long a refused request's content is read and thrown away, so that its sender sees the refusal
-     * @param idle a connection on which nothing moves for so long is closed
+     * @param requestMillis the default for requests without a {@code timeout} parameter
+     * @param bodyMillis for receiving a request body, and for sending a response body
+     * @param lingerMillis for discarding the body of a rejected request, so that the client can read the error
      */
     public record Timeouts(long requestMillis, long bodyMillis, long lingerMillis, long idleMillis) {
         public static final Timeouts DEFAULTS = new Timeouts(5_000, 30_000, 2_000, 60_000);
 
         public Timeouts {
-            Check.that(requestMillis > 0 && bodyMillis > 0 && lingerMillis > 0 && idleMillis > 0, "times are above 0");
+            Check.that(
+                    requestMillis > 0 && bodyMillis > 0 && lingerMillis > 0 && idleMillis > 0,
+                    "times must be positive");
         }
     }
 
     /**
-     * Who may use it.
+     * Access rules.
      *
-     * @param token that requests must bear, if one is set
-     * @param hosts names by which this process may be addressed besides {@code localhost} and numeric addresses
+     * @param token the bearer token that requests must carry, if any
+     * @param hosts the allowed host names, in addition to {@code localhost} and IP addresses
      */
     public record Access(Optional<String> token, List<String> hosts) {
         public static final Access DEFAULTS = new Access(Optional.empty(), List.of());
 
-        /** In the list of hosts: any name will do. */
         public static final String ANY_HOST = "*";
 
         public Access {
             hosts = List.copyOf(hosts);
-            Check.that(token.filter(String::isBlank).isEmpty(), "a token is not blank");
+            Check.that(token.filter(String::isBlank).isEmpty(), "the token must not be blank");
         }
 
-        /** Whatever name others are told to reach this process by is one of its own. */
+        /** Also allows the names that this node advertises. */
         static Access of(HttpSettings http) {
             List<String> hosts = new ArrayList<>(http.allowedHosts());
             hosts.add(http.advertisedHost());
@@ -180,7 +181,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         }
     }
 
-    /** @param http who may use it, which is said there */
     public static HttpApiSettings read(Configuration configuration, HttpSettings http) {
         Sizes sizes = new Sizes(
                 configuration.get(MAX_VALUE_SIZE).intValue(),
@@ -220,11 +220,11 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         return new HttpApiSettings(sizes, capacity, timeouts, other);
     }
 
-    /** A class of its own: the parts must not initialize the whole, which needs their defaults to be there. */
+    /** A separate class, because a method of the outer record would cause a cycle in static initialization. */
     private static final class Check {
         static void that(boolean condition, String text) {
             if (!condition) {
-                throw new IllegalArgumentException("not so: " + text);
+                throw new IllegalArgumentException(text);
             }
         }
     }

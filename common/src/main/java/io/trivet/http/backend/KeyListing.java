@@ -8,30 +8,31 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists keys of the whole cluster, each as its partition's verified leader has it. */
+/** Lists the keys of the whole cluster by asking the verified leader of each partition. */
 @FunctionalInterface
 public interface KeyListing {
     /**
-     * The first keys after {@code after} that begin with {@code prefix}, in byte order, without tombstones and without
-     * what has expired. The page must be whole: no key that belongs between two of its keys may be missing. It may be
-     * shorter than asked for, but an empty one with {@code more} ends in circles and is not allowed. Fails with
-     * {@link UnavailableException} when a partition cannot be listed in time.
+     * Returns the next matching keys in byte order, without deleted or expired keys. A page never skips a key. It may
+     * be shorter than the limit, but an empty page must not set {@code more}, or clients would loop. Fails with {@link
+     * UnavailableException} if a partition cannot be listed in time.
      */
     Future<Page> page(Query query);
 
     /**
-     * @param after list what comes after this key; empty for the beginning
-     * @param values whether values are wanted, too
-     * @param bytes about how many bytes of keys and values make a page
+     * Selects one page.
+     *
+     * @param after the last key of the previous page, or empty for the first page
+     * @param values whether to include values
+     * @param bytes the approximate size limit of the page
      */
     record Query(Bytes prefix, Bytes after, int limit, boolean values, int bytes, long timeoutMillis) {}
 
     /**
-     * A key in a list.
+     * A listed key.
      *
-     * @param size of the value in bytes
-     * @param expiresAt wall-clock milliseconds, {@link io.trivet.core.data.KeyState#NEVER} for none
-     * @param value when values were asked for
+     * @param size the size of the value in bytes
+     * @param expiresAt epoch milliseconds, or {@link KeyState#NEVER}
+     * @param value present if the query asked for values
      */
     record Item(
             Bytes key,
@@ -43,7 +44,7 @@ public interface KeyListing {
             long writtenAt,
             Optional<Bytes> value) {
 
-        /** Of a row that holds a value; empty for a tombstone. */
+        /** Returns empty for a tombstone. */
         public static Optional<Item> of(Bytes key, Row row, boolean values) {
             if (!(row.state().content() instanceof KeyState.Content.Value value)) {
                 return Optional.empty();
@@ -61,9 +62,9 @@ public interface KeyListing {
     }
 
     /**
-     * Some keys, in byte order.
+     * Keys in byte order.
      *
-     * @param more whether there may be keys after the last one
+     * @param more whether further keys may follow
      */
     record Page(List<Item> items, boolean more) {
         public static final Page EMPTY = new Page(List.of(), false);

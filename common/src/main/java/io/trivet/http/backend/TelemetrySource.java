@@ -3,31 +3,28 @@ package io.trivet.http.backend;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Probes and metrics. */
+/** Supplies health checks and metrics to the HTTP API. */
 public interface TelemetrySource {
-    /** Whether this process should go on, or be started anew. */
+    /** Runs the liveness checks. A node that fails them should be restarted. */
     Report live();
 
-    /** Whether this process can serve requests now. */
+    /** Runs the readiness checks. A node that fails them cannot serve requests. */
     Report ready();
 
-    /** All metrics in Prometheus' text format. */
+    /** Returns all metrics in the Prometheus text format. */
     String scrape();
 
     /**
-     * A request was answered.
-     *
-     * @param route as in the route table, such as {@code /v1/kv/{key}}, never with a key in it
+     * @param route the path pattern, such as {@code /v1/kv/{key}}; it must never contain an actual key
      */
     void recordRequest(String route, String method, int status, long nanos);
 
-    /** Something to be looked at with every scrape; on any thread. */
+    /** Registers a gauge. The supplier may be called on any thread. */
     void gauge(String name, String help, LongSupplier value);
 
-    /** Something that is counted already, and only goes up; read on any thread. */
+    /** Registers a value that only increases. The supplier may be called on any thread. */
     void counter(String name, String help, LongSupplier value);
 
-    /** What was looked at, and what was found. */
     record Report(List<Check> checks) {
         public Report {
             checks = List.copyOf(checks);
@@ -38,6 +35,8 @@ public interface TelemetrySource {
         }
     }
 
-    /** @param text a sentence when something is wrong, else it may be empty */
+    /**
+     * @param text the reason for a failure; may be empty for a healthy check
+     */
     record Check(String name, boolean healthy, String text) {}
 }

@@ -1,6 +1,6 @@
 package io.trivet.http.backend;
 
-/** Nobody answered in time, or nobody can at the moment. The message is a sentence for the user. */
+/** Signals that the cluster cannot serve a request right now. Clients see the message, so write a full sentence. */
 public final class UnavailableException extends RuntimeException {
     public UnavailableException(String message) {
         super(message, null, false, false);

@@ -7,15 +7,18 @@ import io.trivet.core.watch.WatchListener;
 import java.util.Optional;
 
 /**
- * Changes as they happen.
+ * Lets HTTP clients watch changes.
  *
- * @param backlogBytes how many bytes may wait for one client
+ * @param backlogBytes the limit on unread events for one client
  */
 public record WatchService(Watchers watchers, int backlogBytes) {
-    /** Where one begins to watch. A hub's {@code watch} fits. */
+    /** Registers watchers, usually with the {@link WatchHub}. */
     @FunctionalInterface
     public interface Watchers {
-        /** Nothing when there are too many, or this node has seen no map. Nothing is told before this returns. */
+        /**
+         * Returns empty if there are too many watchers or this node has no cluster map. The listener is not called
+         * before this method returns.
+         */
         Optional<WatchHub.Subscription> watch(WatchFilter filter, Optional<WatchCursor> since, WatchListener listener);
     }
 }

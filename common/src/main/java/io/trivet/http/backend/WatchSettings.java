@@ -7,13 +7,7 @@ import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * How much those may cost who watch.
- *
- * @param maxWatchers streams and long polls at a time
- * @param backlogBytes bytes that may wait for one client
- * @param heartbeatMillis milliseconds between two signs of life in a stream
- */
+/** The limits for watch streams and long polls. */
 public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMillis) {
     public static final WatchSettings DEFAULTS = new WatchSettings(2_000, 1 << 20, 10_000);
 
@@ -21,7 +15,7 @@ public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMil
             "MAX_WATCHERS",
             SettingType.integer(1, 1_000_000),
             "2000",
-            "The maximum number of watch streams and long polls on this node; further ones get" + " 503.");
+            "The maximum number of watch streams and long polls on this node; further ones get 503.");
     private static final Setting<Long> WATCH_BACKLOG = Setting.of(
             "WATCH_BACKLOG",
             SettingType.SIZE.where(size -> size >= 1 << 10 && size <= 1 << 30, "a size from 1KiB to 1GiB"),

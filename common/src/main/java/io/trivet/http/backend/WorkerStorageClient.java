@@ -4,28 +4,30 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.http.backend.KeyListing.Page;
 import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * What single workers store, right or wrong: it may be older than what was acknowledged, and may even never have been
- * chosen. Futures fail with {@link UnavailableException} when the worker does not answer in time.
+ * Reads the storage of single workers, bypassing consensus. A row may be stale, or may never have been chosen. Reads
+ * fail with {@link UnavailableException} if the worker does not answer in time.
  */
 public interface WorkerStorageClient {
-    /** @param worker its number */
+    int MAX_PAGE_BYTES = 1 << 20;
+
     Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis);
 
     /**
-     * The keys of a worker in byte order, whatever their partition; tombstones left out. A page may be shorter than
-     * asked for, and should hold no more than a megabyte or two of values.
+     * Returns a worker's keys from all its partitions, in byte order and without tombstones. A page may be shorter than
+     * the limit, and holds about {@link #MAX_PAGE_BYTES} at most.
      */
-    Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis);
+    Future<Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis);
 
     /**
-     * The members of the key's partition that store this write or a newer one. Asks until {@code enough} of them do, or
-     * the time is over, and then says who was seen to; never fails.
+     * Returns the replicas known to store the given write or a newer one. Polls until {@code enough} replicas have it
+     * or the timeout passes. Never fails.
      *
-     * @param atLeast the ETag of the write, which is the stamp that its row had or was above of
+     * @param atLeast the write's ETag, which is a lower bound for the stamp of its row
      */
     Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis);
 }

@@ -1,2 +1,2 @@
-/** What the HTTP interface needs of the process it runs in, and nothing of how that is done. */
+/** The interfaces through which the HTTP API reaches the cluster, and its settings. Start with {@code Backend}. */
 package io.trivet.http.backend;

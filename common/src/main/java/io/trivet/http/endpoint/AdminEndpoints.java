@@ -2,58 +2,98 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
-import io.trivet.http.service.Durations;
+import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.RequestFields;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** Gives an order, and says what became of it: accepted, refused, not taken, or nobody knows. */
+/** Serves the admin commands drain, undrain, remove, rebalance and leave. */
 public final class AdminEndpoints {
-    private static final String WHERE_TO_LOOK = "/v1/cluster";
+    private final AdminClient admin;
+    private final ClusterInfo cluster;
+    private final ClusterLookup names;
+    private final RebalanceTracker tracker;
+    private final long defaultTimeoutMillis;
 
-    private final AdminClient commands;
-    private final ProgressJson progress;
-    private final long usualTimeout;
-
-    public AdminEndpoints(AdminClient commands, ProgressJson progress, long usualTimeout) {
-        this.commands = commands;
-        this.progress = progress;
-        this.usualTimeout = usualTimeout;
+    public AdminEndpoints(Backend backend, RebalanceTracker tracker, long defaultTimeoutMillis) {
+        this.admin = backend.admin();
+        this.cluster = backend.cluster();
+        this.names = new ClusterLookup(cluster);
+        this.tracker = tracker;
+        this.defaultTimeoutMillis = defaultTimeoutMillis;
     }
 
-    Future<ApiResponse> give(AdminCommand order, ApiRequest call) {
-        long timeout = Durations.timeoutMillis(call.query(), usualTimeout);
-        return commands.execute(order, timeout).map(this::accepted).recover(AdminEndpoints::refused);
+    public Future<ApiResponse> drain(ApiRequest request) {
+        return execute(new AdminCommand.Drain(worker(request)), request);
     }
 
-    private ApiResponse accepted(long version) {
-        return ApiResponse.json(
-                        202, new JsonObject().put("map_version", version).put("progress", progress.now()))
-                .withHeader(HttpHeaders.LOCATION, WHERE_TO_LOOK);
+    public Future<ApiResponse> undrain(ApiRequest request) {
+        return execute(new AdminCommand.Undrain(worker(request)), request);
     }
 
-    static Future<ApiResponse> refused(Throwable failure) {
-        if (failure instanceof AdminCommand.RefusedException why) {
-            return refuse(ProblemType.COMMAND_REFUSED, why.getMessage());
+    public Future<ApiResponse> remove(ApiRequest request) {
+        return execute(new AdminCommand.Remove(worker(request)), request);
+    }
+
+    public Future<ApiResponse> rebalance(ApiRequest request) {
+        return execute(new AdminCommand.Rebalance(), request);
+    }
+
+    /** Prepares this node for shutdown. Unlike the other commands, it does not go to the active controller. */
+    public Future<ApiResponse> leave(ApiRequest request) {
+        return admin.leave()
+                .timeout(timeoutMillis(request), TimeUnit.MILLISECONDS)
+                .map(ready -> ApiResponse.of(204))
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof TimeoutException
+                                ? outcomeUnknown("This node is still handing over the partitions that it leads.")
+                                : toProblem(failure)));
+    }
+
+    Future<ApiResponse> execute(AdminCommand command, ApiRequest request) {
+        return admin.execute(command, timeoutMillis(request))
+                .map(this::accepted)
+                .recover(failure -> Future.failedFuture(toProblem(failure)));
+    }
+
+    private int worker(ApiRequest request) {
+        ClusterLookup.requireMap(cluster);
+        return names.requireWorker(ClusterLookup.nameFromPath(request.pathVariable()));
+    }
+
+    private long timeoutMillis(ApiRequest request) {
+        return RequestFields.timeoutMillis(request.query(), defaultTimeoutMillis);
+    }
+
+    private ApiResponse accepted(long mapVersion) {
+        JsonObject json =
+                new JsonObject().put("map_version", mapVersion).put("progress", tracker.toJson(cluster.progress()));
+        return ApiResponse.json(202, json).withHeader(HttpHeaders.LOCATION, "/v1/cluster");
+    }
+
+    private static Throwable toProblem(Throwable failure) {
+        if (failure instanceof AdminCommand.RefusedException) {
+            return new ProblemException(ProblemType.COMMAND_REFUSED, failure.getMessage());
         }
-        if (failure instanceof UnavailableException why) {
-            return refuse(ProblemType.UNAVAILABLE, why.getMessage() + " Nothing was changed.");
+        if (failure instanceof UnavailableException) {
+            return new ProblemException(ProblemType.UNAVAILABLE, failure.getMessage() + " Nothing was changed.");
         }
-        if (failure instanceof AdminClient.OutcomeUnknownException why) {
-            return refuse(
-                    ProblemType.OUTCOME_UNKNOWN,
-                    why.getMessage() + " To give the order again does no harm; " + WHERE_TO_LOOK
-                            + " shows what is being done.");
-        }
-        return Future.failedFuture(failure);
+        return failure instanceof AdminClient.OutcomeUnknownException ? outcomeUnknown(failure.getMessage()) : failure;
     }
 
-    private static Future<ApiResponse> refuse(ProblemType type, String sentence) {
-        return Future.failedFuture(new ProblemException(type, sentence));
+    private static ProblemException outcomeUnknown(String reason) {
+        return new ProblemException(
+                ProblemType.OUTCOME_UNKNOWN,
+                reason + " The command is safe to repeat. See /v1/cluster for its progress.");
     }
 }

@@ -1,13 +1,14 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.http.endpoint.BatchParser.BatchItem;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestLimiter;
-import io.trivet.http.server.Route;
+import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
@@ -26,9 +27,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** The endpoint: reads the batch, has it run, and answers every operation by itself. */
-public final class BatchEndpoint implements Route.Endpoint {
-    /** Fields that would be a promise not kept, if they were not noticed; and where what they say belongs. */
+/** Serves {@code POST /v1/batch}. Each operation is atomic and gets its own result. */
+public final class BatchEndpoint implements Endpoint {
+    /** Maps headers to the JSON fields that replace them in a batch. Ignoring these headers would be unsafe. */
     private static final Map<CharSequence, String> PER_OPERATION_HEADERS = Map.of(
             ApiHeaders.IDEMPOTENCY_KEY,
             "idempotency_key",
@@ -39,63 +40,59 @@ public final class BatchEndpoint implements Route.Endpoint {
             HttpHeaders.IF_NONE_MATCH,
             "if_none_match");
 
-    private final KeyValueService data;
+    private final KeyValueService service;
     private final JsonParserThread parser;
 
-    public BatchEndpoint(KeyValueService data, JsonParserThread parser) {
+    public BatchEndpoint(KeyValueService service, JsonParserThread parser) {
         this.parser = parser;
-        this.data = data;
+        this.service = service;
     }
 
     @Override
-    public Future<ApiResponse> serve(ApiRequest call) {
+    public Future<ApiResponse> serve(ApiRequest request) {
         PER_OPERATION_HEADERS.forEach((header, jsonField) -> {
-            if (call.listHeader(header).isPresent()) {
+            if (request.listHeader(header).isPresent()) {
                 throw new ProblemException(
                         ProblemType.MALFORMED_HEADER,
-                        header + " goes with a single operation. In a batch each has its own, as the member '"
-                                + jsonField + "'. Nothing of the batch was done.");
+                        header + " does not apply to a batch. Nothing was changed. Set the field '" + jsonField
+                                + "' on each operation instead.");
             }
         });
-        int mostValueBytes = data.settings().sizes().value();
-        BatchPacer pace =
-                new BatchPacer(data.timeoutMillis(call), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        // The run must not refer to the call: the parsed values take the place of its content in memory.
-        RequestLimiter.Ticket ticket = call.ticket();
-        return parser.parse(call.body(), content -> BatchReader.parse(content, mostValueBytes))
-                .compose(items -> new Execution(data, items, pace, ticket).start());
+        int maxValueBytes = service.settings().sizes().value();
+        BatchPacer pacer =
+                new BatchPacer(service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
+        RequestLimiter.Ticket ticket = request.ticket();
+        return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
+                .compose(items -> new Execution(service, items, pacer, ticket).start());
     }
 
-    /** A batch that is under way: many keys at once, and the operations on one key one after the other. */
-    static final class Execution {
-        /** Large values of one batch go one after the other, so that other clients get their turns between them. */
+    /** Runs one batch: different keys in parallel, and the operations on each key in order. */
+    private static final class Execution {
+        /** Makes large values run one at a time, so that other clients are served in between. */
         private static final int MAX_BYTES_IN_FLIGHT = 256 << 10;
 
-        private final KeyValueService data;
-        private final List<BatchParser.BatchItem> items;
+        private final KeyValueService service;
+        private final List<BatchItem> items;
         private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
-        private final BatchPacer pace;
+        private final BatchPacer pacer;
         private final BatchResults results;
         private final Set<Bytes> keysInDoubt = new HashSet<>();
         private final Promise<ApiResponse> response = Promise.promise();
-        private int underWay;
+        private int inFlight;
         private long bytesInFlight;
         private boolean starting;
 
-        Execution(
-                KeyValueService data,
-                List<BatchParser.BatchItem> items,
-                BatchPacer pace,
-                RequestLimiter.Ticket ticket) {
-            this.data = data;
+        Execution(KeyValueService service, List<BatchItem> items, BatchPacer pacer, RequestLimiter.Ticket ticket) {
+            this.service = service;
             this.items = items;
-            this.pace = pace;
+            this.pacer = pacer;
             this.results =
-                    new BatchResults(items.size(), data.settings().sizes().batch(), ticket);
+                    new BatchResults(items.size(), service.settings().sizes().batch(), ticket);
             byKey(items).forEach(operations -> keys.add(operations.iterator()));
         }
 
-        private static Collection<List<Integer>> byKey(List<BatchParser.BatchItem> items) {
+        private static Collection<List<Integer>> byKey(List<BatchItem> items) {
             Map<Bytes, List<Integer>> byKey = new LinkedHashMap<>();
             for (int i = 0; i < items.size(); i++) {
                 byKey.computeIfAbsent(items.get(i).key(), key -> new ArrayList<>())
@@ -109,36 +106,34 @@ public final class BatchEndpoint implements Route.Endpoint {
             return response.future();
         }
 
-        /** A loop instead of recursion: a thousand operations may be refused as soon as they start. */
+        /** Loops instead of recursing, because a thousand operations may fail synchronously. */
         private void startMore() {
             if (starting) {
                 return;
             }
             starting = true;
-            while (!keys.isEmpty() && underWay < pace.parallelism() && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
+            while (!keys.isEmpty() && inFlight < pacer.parallelism() && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
                 startNext(keys.poll());
             }
             starting = false;
-            if (underWay == 0 && !response.future().isComplete()) {
+            if (inFlight == 0 && !response.future().isComplete()) {
                 response.complete(results.response());
             }
         }
 
         private void startNext(Iterator<Integer> operationsOfKey) {
             int index = operationsOfKey.next();
-            BatchParser.BatchItem item = items.get(index);
-            int bytes = item.action() instanceof Operation.Action.Put put
-                    ? put.value().length()
-                    : 0;
-            long millis = pace.millisLeft();
-            underWay++;
+            BatchItem item = items.get(index);
+            int bytes = item.action() instanceof Action.Put put ? put.value().length() : 0;
+            long millis = pacer.millisLeft();
+            inFlight++;
             bytesInFlight += bytes;
             Future.succeededFuture()
                     .compose(now -> keysInDoubt.contains(item.key()) ? skipAfterUnknownOutcome() : run(item, millis))
                     .onComplete(result -> {
-                        underWay--;
+                        inFlight--;
                         bytesInFlight -= bytes;
-                        pace.recordLatency(millis - pace.millisLeft());
+                        pacer.recordLatency(millis - pacer.millisLeft());
                         if (result.failed()) {
                             recordFailure(index, result.cause());
                         } else {
@@ -151,34 +146,34 @@ public final class BatchEndpoint implements Route.Endpoint {
                     });
         }
 
-        private Future<byte[]> run(BatchParser.BatchItem item, long millis) {
-            if (pace.isTooLate()) {
-                return Future.failedFuture(
-                        new ProblemException(
-                                ProblemType.UNAVAILABLE,
-                                "The batch ran out of time before this operation started. Nothing was changed. Send it again."));
+        private Future<byte[]> run(BatchItem item, long millis) {
+            if (pacer.isTooLate()) {
+                return Future.failedFuture(new ProblemException(
+                        ProblemType.UNAVAILABLE,
+                        "The batch ran out of time before this operation started. Nothing was changed."
+                                + " Retry the operation."));
             }
             if (item.isRead()) {
-                return data.readLinearizable(item.key(), millis).map(seen -> results.ofRead(item.key(), seen));
+                return service.readLinearizable(item.key(), millis).map(stored -> results.ofRead(item.key(), stored));
             }
             WriteOptions options = new WriteOptions(item.condition(), millis, item.id());
-            return data.write(item.key(), item.action(), options)
-                    .map(written -> BatchResults.encode(item.key(), results.ofWrite(written)));
+            return service.write(item.key(), item.action(), options)
+                    .map(receipt -> BatchResults.encode(item.key(), results.ofWrite(receipt)));
         }
 
-        /** What is unknown may still take effect, and would then overtake what comes after it. */
+        /** A write with an unknown outcome may still take effect, and would then be applied out of order. */
         private static Future<byte[]> skipAfterUnknownOutcome() {
             return Future.failedFuture(new ProblemException(
                     ProblemType.UNAVAILABLE,
-                    "Nobody knows whether the operation before this one, on the same key, took effect; so this one was not"
-                            + " begun. Settle that one first."));
+                    "This operation was skipped, because an earlier write to the same key has an unknown"
+                            + " outcome. Retry that write first."));
         }
 
         private void recordFailure(int index, Throwable cause) {
-            BatchParser.BatchItem item = items.get(index);
-            if (cause instanceof ProblemException refusal) {
-                results.set(index, BatchResults.encode(item.key(), BatchResults.ofProblem(refusal)));
-                if (refusal.type().isOutcomeUnknown()) {
+            BatchItem item = items.get(index);
+            if (cause instanceof ProblemException problem) {
+                results.set(index, BatchResults.encode(item.key(), BatchResults.ofProblem(problem)));
+                if (problem.type().isOutcomeUnknown()) {
                     keysInDoubt.add(item.key());
                 }
             } else {

@@ -1,28 +1,31 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.StrictDecoding;
-import io.trivet.http.service.Durations;
 import io.trivet.http.service.JsonReader;
-import io.trivet.http.service.MediaType;
-import io.trivet.http.service.OperationIds;
 import io.trivet.http.service.RequestFields;
 import io.trivet.http.service.RequestPreconditions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 
-/** Reads one operation of a batch: its members may come in any order, so they are gathered first. */
+/**
+ * Parses and validates a whole batch before any of it runs. An instance collects the fields of one operation, which may
+ * come in any order.
+ */
 final class BatchParser {
+    private static final int MAX_OPERATIONS = 1_000;
     private static final String FIELDS = "op, key, value, type, ttl, if_match, if_none_match and idempotency_key";
 
     private final JsonReader input;
-    private final int mostValueBytes;
+    private final int maxValueBytes;
     private String op = "";
     private Optional<Bytes> key = Optional.empty();
     private Optional<Bytes> value = Optional.empty();
@@ -31,17 +34,45 @@ final class BatchParser {
     private Optional<String> ifMatch = Optional.empty();
     private Optional<String> ifNoneMatch = Optional.empty();
     private Optional<OperationId> id = Optional.empty();
-    private String defaultType = MediaType.OCTET_STREAM;
+    private String defaultType = RequestFields.OCTET_STREAM;
 
-    BatchParser(JsonReader input, int mostValueBytes) {
+    private BatchParser(JsonReader input, int maxValueBytes) {
         this.input = input;
-        this.mostValueBytes = mostValueBytes;
+        this.maxValueBytes = maxValueBytes;
     }
 
-    BatchItem readOperation() throws IOException {
-        input.object("An operation", this::readField);
-        Bytes named = key.orElseThrow(() -> JsonReader.malformed("An operation has a key."));
-        return new BatchItem(named, action(), RequestPreconditions.of(ifMatch, ifNoneMatch), id);
+    static List<BatchItem> parse(byte[] body, int maxValueBytes) {
+        List<BatchItem> items = JsonReader.read(body, input -> readOperations(input, maxValueBytes));
+        if (items.isEmpty()) {
+            throw JsonReader.malformed("A batch needs at least one operation."
+                    + " Example: {\"operations\": [{\"op\": \"get\", \"key\": \"a\"}]}.");
+        }
+        return items;
+    }
+
+    private static List<BatchItem> readOperations(JsonReader input, int maxValueBytes) throws IOException {
+        List<BatchItem> items = new ArrayList<>();
+        input.object("A batch", name -> {
+            if (!name.equals("operations")) {
+                throw input.unknownField(name, "operations");
+            }
+            input.array(
+                    "'operations'",
+                    MAX_OPERATIONS,
+                    index -> items.add(new BatchParser(input, maxValueBytes).readOperation(index)));
+        });
+        return items;
+    }
+
+    private BatchItem readOperation(int index) throws IOException {
+        try {
+            input.object("An operation", this::readField);
+            Bytes requiredKey = key.orElseThrow(() -> JsonReader.malformed("'key' is required."));
+            return new BatchItem(requiredKey, action(), RequestPreconditions.of(ifMatch, ifNoneMatch), id);
+        } catch (ProblemException problem) {
+            String detail = "operations[" + index + "]: " + problem.getMessage() + " No operation was run.";
+            throw new ProblemException(problem.type(), detail).withField("index", index);
+        }
     }
 
     private void readField(String name) throws IOException {
@@ -49,65 +80,62 @@ final class BatchParser {
             case "op" -> op = input.string(name);
             case "key" -> key = Optional.of(RequestFields.key(input.string(name)));
             case "value" -> input.object("'value'", this::readValue);
-            case "type" -> type = Optional.of(MediaType.mediaType(input.string(name)));
-            case "ttl" -> ttl = Optional.of(Durations.ttlMillis(input.string(name)));
+            case "type" -> type = Optional.of(RequestFields.mediaType(input.string(name)));
+            case "ttl" -> ttl = Optional.of(RequestFields.ttlMillis(input.string(name)));
             case "if_match" -> ifMatch = Optional.of(input.string(name));
             case "if_none_match" -> ifNoneMatch = Optional.of(input.string(name));
-            case "idempotency_key" -> id = Optional.of(OperationIds.idempotencyKey(input.string(name)));
+            case "idempotency_key" -> id = Optional.of(RequestFields.idempotencyKey(input.string(name)));
             default -> throw input.unknownField(name, FIELDS);
         }
     }
 
     private void readValue(String form) throws IOException {
         if (value.isPresent()) {
-            throw JsonReader.malformed("A value is {\"text\"} or {\"base64\"}, not both.");
+            throw JsonReader.malformed("'value' must contain either 'text' or 'base64', not both.");
         }
         byte[] bytes = switch (form) {
             case "text" -> text();
             case "base64" -> base64();
             default -> throw input.unknownField(form, "text or base64");
         };
-        if (bytes.length > mostValueBytes) {
+        if (bytes.length > maxValueBytes) {
             throw new ProblemException(
-                    ProblemType.CONTENT_TOO_LARGE, "A value has at most " + mostValueBytes + " bytes.");
+                    ProblemType.CONTENT_TOO_LARGE, "The value exceeds the limit of " + maxValueBytes + " bytes.");
         }
         value = Optional.of(Bytes.of(bytes));
     }
 
     private byte[] text() throws IOException {
-        defaultType = MediaType.TEXT_PLAIN;
+        defaultType = RequestFields.TEXT_PLAIN;
         return StrictDecoding.encodeUtf8(input.longString("text"))
-                .orElseThrow(() -> JsonReader.malformed("The text holds half a surrogate pair: send it as base64."));
+                .orElseThrow(() -> JsonReader.malformed("'text' contains an unpaired UTF-16 surrogate. Use 'base64'."));
     }
 
     private byte[] base64() throws IOException {
         try {
             return Base64.getDecoder().decode(input.longString("base64"));
         } catch (IllegalArgumentException notBase64) {
-            throw JsonReader.malformed("'base64' is no base64.");
+            throw JsonReader.malformed("'base64' is not valid base64.");
         }
     }
 
-    private Operation.Action action() {
+    private Action action() {
         boolean stores = value.isPresent() || type.isPresent() || ttl.isPresent();
         boolean writes = stores || ifMatch.isPresent() || ifNoneMatch.isPresent() || id.isPresent();
         return switch (op) {
             case "put" ->
-                new Operation.Action.Put(
-                        value.orElseThrow(() -> JsonReader.malformed("A put has a value: {\"text\"} or {\"base64\"}.")),
+                new Action.Put(
+                        value.orElseThrow(() -> JsonReader.malformed("A put needs a 'value' with 'text' or 'base64'.")),
                         type.orElse(defaultType),
-                        ttl.orElse(Operation.Action.NO_TTL));
+                        ttl.orElse(Action.NO_TTL));
             case "delete" ->
-                requireValid(
-                        !stores,
-                        "A delete has a key, and may have conditions and an id.",
-                        new Operation.Action.Delete());
-            case "get" -> requireValid(!writes, "A get has a key and nothing else.", new Operation.Action.Get());
-            default -> throw JsonReader.malformed("'op' is get, put or delete.");
+                requireValid(!stores, "A delete does not accept 'value', 'type' or 'ttl'.", new Action.Delete());
+            case "get" -> requireValid(!writes, "A get accepts only 'key'.", new Action.Get());
+            default -> throw JsonReader.malformed("'op' must be get, put or delete.");
         };
     }
 
-    private static Operation.Action requireValid(boolean valid, String message, Operation.Action action) {
+    private static Action requireValid(boolean valid, String message, Action action) {
         if (!valid) {
             throw JsonReader.malformed(message);
         }
@@ -115,9 +143,9 @@ final class BatchParser {
     }
 
     /** One operation of a batch. */
-    record BatchItem(Bytes key, Operation.Action action, Precondition condition, Optional<OperationId> id) {
+    record BatchItem(Bytes key, Action action, Precondition condition, Optional<OperationId> id) {
         boolean isRead() {
-            return action instanceof Operation.Action.Get;
+            return action instanceof Action.Get;
         }
     }
 }

@@ -16,13 +16,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The answers to the operations of one batch; what they hold of values is bounded. */
+/** Collects the results of a batch as JSON, and limits the total size of their values. */
 final class BatchResults {
     private static final String STATUS = "status";
 
     private static final byte[] START = "{\"results\":[".getBytes(StandardCharsets.US_ASCII);
 
-    /** An operation and its result, without key and value. */
+    /** The estimated memory for one operation and its result, without key and value. */
     private static final int BYTES_PER_OPERATION = 600;
 
     private final int maxValueBytes;
@@ -30,7 +30,7 @@ final class BatchResults {
     private final byte[][] results;
     private long valueBytes;
 
-    /** Throws a {@link ProblemException} if there is no memory for so many results. */
+    /** Throws a {@link ProblemException} if there is not enough memory for the results. */
     BatchResults(int operations, int maxValueBytes, RequestLimiter.Ticket ticket) {
         ticket.reserveResponse((long) operations * BYTES_PER_OPERATION);
         this.maxValueBytes = maxValueBytes;
@@ -58,60 +58,60 @@ final class BatchResults {
         return ApiResponse.of(200).body(ApiResponse.JSON, json.put((byte) '}').array());
     }
 
-    JsonObject ofWrite(WriteReceipt written) {
-        WriteReply reply = written.reply();
-        int status = reply.kind() == WriteReply.Kind.DELETED ? 204 : written.created() ? 201 : 200;
+    JsonObject ofWrite(WriteReceipt receipt) {
+        WriteReply reply = receipt.reply();
+        int status = reply.kind() == WriteReply.Kind.DELETED ? 204 : receipt.created() ? 201 : 200;
         JsonObject result = new JsonObject()
                 .put(STATUS, status)
-                .put("operation", written.id().toString())
-                .put("replica", written.replica());
+                .put("operation", receipt.id().toString())
+                .put("replica", receipt.replica());
         return reply.version() == 0
                 ? result
                 : result.put("etag", EntityTags.format(reply.etag())).put("version", reply.version());
     }
 
-    /** Throws a {@link ProblemException} if the value does not fit the answer or the memory. */
-    byte[] ofRead(Bytes key, StoredValue seen) {
-        int size = seen.content().bytes().length();
+    /** Throws a {@link ProblemException} if the value exceeds the response limit or the available memory. */
+    byte[] ofRead(Bytes key, StoredValue stored) {
+        int size = stored.content().bytes().length();
         if (valueBytes + size > maxValueBytes) {
             throw new ProblemException(
                     ProblemType.CONTENT_TOO_LARGE,
-                    "The values of one batch's answer have at most " + maxValueBytes
-                            + " bytes together: read this key again.");
+                    "The values in this response exceed the limit of " + maxValueBytes
+                            + " bytes. Read this key in another request.");
         }
 
         JsonObject result = new JsonObject()
                 .put(STATUS, 200)
-                .put("replica", seen.replica())
-                .put("etag", EntityTags.format(seen.state().etag()))
-                .put("version", seen.state().version())
-                .put("type", seen.content().mediaType())
-                .put("value", ValueJson.tagged(seen.content().bytes()));
-        seen.id().ifPresent(id -> result.put("operation", id.toString()));
-        seen.expiry().ifPresent(instant -> result.put("expires_at", instant));
+                .put("replica", stored.replica())
+                .put("etag", EntityTags.format(stored.state().etag()))
+                .put("version", stored.state().version())
+                .put("type", stored.content().mediaType())
+                .put("value", ValueJson.tagged(stored.content().bytes()));
+        stored.id().ifPresent(id -> result.put("operation", id.toString()));
+        stored.expiry().ifPresent(instant -> result.put("expires_at", instant));
         byte[] encoded = encode(key, result);
         ticket.reserve(encoded.length);
         valueBytes += size;
         return encoded;
     }
 
-    static JsonObject ofProblem(ProblemException refusal) {
-        JsonObject result = new JsonObject().put(STATUS, refusal.type().status());
-        JsonObject json = refusal.toJson();
-        refusal.header(ApiHeaders.OPERATION).ifPresent(id -> {
+    static JsonObject ofProblem(ProblemException problem) {
+        JsonObject result = new JsonObject().put(STATUS, problem.type().status());
+        JsonObject json = problem.toJson();
+        problem.header(ApiHeaders.OPERATION).ifPresent(id -> {
             result.put("operation", id);
-            if (refusal.type() == ProblemType.OUTCOME_UNKNOWN) {
-                json.put("detail", unknown(id));
+            if (problem.type() == ProblemType.OUTCOME_UNKNOWN) {
+                json.put("detail", outcomeUnknownDetail(id));
             }
         });
         return result.put("problem", json);
     }
 
-    /** A retry is another batch, and has the id in it. */
-    private static String unknown(String id) {
-        return "The write was begun, and whether it took effect is not known: it may yet. Send this very operation"
-                + " again with \"idempotency_key\": \"" + id
-                + "\" within 30 s of when you first did, and it takes effect once only; after that, read the key to"
-                + " see.";
+    /** Replaces the usual advice, because a batch carries idempotency keys in its body. */
+    private static String outcomeUnknownDetail(String id) {
+        return "The write was started but not confirmed, so it may or may not take effect."
+                + " Retry it with \"idempotency_key\": \"" + id
+                + "\" within 30 s of the first attempt; it will be applied at most once."
+                + " After that time, read the key to check.";
     }
 }

@@ -1,54 +1,168 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.RequestFields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** {@code GET /v1/cluster}: the whole at a glance. */
-public final class ClusterEndpoints implements View {
+/** Shows the cluster, its workers and the location of a key. All responses come from this node's memory. */
+public final class ClusterEndpoints {
     private final ClusterInfo cluster;
-    private final ClusterSummary views;
-    private final ProgressJson progress;
+    private final RebalanceTracker rebalance;
     private final ClusterLookup names;
 
-    public ClusterEndpoints(ClusterInfo cluster, ProgressJson progress) {
+    public ClusterEndpoints(ClusterInfo cluster, RebalanceTracker rebalance) {
         this.cluster = cluster;
-        this.progress = progress;
+        this.rebalance = rebalance;
         this.names = new ClusterLookup(cluster);
-        this.views = new ClusterSummary(cluster);
     }
 
-    @Override
-    public ApiResponse show(ApiRequest call) {
-        ClusterMap map = views.map();
-        JsonArray nodes = new JsonArray();
-        cluster.nodes().forEach(node -> nodes.add(views.node(node)));
+    public ApiResponse overview() {
+        ClusterMap map = ClusterLookup.requireMap(cluster);
         int partitions = map.partitions().size();
         long led = IntStream.range(0, partitions)
                 .filter(partition -> cluster.leader(partition).isPresent())
                 .count();
-        JsonObject answer = new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("map_version", map.version())
                 .put("replicas", map.replicationFactor())
                 .put("partitions", partitions)
                 .put("partitions_led", led)
-                .put("partitions_moving", ClusterSummary.moving(map))
-                .put("progress", progress.now())
-                .put("workers", views.counts())
+                .put("partitions_moving", ClusterSummary.movingCount(map))
+                .put("progress", rebalance.toJson(cluster.progress()))
+                .put("workers", ClusterSummary.workersByHealth(cluster))
                 .put("answered_by", cluster.self().node().name())
-                .put("nodes", nodes);
-        cluster.activeController().ifPresent(keeper -> answer.put("active_controller", keeper));
+                .put("nodes", toJsonArray(cluster.nodes()));
+        cluster.activeController().ifPresent(name -> json.put("active_controller", name));
         if (map.recoveredInVersion() > 0) {
-            answer.put("last_recovery_map_version", map.recoveredInVersion());
+            json.put("last_recovery_map_version", map.recoveredInVersion());
         }
-        Outage.sentence(PartitionHealth.of(cluster, map), names)
-                .ifPresent(why -> answer.put("unavailable_because", why));
-        return View.json(answer);
+        PartitionHealth.of(cluster, map).describeOutage(names).ifPresent(text -> json.put("unavailable_because", text));
+        return ApiResponse.json(200, json);
+    }
+
+    public ApiResponse workers() {
+        return ApiResponse.json(200, new JsonObject().put("workers", toJsonArray(ClusterSummary.workers(cluster))));
+    }
+
+    public ApiResponse worker(ApiRequest request) {
+        NodeStatus worker = findWorker(ClusterLookup.nameFromPath(request.pathVariable()));
+        JsonObject json = toJson(worker);
+        Optional<ClusterMap> map = cluster.map();
+        OptionalInt number = worker.node().number();
+        if (map.isPresent() && number.isPresent()) {
+            List<Integer> held = IntStream.range(0, map.get().partitions().size())
+                    .filter(partition -> map.get().config(partition).isReplica(number.getAsInt()))
+                    .boxed()
+                    .toList();
+            List<Integer> led = held.stream()
+                    .filter(partition -> cluster.leader(partition).equals(number))
+                    .toList();
+            json.put("partitions", new JsonArray(held)).put("partitions_led", new JsonArray(led));
+        }
+        return ApiResponse.json(200, json);
+    }
+
+    /** Unlike {@link ClusterLookup#requireWorker}, this also finds workers that are not in the cluster map yet. */
+    private NodeStatus findWorker(String nameOrNumber) {
+        List<NodeStatus> workers = ClusterSummary.workers(cluster);
+        for (NodeStatus worker : workers) {
+            if (worker.node().name().equals(nameOrNumber)) {
+                return worker;
+            }
+        }
+        for (NodeStatus worker : workers) {
+            OptionalInt number = worker.node().number();
+            if (number.isPresent() && Integer.toString(number.getAsInt()).equals(nameOrNumber)) {
+                return worker;
+            }
+        }
+        throw cluster.map().isPresent() ? ClusterLookup.noSuchWorker(nameOrNumber) : ClusterLookup.noClusterMap();
+    }
+
+    public ApiResponse mapping(ApiRequest request) {
+        return locateKey(request, "preferred_leader");
+    }
+
+    public ApiResponse jsonApiMapping(ApiRequest request) {
+        return locateKey(request, "primary");
+    }
+
+    private ApiResponse locateKey(ApiRequest request, String preferredLeaderField) {
+        Bytes key = RequestFields.keyFromQuery(request.query());
+        ClusterMap map = ClusterLookup.requireMap(cluster);
+        int partition = map.partitionOf(key.array());
+        ClusterMap.Assignment assignment = map.assignment(partition);
+        WorkerSet replicas = assignment.config().replicas();
+        JsonObject json = new JsonObject()
+                .put("key", key.text())
+                .put("partition", partition)
+                .put(preferredLeaderField, names.nameOf(assignment.preferredLeader()));
+        cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader)));
+        json.put("replicas", new JsonArray(names.namesOf(replicas))).put("addresses", addresses(replicas));
+        return ApiResponse.json(200, json);
+    }
+
+    private JsonObject addresses(WorkerSet replicas) {
+        JsonObject addresses = new JsonObject();
+        for (NodeStatus worker : ClusterSummary.workers(cluster)) {
+            NodeStatus.Node node = worker.node();
+            if (!node.url().isEmpty() && node.number().stream().anyMatch(replicas::contains)) {
+                addresses.put(node.name(), node.url());
+            }
+        }
+        return addresses;
+    }
+
+    private JsonArray toJsonArray(List<NodeStatus> nodes) {
+        return new JsonArray(nodes.stream().map(this::toJson).toList());
+    }
+
+    private JsonObject toJson(NodeStatus status) {
+        NodeStatus.Node node = status.node();
+        JsonObject json = new JsonObject()
+                .put("name", node.name())
+                .put("role", status.role().name().toLowerCase(Locale.ROOT))
+                .put("status", status.health().name());
+        if (status.heartbeatAgeMillis() != NodeStatus.NEVER_HEARD) {
+            json.put("heartbeat_age_ms", status.heartbeatAgeMillis());
+        }
+        json.put("url", node.url())
+                .put("zone", node.zone())
+                .put("version", node.version())
+                .put("map_version", status.stats().mapVersion());
+        node.number().ifPresent(number -> addWorkerFields(json, number, status.stats()));
+        return json;
+    }
+
+    private void addWorkerFields(JsonObject json, int number, NodeStatus.Stats stats) {
+        json.put("number", number)
+                .put("keys", stats.keys())
+                .put("bytes", stats.bytes())
+                .put("database", stats.database())
+                .put("commit_micros", stats.commitMicros())
+                .put("leader_count", stats.leaderCount())
+                .put("verified_count", stats.verifiedCount())
+                .put("keys_to_repair", stats.keysToRepair());
+        cluster.map().ifPresent(map -> {
+            map.worker(number)
+                    .map(worker -> worker.state().name().toLowerCase(Locale.ROOT))
+                    .ifPresent(state -> json.put("membership", state));
+            json.put("replicas", ClusterSummary.replicaCount(map, number))
+                    .put("map_voter", map.mapVoters().isReplica(number));
+        });
     }
 }

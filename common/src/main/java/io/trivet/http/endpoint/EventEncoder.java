@@ -12,39 +12,40 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Locale;
 
-/** What watchers are told, as server-sent events. What many are told in a row is made into text once. */
+/** Encodes watch events as server-sent events. The last result is cached, because many streams get the same event. */
 final class EventEncoder {
     static final Buffer PREAMBLE = Buffer.buffer("retry: 1000\n\n");
-    static final Buffer TOO_SLOW = end("slow", "You have read too slowly. Connect again with the last id.");
+    static final Buffer TOO_SLOW = end("slow", "The client read too slowly. Reconnect with the last event id.");
 
-    private static final Buffer STOPPING = end("stopping", "This node stops. Connect to another with the last id.");
+    private static final Buffer STOPPING =
+            end("stopping", "This node is shutting down. Connect to another node with the last event id.");
     private static final Buffer KEEP_ALIVE = Buffer.buffer(": alive\n\n");
 
     private WatchEvent last = new WatchEvent.KeepAlive();
     private Buffer lastText = KEEP_ALIVE;
 
-    Buffer encode(WatchEvent told) {
-        if (told != last) {
-            last = told;
-            lastText = text(told);
+    Buffer encode(WatchEvent event) {
+        if (event != last) {
+            last = event;
+            lastText = text(event);
         }
         return lastText;
     }
 
-    private static Buffer text(WatchEvent told) {
-        if (told instanceof WatchEvent.Changed changed) {
+    private static Buffer text(WatchEvent event) {
+        if (event instanceof WatchEvent.Changed changed) {
             StringBuilder text = new StringBuilder();
             changed.changes().forEach(change -> append(text, name(change.kind()), json(change)));
             return Buffer.buffer(text.toString());
-        } else if (told instanceof WatchEvent.Ready ready) {
+        } else if (event instanceof WatchEvent.Ready ready) {
             return event(ready.id(), "ready", new JsonObject().put("resumed", ready.resumed()));
-        } else if (told instanceof WatchEvent.Reset reset) {
-            String detail = "Changes are missing here: list the keys anew.";
+        } else if (event instanceof WatchEvent.Reset reset) {
+            String detail = "Some changes were missed. To catch up, list the keys again.";
             return event(reset.id(), "reset", new JsonObject().put("detail", detail));
-        } else if (told instanceof WatchEvent.Checkpoint mark) {
-            return Buffer.buffer("id: " + mark.id() + "\n\n");
+        } else if (event instanceof WatchEvent.Checkpoint checkpoint) {
+            return Buffer.buffer("id: " + checkpoint.id() + "\n\n");
         }
-        return told instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
+        return event instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
     }
 
     private static Buffer end(String reason, String detail) {
@@ -57,7 +58,7 @@ final class EventEncoder {
         return Buffer.buffer(text.toString());
     }
 
-    /** JSON has no line ends in it. */
+    /** Encoded JSON has no line breaks, so one data line is enough. */
     private static void append(StringBuilder text, String name, JsonObject data) {
         text.append("event: ")
                 .append(name)
@@ -71,17 +72,17 @@ final class EventEncoder {
     }
 
     private static JsonObject json(Change change) {
-        Metadata facts = change.metadata();
+        Metadata metadata = change.metadata();
         JsonObject json = new JsonObject().put("key", change.key().text());
         if (change.kind() == Kind.PUT) {
-            json.put("version", facts.version())
-                    .put("etag", EntityTags.format(facts.etag()))
-                    .put("size", facts.size())
-                    .put("type", facts.contentType());
+            json.put("version", metadata.version())
+                    .put("etag", EntityTags.format(metadata.etag()))
+                    .put("size", metadata.size())
+                    .put("type", metadata.contentType());
         }
-        json.put("modified_at", instant(facts.writtenAt()));
-        if (facts.expiresAt() != KeyState.NEVER) {
-            json.put("expires_at", instant(facts.expiresAt()));
+        json.put("modified_at", instant(metadata.writtenAt()));
+        if (metadata.expiresAt() != KeyState.NEVER) {
+            json.put("expires_at", instant(metadata.expiresAt()));
         }
         change.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));
         return json;

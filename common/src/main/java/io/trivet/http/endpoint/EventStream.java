@@ -11,18 +11,18 @@ import java.util.LinkedList;
 import java.util.Optional;
 
 /**
- * One client's stream of events. Events that the client has not read wait in a backlog. If the backlog grows too large,
- * the stream ends with an event that says so.
+ * Writes server-sent events to one client. Unread events wait in a backlog. If the backlog grows too large, the stream
+ * closes with an {@code end} event.
  */
 final class EventStream implements ApiResponse.StreamedBody, WatchListener {
-    /** Each connection gets its own copy of what is written, so it gets only this much at a time. */
+    /** Each connection copies the bytes written to it, so writes are kept small. */
     private static final int PIECE_BYTES = 16 << 10;
 
     private final EventEncoder encoder;
     private final EventStreamGroup group;
     private final int maxBacklog;
 
-    /** Linked, because an array would keep its largest size for as long as the client stays. */
+    /** A linked list, because an array would never shrink while the client is connected. */
     private final LinkedList<Buffer> backlog = new LinkedList<>();
 
     private Optional<HttpServerResponse> response = Optional.empty();
@@ -67,16 +67,16 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     }
 
     @Override
-    public void onEvent(WatchEvent told) {
-        Buffer text = encoder.encode(told);
+    public void onEvent(WatchEvent event) {
+        Buffer text = encoder.encode(event);
         boolean fits = group.makeRoomFor(text);
         if (response.isEmpty() || ending) {
             return;
         }
-        if (told instanceof WatchEvent.End) {
+        if (event instanceof WatchEvent.End) {
             end(text);
         } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
-            // An event that is partly written is finished, so that the client can read the reason.
+            // Finish a partly written event, so that the client can parse the end event.
             dropBacklog(writtenOfFirst > 0 ? 1 : 0);
             end(EventEncoder.TOO_SLOW);
         } else {
@@ -85,7 +85,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         }
     }
 
-    /** The first text does not count against the backlog: one partition may send more than the limit at once. */
+    /** The first entry does not count towards the limit, because one partition's changes alone may exceed it. */
     private int firstLength() {
         return backlog.isEmpty() ? 0 : backlog.getFirst().length();
     }
@@ -95,12 +95,12 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         return response.isPresent() && !ending && !isBlocked() && backlogBytes <= maxBacklog / 4;
     }
 
-    /** Whether the connection has not taken the last piece yet. */
+    /** Returns true while the last write is still pending. */
     boolean isBlocked() {
         return unsent.isPresent();
     }
 
-    /** Writes as much of the backlog as the connection takes. */
+    /** Writes from the backlog until the connection blocks. */
     void write() {
         while (!isBlocked() && !backlog.isEmpty()) {
             Buffer piece = nextPiece();

@@ -14,28 +14,28 @@ import java.util.Set;
 final class EventStreamGroup {
     private static final int CLIENT_MEMORY_DIVISOR = 4;
 
-    /** One entry in the backlog of one stream. */
+    /** The overhead of one backlog entry. */
     private static final int ENTRY_BYTES = 24;
 
-    /** Up to this many streams are written at once. More are written in rounds, several events in one write. */
+    /** Up to this many streams are written immediately. More are written in rounds, which combines their events. */
     private static final int MAX_DIRECT_STREAMS = 32;
 
     private static final int STREAMS_PER_PAUSE_MILLI = 2;
     private static final long MAX_PAUSE_MILLIS = 200;
     private static final long SLICE_MILLIS = 5;
 
-    private final Scheduler timing;
+    private final Scheduler scheduler;
     private final MemoryBudget memory;
 
-    /** Many streams wait for the same text, which takes memory only once. */
+    /** A buffer that many streams share is counted only once. */
     private final Map<Buffer, Integer> referenceCounts = new IdentityHashMap<>();
 
     private final Set<EventStream> open = new LinkedHashSet<>();
     private final Set<EventStream> due = new LinkedHashSet<>();
     private boolean roundScheduled;
 
-    EventStreamGroup(Scheduler timing, MemoryBudget clients) {
-        this.timing = timing;
+    EventStreamGroup(Scheduler scheduler, MemoryBudget clients) {
+        this.scheduler = scheduler;
         this.memory = clients.part(clients.limit() / CLIENT_MEMORY_DIVISOR);
     }
 
@@ -47,7 +47,7 @@ final class EventStreamGroup {
         open.remove(stream);
     }
 
-    /** If memory is short, the clients that do not read are disconnected. Returns false if that does not help. */
+    /** Disconnects blocked clients if memory is short. Returns false if the text still does not fit. */
     boolean makeRoomFor(Buffer text) {
         if (!fits(text)) {
             open.stream().filter(EventStream::isBlocked).toList().forEach(EventStream::abort);
@@ -80,7 +80,7 @@ final class EventStreamGroup {
         due.add(stream);
         if (!roundScheduled) {
             roundScheduled = true;
-            timing.runAtEndOfTurn(this::startRound);
+            scheduler.runAtEndOfTurn(this::startRound);
         }
     }
 
@@ -93,18 +93,18 @@ final class EventStreamGroup {
         }
     }
 
-    /** A round gives way to other work every few milliseconds, and rests at its end. */
+    /** Yields to other work every few milliseconds, and pauses before the next round. */
     private void continueRound(List<EventStream> round, int from) {
-        long until = timing.nowMillis() + SLICE_MILLIS;
+        long until = scheduler.nowMillis() + SLICE_MILLIS;
         int at = from;
-        while (at < round.size() && timing.nowMillis() <= until) {
+        while (at < round.size() && scheduler.nowMillis() <= until) {
             round.get(at++).write();
         }
         int next = at;
         if (next < round.size()) {
-            timing.schedule(1, () -> continueRound(round, next));
+            scheduler.schedule(1, () -> continueRound(round, next));
         } else {
-            timing.schedule(Math.min(MAX_PAUSE_MILLIS, round.size() / STREAMS_PER_PAUSE_MILLI), this::startRound);
+            scheduler.schedule(Math.min(MAX_PAUSE_MILLIS, round.size() / STREAMS_PER_PAUSE_MILLI), this::startRound);
         }
     }
 }

@@ -3,31 +3,58 @@ package io.trivet.http.endpoint;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.http.server.ApiRequest;
+import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** {@code GET /nodes} and {@code /workers}, of the envelope face: the workers, and how each does. */
-public final class JsonStatusEndpoints implements View {
+/** Serves {@code /health}, {@code /status}, {@code /nodes} and {@code /workers} of the JSON API. */
+public final class JsonStatusEndpoints {
     private final ClusterInfo cluster;
-    private final ClusterSummary views;
+    private final TelemetrySource telemetry;
 
-    public JsonStatusEndpoints(ClusterInfo cluster) {
+    public JsonStatusEndpoints(ClusterInfo cluster, TelemetrySource telemetry) {
         this.cluster = cluster;
-        this.views = new ClusterSummary(cluster);
+        this.telemetry = telemetry;
     }
 
-    @Override
-    public ApiResponse show(ApiRequest call) {
+    public ApiResponse health() {
+        boolean ready = telemetry.ready().isHealthy();
+        JsonObject json = new JsonObject()
+                .put("status", ready ? "UP" : "DOWN")
+                .put("workers_count", ClusterSummary.workers(cluster).size());
+        return ApiResponse.json(ready ? 200 : 503, json);
+    }
+
+    public ApiResponse status() {
+        NodeStatus self = cluster.self();
+        String database = self.stats().database();
+        JsonObject json = new JsonObject()
+                .put("node_id", self.node().name())
+                .put("role", self.role().name().toLowerCase(Locale.ROOT))
+                .put("ready", telemetry.ready().isHealthy())
+                .put("keys", self.stats().keys())
+                .put("partitions_led", self.stats().leaderCount())
+                .put("store", database.equals(NodeStatus.Stats.OK) ? "well" : database)
+                .put("map_version", self.stats().mapVersion())
+                .put(
+                        "rebalancing",
+                        cluster.map().map(ClusterSummary::movingCount).orElse(0L) > 0)
+                .put("workers", ClusterSummary.workersByHealth(cluster));
+        cluster.map().ifPresent(map -> json.put("cluster_id", map.clusterId().toString()));
+        return ApiResponse.json(200, json);
+    }
+
+    public ApiResponse workers() {
         JsonArray workers = new JsonArray();
-        views.workers().forEach(worker -> workers.add(worker(worker)));
-        return View.json(new JsonObject().put("workers", workers));
+        ClusterSummary.workers(cluster).forEach(worker -> workers.add(toJson(worker)));
+        return ApiResponse.json(200, new JsonObject().put("workers", workers));
     }
 
-    private JsonObject worker(NodeStatus worker) {
+    private JsonObject toJson(NodeStatus worker) {
         JsonObject json = new JsonObject()
                 .put("node_id", worker.node().name())
                 .put("status", worker.health().name())
@@ -40,7 +67,7 @@ public final class JsonStatusEndpoints implements View {
         Optional<ClusterMap> map = cluster.map();
         OptionalInt number = worker.node().number();
         return map.isPresent() && number.isPresent()
-                ? json.put("partitions", ClusterSummary.replicas(map.get(), number.getAsInt()))
+                ? json.put("partitions", ClusterSummary.replicaCount(map.get(), number.getAsInt()))
                 : json;
     }
 }

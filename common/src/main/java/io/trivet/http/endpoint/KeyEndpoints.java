@@ -1,62 +1,149 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.core.data.Operation;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
-import io.trivet.http.server.Route;
-import io.trivet.http.service.Durations;
+import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.KeyValueService.WriteOptions;
+import io.trivet.http.service.ReplicaAcknowledgement;
 import io.trivet.http.service.RequestFields;
+import io.trivet.http.service.RequestPreconditions;
+import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
-/**
- * {@code POST /v1/kv/{key}}: counts up with {@code ?increment=n}, or gives more time to live with {@code ?touch&ttl=}.
- */
-public final class KeyEndpoints implements Route.Endpoint {
+/** Serves GET, PUT, DELETE and POST at {@code /v1/kv/{key}}, where values are raw bytes. */
+public final class KeyEndpoints {
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
-    private static final Set<String> OF_TOUCH = Set.of(TOUCH, "ttl", "timeout");
-    private static final Set<String> OF_INCREMENT = Set.of(INCREMENT, "acks", "timeout");
+    private static final Set<String> TOUCH_PARAMETERS = Set.of(TOUCH, "ttl", "timeout");
+    private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "acks", "timeout");
+    private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "acks", "timeout");
 
-    private final KeyValueService data;
-    private final Counting counting;
+    private final KeyValueService service;
+    private final ReplicaAcknowledgement replication;
 
-    public KeyEndpoints(KeyValueService data, Counting counting) {
-        this.data = data;
-        this.counting = counting;
+    public KeyEndpoints(KeyValueService service, ReplicaAcknowledgement replication) {
+        this.service = service;
+        this.replication = replication;
     }
 
-    /** Whether the query says what to do with the key, so that all of the path is the key. */
-    static boolean isMeant(QueryParameters query) {
-        return query.has(INCREMENT) || query.has(TOUCH);
+    public Future<ApiResponse> get(ApiRequest request) {
+        Precondition condition = RequestPreconditions.of(request);
+        return service.read(key(request), request).map(stored -> stored.toResponse(condition, service.wallClock()));
     }
 
-    @Override
-    public Future<ApiResponse> serve(ApiRequest call) {
-        QueryParameters query = call.query();
+    public Future<ApiResponse> put(ApiRequest request) {
+        Bytes key = key(request);
+        long ttlMillis = RequestFields.ttlMillis(request.query()).orElse(Action.NO_TTL);
+        Action put = new Action.Put(Bytes.of(request.body()), RequestFields.mediaType(request), ttlMillis);
+        return writeWithAcks(key, put, request, receipt -> ApiResponse.of(receipt.created() ? 201 : 200));
+    }
+
+    public Future<ApiResponse> delete(ApiRequest request) {
+        return service.write(key(request), new Action.Delete(), request)
+                .map(receipt -> receipt.addHeadersWithEtag(ApiResponse.of(204)));
+    }
+
+    public Future<ApiResponse> post(ApiRequest request) {
+        QueryParameters query = request.query();
         if (query.has(TOUCH)) {
-            query.allowOnly(OF_TOUCH);
-            return touch(call);
+            query.allowOnly(TOUCH_PARAMETERS);
+            return touch(request);
         }
         if (query.has(INCREMENT)) {
-            query.allowOnly(OF_INCREMENT);
-            return counting.count(RequestFields.keyFromPath(call.pathVariable()), query.get(INCREMENT), call);
+            query.allowOnly(INCREMENT_PARAMETERS);
+            return increment(request, INCREMENT);
         }
-        throw new ProblemException(
-                ProblemType.MALFORMED_PARAMETER,
-                "A POST to a key says what to do: ?increment=1 to count, ?touch&ttl=60s to let it live longer. To"
-                        + " store a value, PUT it.");
+        throw malformed("A POST to a key needs ?increment=1 or ?touch&ttl=60s. To store a value, use PUT.");
     }
 
-    private Future<ApiResponse> touch(ApiRequest call) {
-        long ttl = Durations.ttlMillis(call.query())
-                .orElseThrow(() -> new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER, "'touch' goes with the new time to live: ?touch&ttl=60s."));
-        return data.write(RequestFields.keyFromPath(call.pathVariable()), new Operation.Action.Touch(ttl), call)
-                .map(written -> written.addHeadersWithEtag(ApiResponse.of(200)));
+    /** Serves the short form {@code POST /v1/kv/{key}/increment?by=n}, for keys without a slash. */
+    public Future<ApiResponse> postIncrement(ApiRequest request) {
+        if (request.query().has(INCREMENT) || request.query().has(TOUCH)) {
+            // The query names the action, so "/increment" is part of the key.
+            return post(request.withPathVariable(request.pathVariable() + "/increment"));
+        }
+        request.query().allowOnly(SHORT_INCREMENT_PARAMETERS);
+        return increment(request, "by");
+    }
+
+    private Future<ApiResponse> touch(ApiRequest request) {
+        long ttlMillis = RequestFields.ttlMillis(request.query())
+                .orElseThrow(() -> malformed("'touch' requires 'ttl', for example ?touch&ttl=60s."));
+        return service.write(key(request), new Action.Touch(ttlMillis), request)
+                .map(receipt -> receipt.addHeadersWithEtag(ApiResponse.of(200)));
+    }
+
+    private Future<ApiResponse> increment(ApiRequest request, String deltaParameter) {
+        Bytes key = key(request);
+        long delta = request.query()
+                .get(deltaParameter)
+                .filter(text -> !text.isEmpty())
+                .map(KeyEndpoints::parseDelta)
+                .orElse(1L);
+        return writeWithAcks(key, new Action.Increment(delta), request, receipt -> {
+            String counter = Long.toString(receipt.reply().counter());
+            return ApiResponse.text(receipt.created() ? 201 : 200, counter);
+        });
+    }
+
+    /**
+     * With {@code ?acks=all}, waits for all replicas until the timeout. The write is already committed by then, so a
+     * missing replica is reported in a header and is not an error.
+     */
+    private Future<ApiResponse> writeWithAcks(
+            Bytes key, Action action, ApiRequest request, Function<WriteReceipt, ApiResponse> toResponse) {
+        boolean waitForAll = wantsAllAcks(request.query());
+        WriteOptions options = service.writeOptions(request);
+        long startNanos = System.nanoTime();
+        return service.write(key, action, options).compose(receipt -> {
+            ApiResponse response = toResponse.apply(receipt);
+            if (!waitForAll) {
+                return Future.succeededFuture(receipt.addHeadersWithEtag(response));
+            }
+            long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            return replication
+                    .awaitAll(key, receipt.reply().etag(), Math.max(1, options.timeoutMillis() - spentMillis))
+                    .map(acks -> receipt.addHeadersWithEtag(response.withHeader(ApiHeaders.REPLICAS, acks.toString())));
+        });
+    }
+
+    private static boolean wantsAllAcks(QueryParameters query) {
+        Optional<String> acks = query.get("acks");
+        if (acks.isPresent() && !acks.get().equals("all")) {
+            throw malformed("'acks' must be 'all'. Omit it to wait for a majority of the replicas.");
+        }
+        return acks.isPresent();
+    }
+
+    private static long parseDelta(String text) {
+        String rule = "The increment must be a 64-bit decimal integer, such as 1 or -5.";
+        // Long.parseLong also accepts digits of other scripts.
+        if (text.chars().anyMatch(c -> c >= 0x7F)) {
+            throw malformed(rule);
+        }
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException invalid) {
+            throw malformed(rule);
+        }
+    }
+
+    private static Bytes key(ApiRequest request) {
+        return RequestFields.keyFromPath(request.pathVariable());
+    }
+
+    private static ProblemException malformed(String detail) {
+        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
     }
 }

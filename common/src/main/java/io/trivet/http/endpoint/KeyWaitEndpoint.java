@@ -9,9 +9,8 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.Route;
+import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
-import io.trivet.http.service.Durations;
 import io.trivet.http.service.RequestFields;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -24,64 +23,66 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * {@code GET /v1/kv/{key}?wait=30s}: the same answer as without, held back while it would say nothing new. It is a read
- * like any other, made again when the key has changed.
+ * Adds long polling to {@code GET /v1/kv/{key}}. With {@code ?wait=30s}, the response is held back until the key
+ * changes or the time is up.
  */
-public final class KeyWaitEndpoint implements Route.Endpoint {
+public final class KeyWaitEndpoint implements Endpoint {
     public static final String WAIT = "wait";
 
-    private final Route.Endpoint read;
-    private final WatchService watching;
+    private final Endpoint read;
+    private final WatchService watchService;
     private final Vertx vertx;
     private final KeyWaitReadQueue reads;
 
-    /** @param read answers at once */
-    public KeyWaitEndpoint(Route.Endpoint read, WatchService watching, Vertx vertx) {
+    /**
+     * @param read performs a normal read
+     */
+    public KeyWaitEndpoint(Endpoint read, WatchService watchService, Vertx vertx) {
         this.read = read;
-        this.watching = watching;
+        this.watchService = watchService;
         this.vertx = vertx;
         this.reads = new KeyWaitReadQueue(vertx);
     }
 
     @Override
-    public Future<ApiResponse> serve(ApiRequest call) {
-        return call.query().get(WAIT).isPresent() ? await(call) : read.serve(call);
+    public Future<ApiResponse> serve(ApiRequest request) {
+        return request.query().get(WAIT).isPresent() ? await(request) : read.serve(request);
     }
 
-    private Future<ApiResponse> await(ApiRequest call) {
-        long millis = Durations.waitMillis(call.query().get(WAIT).orElseThrow());
-        if (call.query().get("consistency").filter("local"::equals).isPresent()) {
+    private Future<ApiResponse> await(ApiRequest request) {
+        long millis = RequestFields.waitMillis(request.query().get(WAIT).orElseThrow());
+        if (request.query().get("consistency").filter("local"::equals).isPresent()) {
             throw new ProblemException(
-                    ProblemType.MALFORMED_PARAMETER,
-                    "'wait' does not go with consistency=local: changes are told by the leader.");
+                    ProblemType.MALFORMED_PARAMETER, "'wait' cannot be combined with consistency=local.");
         }
-        Bytes key = RequestFields.keyFromPath(call.pathVariable());
-        boolean absenceIsChange = call.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
+        Bytes key = RequestFields.keyFromPath(request.pathVariable());
+        boolean absenceIsChange = request.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
         LongPoll poll = new LongPoll(
                 vertx,
-                timedOut -> reads.read(() -> timedOut.getAsBoolean() ? LongPoll.notReadInTime() : read.serve(call)),
+                timedOut -> reads.read(() -> timedOut.getAsBoolean() ? LongPoll.notReadInTime() : read.serve(request)),
                 key,
                 absenceIsChange);
-        WatchHub.Subscription subscription = watching.watchers()
+        WatchHub.Subscription subscription = watchService
+                .watchers()
                 .watch(new WatchFilter(key, false), Optional.empty(), poll::onEvent)
                 .orElseThrow(WatchEndpoint::cannotWatch);
         Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.cancel());
-        call.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
+        request.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
         poll.readKey();
-        // What changed between that look and the first that is told.
+        // The key may change between the first read and the moment the subscription takes effect.
         subscription.whenCovered(key).onSuccess(covered -> poll.readKey());
         return response;
     }
 
     /**
-     * One who waits until a key is another: reads it now, and again when it may have changed, until that is news. A value
-     * that expires is read then, too: nobody tells of it before somebody has looked.
+     * One waiting request. It reads the key again whenever the key may have changed. It also reads at the expiry time,
+     * because the leader reports an expiry only after it has looked at the key.
      */
     static final class LongPoll {
         private static final int NOT_MODIFIED = 304;
-        /** The leader's clock decides when it has expired, and may be behind. */
+        /** Avoids a busy loop if the leader's clock, which decides the expiry, is behind. */
         private static final long MIN_EXPIRY_DELAY_MILLIS = 200;
-        /** Vert.x counts its timers from 0. */
+        /** Vert.x timer ids start at 0. */
         private static final long NO_TIMER = -1;
 
         private final Vertx vertx;
@@ -97,8 +98,8 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
         private long expiryTimer = NO_TIMER;
 
         /**
-         * @param read asks when it has its turn whether the time is over by then
-         * @param absenceIsChange to a client that has seen a value, and not to one that waits for the first
+         * @param read queues a read; when the read starts, it must call the supplier to check for a timeout
+         * @param absenceIsChange true if the client has seen a value, false if it waits for the key to be created
          */
         LongPoll(Vertx vertx, Function<BooleanSupplier, Future<ApiResponse>> read, Bytes key, boolean absenceIsChange) {
             this.vertx = vertx;
@@ -107,23 +108,22 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
             this.absenceIsChange = absenceIsChange;
         }
 
-        /** @param millis after which it is answered in any case */
         Future<ApiResponse> respondWithin(long millis) {
-            long timer = vertx.setTimer(millis, over -> timeOut());
+            long timer = vertx.setTimer(millis, fired -> timeOut());
             return response.future().onComplete(answered -> {
                 vertx.cancelTimer(timer);
                 vertx.cancelTimer(expiryTimer);
             });
         }
 
-        void onEvent(WatchEvent told) {
-            boolean otherKey = told instanceof WatchEvent.Changed changed
+        void onEvent(WatchEvent event) {
+            boolean otherKey = event instanceof WatchEvent.Changed changed
                     && changed.changes().stream()
                             .noneMatch(change -> change.key().equals(key));
-            boolean noChange = told instanceof WatchEvent.Checkpoint
-                    || told instanceof WatchEvent.KeepAlive
-                    || told instanceof WatchEvent.Ready;
-            if (told instanceof WatchEvent.End) {
+            boolean noChange = event instanceof WatchEvent.Checkpoint
+                    || event instanceof WatchEvent.KeepAlive
+                    || event instanceof WatchEvent.Ready;
+            if (event instanceof WatchEvent.End) {
                 timeOut();
             } else if (!otherKey && !noChange) {
                 readKey();
@@ -161,8 +161,8 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
             vertx.cancelTimer(expiryTimer);
             found.header(ApiHeaders.EXPIRES_AT)
                     .map(instant -> Instant.parse(instant).toEpochMilli() - System.currentTimeMillis())
-                    .ifPresent(millis ->
-                            expiryTimer = vertx.setTimer(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis), over -> readKey()));
+                    .ifPresent(millis -> expiryTimer =
+                            vertx.setTimer(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis), fired -> readKey()));
         }
 
         private boolean isChange(AsyncResult<ApiResponse> result) {
@@ -170,11 +170,11 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
                 return result.result().status() != NOT_MODIFIED;
             }
             boolean absent =
-                    result.cause() instanceof ProblemException refusal && refusal.type() == ProblemType.NO_SUCH_KEY;
+                    result.cause() instanceof ProblemException problem && problem.type() == ProblemType.NO_SUCH_KEY;
             return !absent || absenceIsChange;
         }
 
-        /** There was no news: the last that was read is the answer. Nobody waits longer for a turn to read it. */
+        /** Responds with the last result. A running first read may finish, but a queued one fails the request. */
         void timeOut() {
             timedOut = true;
             last.ifPresent(this::respond);
@@ -183,11 +183,11 @@ public final class KeyWaitEndpoint implements Route.Endpoint {
             }
         }
 
-        /** What a read comes to that did not have its turn before the time was over. */
         static Future<ApiResponse> notReadInTime() {
             return Future.failedFuture(new ProblemException(
                     ProblemType.OVERLOADED,
-                    "Too many wait for keys here, so this one was not read in time. Ask again, or ask another node."));
+                    "The key was not read in time, because this node has too many long polls."
+                            + " Retry, or use another node."));
         }
 
         private void respond(AsyncResult<ApiResponse> result) {

@@ -8,9 +8,8 @@ import java.util.ArrayDeque;
 import java.util.function.Supplier;
 
 /**
- * The reads of those who wait for a key. One change can wake all of them at once, and each gets a value of its own: so
- * the others have to wait for their turn. A read that takes long gives its turn away, for it has no value yet: keys
- * that cannot be read for a while must not keep others from being read.
+ * Limits the concurrent reads of long polls. One change can wake all of them, and each read holds its own copy of the
+ * value. A slow read holds no value yet, so it frees its slot. Otherwise unavailable keys would block all others.
  */
 final class KeyWaitReadQueue {
     private static final int MAX_IN_FLIGHT = 64;
@@ -19,7 +18,7 @@ final class KeyWaitReadQueue {
 
     private final Vertx vertx;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
-    private int underWay;
+    private int inFlight;
     private int slow;
     private boolean starting;
 
@@ -27,7 +26,7 @@ final class KeyWaitReadQueue {
         this.vertx = vertx;
     }
 
-    /** What it throws is a failed answer, as if it had come later. */
+    /** Queues a read. An exception from the supplier fails the returned future. */
     Future<ApiResponse> read(Supplier<Future<ApiResponse>> read) {
         Promise<ApiResponse> response = Promise.promise();
         waiting.add(() -> start(read).onComplete(response));
@@ -45,15 +44,15 @@ final class KeyWaitReadQueue {
         });
     }
 
-    /** A loop, for very many may be over as soon as they begin. */
+    /** Loops instead of recursing, because thousands of reads may complete synchronously. */
     private void startNext() {
         if (starting) {
             return;
         }
         starting = true;
         try {
-            while (underWay < MAX_IN_FLIGHT && !waiting.isEmpty()) {
-                underWay++;
+            while (inFlight < MAX_IN_FLIGHT && !waiting.isEmpty()) {
+                inFlight++;
                 waiting.poll().run();
             }
         } finally {
@@ -68,7 +67,7 @@ final class KeyWaitReadQueue {
             if (slow < MAX_SLOW) {
                 isSlow = true;
                 slow++;
-                underWay--;
+                inFlight--;
                 startNext();
             }
         }
@@ -77,7 +76,7 @@ final class KeyWaitReadQueue {
             if (isSlow) {
                 slow--;
             } else {
-                underWay--;
+                inFlight--;
             }
             startNext();
         }

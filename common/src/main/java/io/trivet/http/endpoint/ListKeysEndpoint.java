@@ -1,50 +1,57 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.http.backend.KeyListing;
+import io.trivet.core.data.KeyState;
+import io.trivet.http.backend.KeyListing.Item;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.Route;
+import io.trivet.http.server.EntityTags;
+import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.ListParameters;
+import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
+import java.time.Instant;
 
-/**
- * {@code GET /v1/kv}: keys in byte order, a page at a time. Each key is as its leader has it when it is asked; pages,
- * and the keys of one page, are no snapshot.
- */
-public final class ListKeysEndpoint implements Route.Endpoint {
-    private final KeyValueService data;
-    private final KeyListing listing;
+/** Serves {@code GET /v1/kv}, which lists keys in byte order. The list is not a snapshot, not even within a page. */
+public final class ListKeysEndpoint implements Endpoint {
+    private final KeyValueService service;
 
-    public ListKeysEndpoint(KeyValueService data, KeyListing listing) {
-        this.data = data;
-        this.listing = listing;
+    public ListKeysEndpoint(KeyValueService service) {
+        this.service = service;
     }
 
     @Override
-    public Future<ApiResponse> serve(ApiRequest call) {
-        Bytes prefix = Bytes.utf8(call.query().get("prefix").orElse(""));
-        ListParameters terms = ListParameters.of(call.query(), 100, 1_000);
-        int bytes = data.settings().sizes().page();
-        KeyListing.Query query = terms.query(prefix, bytes, data.timeoutMillis(call));
-        return data.list(listing, query).map(page -> answer(page, bytes));
+    public Future<ApiResponse> serve(ApiRequest request) {
+        Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
+        ListParameters parameters = ListParameters.of(request.query(), 100, 1_000);
+        return service.list(prefix, parameters, service.timeoutMillis(request)).map(page -> {
+            JsonArray keys = new JsonArray();
+            page.items().forEach(item -> keys.add(toJson(item)));
+            JsonObject json = new JsonObject().put("keys", keys);
+            page.next().ifPresent(token -> json.put("next", token));
+            return ApiResponse.json(200, json);
+        });
     }
 
-    private static ApiResponse answer(KeyListing.Page page, int mostBytes) {
-        List<KeyListing.Item> items = ListParameters.truncate(mostBytes, page.items());
-        JsonArray keys = new JsonArray();
-        items.forEach(item -> keys.add(ItemJson.of(item)));
-        JsonObject answer = new JsonObject().put("keys", keys);
-        boolean more = page.more() || items.size() < page.items().size();
-        if (more && !items.isEmpty()) {
-            answer.put(
-                    "next",
-                    ListParameters.encodeToken(items.get(items.size() - 1).key()));
+    private static JsonObject toJson(Item item) {
+        JsonObject json = new JsonObject()
+                .put("key", item.key().text())
+                .put("version", item.version())
+                .put("etag", EntityTags.format(item.etag()))
+                .put("size", item.size())
+                .put("type", item.type())
+                .put("modified_at", instant(item.writtenAt()));
+        if (item.expiresAt() != KeyState.NEVER) {
+            json.put("expires_at", instant(item.expiresAt()));
         }
-        return ApiResponse.json(200, answer);
+        item.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));
+        return json;
+    }
+
+    private static String instant(long wallClock) {
+        return Instant.ofEpochMilli(wallClock).toString();
     }
 }

@@ -15,73 +15,76 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** {@code GET /v1/partitions}: who has each partition, who leads it, and where it is going. */
-public final class PartitionEndpoint implements View {
-    private static final int MOST = 1_000;
+/** Serves {@code GET /v1/partitions}, which lists the voters and the leader of each partition. */
+public final class PartitionEndpoint {
+    private static final int MAX_LIMIT = 1_000;
 
     private final ClusterInfo cluster;
-    private final ClusterSummary views;
+
     private final ClusterLookup names;
 
     public PartitionEndpoint(ClusterInfo cluster) {
         this.cluster = cluster;
-        this.views = new ClusterSummary(cluster);
+
         this.names = new ClusterLookup(cluster);
     }
 
-    @Override
-    public ApiResponse show(ApiRequest call) {
-        ClusterMap map = views.map();
-        int from = call.query().get("after").map(PartitionEndpoint::number).orElse(-1) + 1;
-        int limit = call.query()
+    public ApiResponse list(ApiRequest request) {
+        ClusterMap map = ClusterLookup.requireMap(cluster);
+        int from =
+                request.query().get("after").map(PartitionEndpoint::parseAfter).orElse(-1) + 1;
+        int limit = request.query()
                 .get("limit")
-                .map(text -> ListParameters.limit(text, MOST))
-                .orElse(MOST);
-        // One more than the page holds, to see whether there is a next.
-        List<Integer> found = wanted(call, map)
+                .map(text -> ListParameters.limit(text, MAX_LIMIT))
+                .orElse(MAX_LIMIT);
+        // One extra entry shows whether there is a next page.
+        List<Integer> found = filterByState(request, map)
                 .filter(partition -> partition >= from)
                 .limit(limit + 1)
                 .boxed()
                 .toList();
         List<Integer> page = found.subList(0, Math.min(limit, found.size()));
         JsonArray partitions = new JsonArray();
-        page.forEach(partition -> partitions.add(partition(partition, map.assignment(partition))));
-        JsonObject answer = new JsonObject().put("map_version", map.version()).put("partitions", partitions);
-        return View.json(found.size() > page.size() ? answer.put("next", "" + page.get(page.size() - 1)) : answer);
+        page.forEach(partition -> partitions.add(toJson(partition, map.assignment(partition))));
+        JsonObject json = new JsonObject().put("map_version", map.version()).put("partitions", partitions);
+        if (found.size() > page.size()) {
+            json.put("next", page.get(page.size() - 1).toString());
+        }
+        return ApiResponse.json(200, json);
     }
 
-    private IntStream wanted(ApiRequest call, ClusterMap map) {
+    private IntStream filterByState(ApiRequest request, ClusterMap map) {
         IntStream all = IntStream.range(0, map.partitions().size());
-        Optional<PartitionHealth.State> state = call.query().get("state").map(PartitionEndpoint::state);
+        Optional<PartitionHealth.State> state = request.query().get("state").map(PartitionEndpoint::state);
         if (state.isEmpty()) {
             return all;
         }
-        PartitionHealth survey = PartitionHealth.of(cluster, map);
-        return all.filter(partition -> survey.is(state.get(), partition));
+        PartitionHealth health = PartitionHealth.of(cluster, map);
+        return all.filter(partition -> health.is(state.get(), partition));
     }
 
     private static PartitionHealth.State state(String text) {
         return PartitionHealth.State.of(text)
                 .orElseThrow(() -> new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER, "'state' is moving, under_replicated or unavailable."));
+                        ProblemType.MALFORMED_PARAMETER, "'state' must be moving, under_replicated or unavailable."));
     }
 
-    private JsonObject partition(int partition, ClusterMap.Assignment assignment) {
+    private JsonObject toJson(int partition, ClusterMap.Assignment assignment) {
         PartitionConfig config = assignment.config();
         JsonObject json = new JsonObject()
                 .put("partition", partition)
                 .put("epoch", config.epoch())
-                .put("voters", new JsonArray(names.nameOf(config.voters())))
+                .put("voters", new JsonArray(names.namesOf(config.voters())))
                 .put("preferred_leader", names.nameOf(assignment.preferredLeader()));
         cluster.leader(partition).ifPresent(leader -> json.put("leader", names.nameOf(leader)));
-        return config.isJoint() ? json.put("next_voters", new JsonArray(names.nameOf(config.nextVoters()))) : json;
+        return config.isJoint() ? json.put("next_voters", new JsonArray(names.namesOf(config.nextVoters()))) : json;
     }
 
-    private static int number(String text) {
+    private static int parseAfter(String text) {
         boolean digits = !text.isEmpty() && text.length() < 8 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         if (!digits) {
             throw new ProblemException(
-                    ProblemType.MALFORMED_PARAMETER, "'after' is the 'next' of the page before, as it was.");
+                    ProblemType.MALFORMED_PARAMETER, "'after' must be the 'next' value of the previous page.");
         }
         return Integer.parseInt(text);
     }

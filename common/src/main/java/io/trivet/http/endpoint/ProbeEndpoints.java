@@ -1,32 +1,48 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.http.backend.TelemetrySource.Report;
-import io.trivet.http.server.ApiRequest;
+import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.function.Supplier;
+import java.nio.charset.StandardCharsets;
 
-/** {@code GET /health/live} and {@code /health/ready}: 200 or 503, and why. */
-public final class ProbeEndpoints implements View {
-    private final Supplier<Report> probe;
+/** Serves the liveness and readiness probes, the metrics and the OpenAPI document. */
+public final class ProbeEndpoints {
+    private final TelemetrySource telemetry;
+    private final String openApi;
 
-    public ProbeEndpoints(Supplier<Report> probe) {
-        this.probe = probe;
+    public ProbeEndpoints(TelemetrySource telemetry, String openApi) {
+        this.telemetry = telemetry;
+        this.openApi = openApi;
     }
 
-    @Override
-    public ApiResponse show(ApiRequest call) {
-        Report report = probe.get();
+    public ApiResponse live() {
+        return toResponse(telemetry.live());
+    }
+
+    public ApiResponse ready() {
+        return toResponse(telemetry.ready());
+    }
+
+    public ApiResponse metrics() {
+        return text("text/plain; version=0.0.4; charset=utf-8", telemetry.scrape());
+    }
+
+    public ApiResponse openApi() {
+        return text("application/yaml", openApi);
+    }
+
+    private static ApiResponse toResponse(TelemetrySource.Report report) {
         JsonArray checks = new JsonArray();
         report.checks().forEach(check -> {
             JsonObject json = new JsonObject().put("name", check.name()).put("status", check.healthy() ? "UP" : "DOWN");
             checks.add(check.text().isEmpty() ? json : json.put("text", check.text()));
         });
-        return ApiResponse.json(
-                report.isHealthy() ? 200 : 503,
-                new JsonObject()
-                        .put("status", report.isHealthy() ? "UP" : "DOWN")
-                        .put("checks", checks));
+        JsonObject json = new JsonObject().put("status", report.isHealthy() ? "UP" : "DOWN");
+        return ApiResponse.json(report.isHealthy() ? 200 : 503, json.put("checks", checks));
+    }
+
+    private static ApiResponse text(String type, String text) {
+        return ApiResponse.of(200).body(type, text.getBytes(StandardCharsets.UTF_8));
     }
 }

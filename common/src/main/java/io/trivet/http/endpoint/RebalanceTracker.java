@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.planning.RebalanceProgress;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
@@ -7,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * How fast the partitions that are to be moved become fewer, over the last minute. Those that are added meanwhile make
- * it no slower: what counts is what was done.
+ * Estimates the speed and remaining time of a rebalance from the last minute. Only completed moves count, so newly
+ * planned moves do not lower the rate.
  */
 public final class RebalanceTracker {
-    /** How often {@link #sample} is to be called. */
+    /** Call {@link #sample} at this interval. */
     public static final long INTERVAL_MILLIS = 2_000;
 
     private static final int MAX_SAMPLES = 31;
@@ -20,17 +22,19 @@ public final class RebalanceTracker {
     private final LongSupplier nanos;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /** @param nanos a clock that never goes back, such as that of the system since its start */
+    /**
+     * @param nanos a monotonic clock
+     */
     public RebalanceTracker(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
     private record Sample(long at, int left, long done) {}
 
-    /** Takes a sample of how many are left. */
+    /** Records how many partitions still have to move. */
     public void sample(int left) {
         if (left == 0) {
-            // The next time there is something to do is not to be measured by the last.
+            // The speed of a finished rebalance says nothing about the next one.
             samples.clear();
         }
         long done = samples.isEmpty()
@@ -40,6 +44,17 @@ public final class RebalanceTracker {
         if (samples.size() > MAX_SAMPLES) {
             samples.removeFirst();
         }
+    }
+
+    JsonObject toJson(RebalanceProgress progress) {
+        JsonObject json = new JsonObject()
+                .put("moving", progress.moving())
+                .put("waiting", progress.waiting())
+                .put("under_replicated", progress.underReplicated())
+                .put("unavailable", progress.unavailable())
+                .put("done_per_second", Math.round(donePerSecond() * 100) / 100.0);
+        secondsLeft(progress.remaining()).ifPresent(seconds -> json.put("seconds_left", seconds));
+        return json;
     }
 
     double donePerSecond() {
@@ -52,11 +67,12 @@ public final class RebalanceTracker {
         return seconds > 0 ? (last.done() - first.done()) / seconds : 0;
     }
 
-    /** Empty as long as nothing can be said: nothing has been done yet. */
+    /** Returns empty if there is no rate to estimate from. */
     OptionalLong secondsLeft(int left) {
+        if (left == 0) {
+            return OptionalLong.of(0);
+        }
         double rate = donePerSecond();
-        return rate > 0 || left == 0
-                ? OptionalLong.of(left == 0 ? 0 : (long) Math.ceil(left / rate))
-                : OptionalLong.empty();
+        return rate > 0 ? OptionalLong.of((long) Math.ceil(left / rate)) : OptionalLong.empty();
     }
 }

@@ -2,68 +2,125 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.Route;
+import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.JsonReader;
 import io.trivet.membership.NodeHealth;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * {@code POST /v1/recover}: gives up what lost workers alone had. It cannot be taken back, so it is done only when the
- * cluster's id comes with it, and whoever leaves that out is told what it would cost.
+ * Serves {@code POST /v1/recover}, which discards the data that only lost workers had. This cannot be undone, so the
+ * request must confirm it with the cluster id. An unconfirmed request gets a description of the possible loss.
  */
-public final class RecoverEndpoint implements Route.Endpoint {
-    private final AdminEndpoints giving;
+public final class RecoverEndpoint implements Endpoint {
+    private static final int MAX_WORKERS = 1_000;
+
+    private final AdminEndpoints admin;
     private final ClusterInfo cluster;
     private final ClusterLookup names;
 
-    public RecoverEndpoint(AdminEndpoints giving, ClusterInfo cluster) {
-        this.giving = giving;
+    public RecoverEndpoint(AdminEndpoints admin, ClusterInfo cluster) {
+        this.admin = admin;
         this.cluster = cluster;
         this.names = new ClusterLookup(cluster);
     }
 
     @Override
-    public Future<ApiResponse> serve(ApiRequest call) {
-        RecoverContent content = RecoverContent.read(call.body());
+    public Future<ApiResponse> serve(ApiRequest request) {
+        RecoverBody body = JsonReader.read(request.body(), RecoverBody::read);
         ClusterMap map = ClusterLookup.requireMap(cluster);
         WorkerSet lost = WorkerSet.of(
-                content.lost().stream().mapToInt(name -> named(name, map)).toArray());
-        String id = map.clusterId().toString();
-        if (!content.confirm().filter(id::equalsIgnoreCase).isPresent()) {
-            throw unconfirmed(Losses.of(map, lost).sentence(names), id);
+                body.lost.stream().mapToInt(name -> findLostWorker(name, map)).toArray());
+        String clusterId = map.clusterId().toString();
+        if (!clusterId.equalsIgnoreCase(body.confirm)) {
+            // deploy/local prints this text up to "Nothing was changed."
+            String detail = describeLoss(map, lost)
+                    + " Nothing was changed. To proceed, repeat the request with \"confirm\": \"" + clusterId
+                    + "\", which is the id of this cluster.";
+            throw new ProblemException(ProblemType.NOT_CONFIRMED, detail).withField("confirm", clusterId);
         }
-        return giving.give(new AdminCommand.Recover(lost), call);
+        return admin.execute(new AdminCommand.Recover(lost), request);
     }
 
-    /** Whose disk was lost may have come back with an empty one under the same name: that one is not meant. */
-    private int named(String name, ClusterMap map) {
-        int[] silent = cluster.nodes().stream()
+    /** Prefers a worker that is not up, because its empty replacement may already run under the same name. */
+    private int findLostWorker(String name, ClusterMap map) {
+        int[] unreachable = cluster.nodes().stream()
                 .filter(node -> node.node().name().equals(name) && node.health() != NodeHealth.UP)
                 .flatMapToInt(node -> node.node().number().stream())
                 .filter(number -> !map.removedWorkers().contains(number))
                 .sorted()
                 .toArray();
-        if (silent.length > 1) {
+        if (unreachable.length > 1) {
             throw new ProblemException(
                     ProblemType.COMMAND_REFUSED,
-                    "Several workers called " + name + " do not answer, with the numbers " + Arrays.toString(silent)
-                            + ": say by its number which one is lost, or name each. Nothing was changed.");
+                    "Several unreachable workers are named " + name + ": numbers " + Arrays.toString(unreachable)
+                            + ". Nothing was changed. List the lost workers by number.");
         }
-        return silent.length == 1 ? silent[0] : names.requireWorker(name);
+        return unreachable.length == 1 ? unreachable[0] : names.requireWorker(name);
     }
 
-    private static ProblemException unconfirmed(String losses, String id) {
-        return new ProblemException(
-                        ProblemType.NOT_CONFIRMED,
-                        losses + " Nothing was changed. To have it done, send the same with \"confirm\": \"" + id
-                                + "\", which is the id of this cluster.")
-                .withField("confirm", id);
+    private String describeLoss(ClusterMap map, WorkerSet lost) {
+        // Removed workers never return either, and some of their replicas may not have been replaced yet.
+        WorkerSet gone = lost.union(map.removedWorkers());
+        List<WorkerSet> voterSets = map.partitions().stream()
+                .map(assignment -> assignment.config().voters())
+                .toList();
+        long withoutQuorum =
+                voterSets.stream().filter(voters -> losesQuorum(voters, gone)).count();
+        long withoutSurvivor = voterSets.stream().filter(gone::containsAll).count();
+        boolean mapLosesQuorum = losesQuorum(map.mapVoters().voters(), gone);
+        String workers = String.join(", ", names.namesOf(lost));
+        if (withoutQuorum == 0 && !mapLosesQuorum) {
+            return "Without " + workers + " every partition still has a quorum, so no data would be lost."
+                    + " Recovery would only remove these workers and rebuild their replicas.";
+        }
+        String loss = "Recovering without " + workers + " can lose data: " + (withoutQuorum - withoutSurvivor) + " of "
+                + voterSets.size() + " partitions may lose their latest writes.";
+        if (withoutSurvivor > 0) {
+            loss += " " + withoutSurvivor + " more have no surviving replica and will lose all their keys.";
+        }
+        if (mapLosesQuorum) {
+            loss += " The cluster map may lose its latest changes.";
+        }
+        return loss + " Recovery cannot be undone, and you must never start the lost workers' databases again.";
+    }
+
+    private static boolean losesQuorum(WorkerSet voters, WorkerSet gone) {
+        return !new Quorum.Majority(voters).isReachedBy(voters.minus(gone));
+    }
+
+    private static final class RecoverBody {
+        /** Worker names or numbers. */
+        private final List<String> lost = new ArrayList<>();
+
+        private String confirm = "";
+
+        static RecoverBody read(JsonReader input) throws IOException {
+            RecoverBody body = new RecoverBody();
+            input.object("The request body", name -> body.readField(input, name));
+            if (body.lost.isEmpty()) {
+                throw JsonReader.malformed("List the lost workers, for example {\"lost\": [\"w1\", \"w2\"]}.");
+            }
+            return body;
+        }
+
+        private void readField(JsonReader input, String name) throws IOException {
+            switch (name) {
+                case "lost" -> input.array("'lost'", MAX_WORKERS, i -> lost.add(input.string("lost[" + i + "]")));
+                case "confirm" -> confirm = input.string(name);
+                default -> throw input.unknownField(name, "lost and confirm");
+            }
+        }
     }
 }

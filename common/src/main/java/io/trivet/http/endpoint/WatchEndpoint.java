@@ -11,42 +11,45 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.Route;
+import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ListParameters;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** {@code GET /v1/watch}: every change under a prefix, as server-sent events. */
-public final class WatchEndpoint implements Route.Endpoint {
+/** Serves {@code GET /v1/watch}, which streams the changes under a prefix as server-sent events. */
+public final class WatchEndpoint implements Endpoint {
     private static final String LAST_EVENT_ID = "Last-Event-ID";
 
-    private final WatchService watching;
+    private final WatchService watchService;
     private final ClusterInfo cluster;
     private final EventEncoder encoder = new EventEncoder();
     private final EventStreamGroup streams;
 
-    public WatchEndpoint(WatchService watching, ClusterInfo cluster, Scheduler timing, MemoryBudget memory) {
+    public WatchEndpoint(WatchService watchService, ClusterInfo cluster, Scheduler scheduler, MemoryBudget memory) {
         this.cluster = cluster;
-        this.streams = new EventStreamGroup(timing, memory);
-        this.watching = watching;
+        this.streams = new EventStreamGroup(scheduler, memory);
+        this.watchService = watchService;
     }
 
     @Override
-    public Future<ApiResponse> serve(ApiRequest call) {
+    public Future<ApiResponse> serve(ApiRequest request) {
         WatchFilter filter = new WatchFilter(
-                Bytes.utf8(call.query().get("prefix").orElse("")),
-                call.query().get("values").map(ListParameters::parseValuesFlag).orElse(false));
-        EventStream stream = new EventStream(encoder, streams, watching.backlogBytes());
+                Bytes.utf8(request.query().get("prefix").orElse("")),
+                request.query()
+                        .get("values")
+                        .map(ListParameters::parseValuesFlag)
+                        .orElse(false));
+        EventStream stream = new EventStream(encoder, streams, watchService.backlogBytes());
         stream.subscribed(
-                watching.watchers().watch(filter, since(call), stream).orElseThrow(WatchEndpoint::cannotWatch));
+                watchService.watchers().watch(filter, since(request), stream).orElseThrow(WatchEndpoint::cannotWatch));
         return Future.succeededFuture(ApiResponse.stream("text/event-stream", stream));
     }
 
-    private Optional<WatchCursor> since(ApiRequest call) {
+    private Optional<WatchCursor> since(ApiRequest request) {
         int partitions = cluster.map().map(map -> map.partitions().size()).orElse(0);
-        return call.header(LAST_EVENT_ID)
-                .or(() -> call.query().get("since"))
+        return request.header(LAST_EVENT_ID)
+                .or(() -> request.query().get("since"))
                 .filter(id -> !id.isEmpty())
                 .map(id -> WatchCursorCodec.decode(id, partitions).orElseThrow(WatchEndpoint::invalidEventId));
     }
@@ -54,13 +57,13 @@ public final class WatchEndpoint implements Route.Endpoint {
     private static ProblemException invalidEventId() {
         return new ProblemException(
                 ProblemType.MALFORMED_PARAMETER,
-                "This is no id of an event: send the last one as it was, or none to begin anew.");
+                "The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
     }
 
     static ProblemException cannotWatch() {
         return new ProblemException(
                 ProblemType.OVERLOADED,
-                "As many watch here as may (MAX_WATCHERS), or this node has not found the cluster yet. Try again after"
-                        + " a while, or at another node.");
+                "This node has reached MAX_WATCHERS, or has not joined the cluster yet."
+                        + " Retry later, or use another node.");
     }
 }

@@ -1,2 +1,2 @@
-/** {@code POST /v1/batch}: many operations in one request, each atomic by itself. */
+/** The endpoints, grouped as in {@code openapi.yaml}. Start with {@code KeyEndpoints}. */
 package io.trivet.http.endpoint;

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Who may call. A page of another site must not write through its visitor's browser, which the Origin field tells; nor
- * read by having a name of its own resolved to this address, which the Host field tells. And a token, where one is set.
+ * Checks the Host header, the Origin header and the token of a request. The Host check stops DNS rebinding. The Origin
+ * check stops other sites from writing through a visitor's browser.
  */
 public final class AccessGuard {
     private static final Set<HttpMethod> SAFE_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
@@ -27,19 +27,18 @@ public final class AccessGuard {
     private final Set<String> hosts = new HashSet<>();
     private final Optional<byte[]> token;
 
-    /** Nearly always the same as the time before. */
+    /** A one-entry cache, because almost all requests name the same host. */
     private final AtomicReference<CheckedHost> lastHost =
             new AtomicReference<>(new CheckedHost("localhost", new Authority("localhost", OptionalInt.empty()), true));
 
-    /** @param requireAllowed whether it is a name of this node */
-    private record CheckedHost(String text, Authority authority, boolean requireAllowed) {}
+    private record CheckedHost(String text, Authority authority, boolean allowed) {}
 
     public AccessGuard(Access access) {
         access.hosts().forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
         this.token = access.token().map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** @param isPublic whether this may be called without the token */
+    /** Throws a {@link ProblemException} if access is denied. Public routes need no token. */
     public void check(HttpServerRequest request, RequestTarget target, boolean isPublic) {
         Optional<Authority> host = checkHost(request, target);
         if (!SAFE_METHODS.contains(request.method())) {
@@ -53,7 +52,7 @@ public final class AccessGuard {
     private Optional<Authority> checkHost(HttpServerRequest request, RequestTarget target) {
         List<String> headers = request.headers().getAll(HttpHeaders.HOST);
         if (headers.size() > 1 || headers.isEmpty() && request.version() != HttpVersion.HTTP_1_0) {
-            throw new ProblemException(ProblemType.MALFORMED_REQUEST, "A request has exactly one Host field.");
+            throw new ProblemException(ProblemType.MALFORMED_REQUEST, "The request must have exactly one Host header.");
         }
         Optional<String> requested =
                 target.authority().or(() -> headers.isEmpty() ? Optional.empty() : Optional.of(headers.get(0)));
@@ -62,11 +61,11 @@ public final class AccessGuard {
 
     private Authority requireAllowed(String text) {
         CheckedHost checked = parseHost(text);
-        if (!checked.requireAllowed) {
+        if (!checked.allowed) {
             throw new ProblemException(
                     ProblemType.HOST_NOT_ALLOWED,
-                    "This node is not known as '" + checked.authority.host()
-                            + "'. If that is its name, add it to the setting ALLOWED_HOSTS.");
+                    "This node does not accept the host name '" + checked.authority.host()
+                            + "'. To allow it, add it to the setting ALLOWED_HOSTS.");
         }
         return checked.authority;
     }
@@ -78,7 +77,8 @@ public final class AccessGuard {
         }
         Authority authority = Authority.parse(text)
                 .orElseThrow(() -> new ProblemException(
-                        ProblemType.MALFORMED_REQUEST, "The host of the request is no host and port."));
+                        ProblemType.MALFORMED_REQUEST,
+                        "The host of the request must have the form host or host:port."));
         CheckedHost checked = new CheckedHost(text, authority, isAllowed(authority));
         lastHost.set(checked);
         return checked;
@@ -104,8 +104,8 @@ public final class AccessGuard {
         if (!same) {
             throw new ProblemException(
                     ProblemType.ORIGIN_NOT_ALLOWED,
-                    "A page of another origin may not change anything here. Leave the Origin field out if you are no"
-                            + " browser.");
+                    "Cross-origin writes are not allowed. Nothing was changed."
+                            + " If your client is not a browser, omit the Origin header.");
         }
     }
 
@@ -113,20 +113,20 @@ public final class AccessGuard {
         String scheme = "Bearer ";
         boolean given = headers.size() == 1 && headers.get(0).regionMatches(true, 0, scheme, 0, scheme.length());
         String token = given ? headers.get(0).substring(scheme.length()).strip() : "";
-        // Fields are handed out byte by byte, whatever was meant. Takes the same time wherever the first difference is.
+        // ISO-8859-1 restores the raw bytes of the header. The comparison runs in constant time.
         if (!given || !MessageDigest.isEqual(expected, token.getBytes(StandardCharsets.ISO_8859_1))) {
             throw new ProblemException(
                             ProblemType.UNAUTHENTICATED,
-                            "This node wants a token: send it as 'Authorization: Bearer ...'.")
+                            "The token is missing or wrong. Send it as 'Authorization: Bearer <token>'.")
                     .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
         }
     }
 
-    /** A host and perhaps a port, as in a Host field or in the authority of an http URI, which has no user in it. */
-    public record Authority(String host, OptionalInt port) {
+    /** A host with an optional port. User information is not allowed. */
+    private record Authority(String host, OptionalInt port) {
         private static final int MAX_PORT = 65_535;
 
-        public static Optional<Authority> parse(String text) {
+        static Optional<Authority> parse(String text) {
             int colon = text.startsWith("[") ? text.indexOf(':', text.indexOf(']') + 1) : text.indexOf(':');
             String host = (colon < 0 ? text : text.substring(0, colon)).toLowerCase(Locale.ROOT);
             String port = colon < 0 ? "" : text.substring(colon + 1);
@@ -148,8 +148,8 @@ public final class AccessGuard {
                                     c < 0x7F && (Character.isLetterOrDigit(c) || c == '-' || c == '.' || c == '_'));
         }
 
-        /** An IP address, version 4 or 6: what no name server can be made to lie about. */
-        public boolean isNumeric() {
+        /** IP addresses are immune to DNS rebinding. */
+        boolean isNumeric() {
             return isNumeric(host);
         }
 
@@ -175,7 +175,7 @@ public final class AccessGuard {
             return true;
         }
 
-        public int portOr(int defaultPort) {
+        int portOr(int defaultPort) {
             return port.orElse(defaultPort);
         }
     }

@@ -3,31 +3,27 @@ package io.trivet.http.server;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many requests are worth taking on at once. More than a cluster can carry does not get done for being taken on:
- * all of it waits, in queues and for the processor, until nobody waits for the answers any more. So this begins with
- * some, goes down fast while most of what gets done takes long, and up when nearly all is fast and more is asked for.
- * All event loops share it.
+ * Adapts the limit on concurrent requests to the observed latency. Requests beyond the cluster's capacity would only
+ * queue until they time out. All event loops share one instance.
  *
- * <p>When a disk stands still for a moment, all that waited for it is slow, and gets done in one window. Only what
- * takes long in two windows, one after the other, is too much.
+ * <p>The limit grows while it is in use and almost all operations are fast. It halves if most operations are slow in
+ * two consecutive windows. One slow window is not enough, because a short disk stall also causes one.
  *
- * <p>Only what was done counts. What fails, because its partition has no quorum, says nothing of how much the others
- * can carry, and must not keep their requests out.
+ * <p>Only served operations count. Timeouts on a partition without a quorum must not throttle the other partitions.
  */
-public final class AdaptiveRequestLimit {
-    /** Never fewer: at a few milliseconds each, these are thousands a second already. */
+final class AdaptiveRequestLimit {
+    /** At a few milliseconds per request, this still allows thousands of requests per second. */
     static final int MIN_LIMIT = 32;
 
-    /** A node that has just started is slow, and one that was idle does not know how fast it is. */
+    /** Starts low, because a new node is slow and an idle node has no measurements. */
     static final int INITIAL_LIMIT = 256;
 
-    /** Long enough to see what became of the last change, short beside the time that clients wait. */
+    /** Long enough to show the effect of the last adjustment, and much shorter than a client's timeout. */
     static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** So few say nothing: they may have waited for a takeover. */
+    /** Fewer slow operations prove nothing: they may have waited for a failover. */
     private static final int MIN_SAMPLES = 8;
 
-    /** To take on more, so many must be fast for one that is slow. */
     private static final int FAST_PER_SLOW_TO_GROW = 10;
 
     private static final int MAX_GROWTH_STEPS = 40;
@@ -42,8 +38,7 @@ public final class AdaptiveRequestLimit {
     private boolean wasSlow;
     private long windowStart;
 
-    /** @param slowMillis what takes longer is slow */
-    public AdaptiveRequestLimit(int max, long slowMillis, long nowNanos) {
+    AdaptiveRequestLimit(int max, long slowMillis, long nowNanos) {
         this.min = Math.min(MIN_LIMIT, max);
         this.initial = Math.min(INITIAL_LIMIT, max);
         this.max = max;
@@ -52,11 +47,11 @@ public final class AdaptiveRequestLimit {
         this.windowStart = nowNanos;
     }
 
-    /** What the limit is now, in nanoseconds of any one clock, with so many requests under way. */
-    synchronized int limit(long nowNanos, int underWay) {
+    /** Returns the limit, after adjusting it if a window has ended. */
+    synchronized int limit(long nowNanos, int inFlight) {
         long windows = (nowNanos - windowStart) / WINDOW_NANOS;
         if (windows > 0) {
-            adjust((int) Math.min(windows, MAX_GROWTH_STEPS), underWay);
+            adjust((int) Math.min(windows, MAX_GROWTH_STEPS), inFlight);
             windowStart = nowNanos;
             fastCount = 0;
             slowCount = 0;
@@ -64,7 +59,6 @@ public final class AdaptiveRequestLimit {
         return limit;
     }
 
-    /** Something was done, and took so long. */
     synchronized void recordLatency(long nanos) {
         if (nanos > slowNanos) {
             slowCount++;
@@ -73,14 +67,14 @@ public final class AdaptiveRequestLimit {
         }
     }
 
-    private void adjust(int windows, int underWay) {
+    private void adjust(int windows, int inFlight) {
         boolean isSlow = slowCount > fastCount && slowCount + fastCount >= MIN_SAMPLES;
         boolean isOverloaded = isSlow && wasSlow;
         wasSlow = isSlow;
         if (isOverloaded) {
-            limit = Math.max(min, Math.min(limit, underWay) / 2);
+            limit = Math.max(min, Math.min(limit, inFlight) / 2);
             grow(windows - 1, initial);
-        } else if (!isSlow && underWay <= limit / 2) {
+        } else if (!isSlow && inFlight <= limit / 2) {
             grow(windows, initial);
         } else if (fastCount > FAST_PER_SLOW_TO_GROW * slowCount) {
             grow(1, max);

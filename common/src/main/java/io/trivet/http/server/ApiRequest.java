@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request that has been read whole.
+ * A request whose body has been read completely.
  *
- * @param pathVariable what the path's variable stands for, not decoded
- * @param ticket counts the memory that the request holds
- * @param disconnected when the client is, before it was answered; only where answers are held back
+ * @param pathVariable the part of the path that matched the route's variable, not yet decoded
+ * @param ticket accounts for the memory that the request holds
+ * @param disconnected completes if the client disconnects early; present only for long polls
  */
 public record ApiRequest(
         MultiMap headers,
@@ -19,17 +19,20 @@ public record ApiRequest(
         byte[] body,
         RequestLimiter.Ticket ticket,
         Optional<Future<Void>> disconnected) {
-    /** The value of a field that may come only once. */
+    public ApiRequest withPathVariable(String variable) {
+        return new ApiRequest(headers, variable, query, body, ticket, disconnected);
+    }
+
+    /** Returns a header that must not be repeated. */
     public Optional<String> header(CharSequence name) {
         List<String> values = headers.getAll(name);
         if (values.size() > 1) {
-            throw new ProblemException(
-                    ProblemType.MALFORMED_HEADER, "The field " + name + " is given twice: give it once.");
+            throw new ProblemException(ProblemType.MALFORMED_HEADER, "The header " + name + " must appear only once.");
         }
         return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
     }
 
-    /** The value of a field that is a list, and may come in several parts. */
+    /** Returns a header that may be repeated, with its values joined by commas. */
     public Optional<String> listHeader(CharSequence name) {
         List<String> values = headers.getAll(name);
         return values.isEmpty() ? Optional.empty() : Optional.of(String.join(",", values));

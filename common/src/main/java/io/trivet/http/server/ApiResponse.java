@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a call is answered. Made and filled by one endpoint for one call. */
+/** The response to one request, with a complete or streamed body. Instances are mutable and must not be shared. */
 public final class ApiResponse {
     public static final String JSON = "application/json";
     public static final String TEXT = "text/plain; charset=utf-8";
@@ -45,7 +45,6 @@ public final class ApiResponse {
         return withHeader(HttpHeaders.CONTENT_TYPE, type);
     }
 
-    /** Content of a length that nobody knows. */
     public static ApiResponse stream(String type, StreamedBody stream) {
         ApiResponse response = of(200).withHeader(HttpHeaders.CONTENT_TYPE, type);
         response.stream = Optional.of(stream);
@@ -81,19 +80,18 @@ public final class ApiResponse {
         return Optional.empty();
     }
 
-    /** A header field. */
     public record Header(CharSequence name, String value) {}
 
-    /** Content that comes bit by bit, for as long as the client listens. */
+    /** A body of unknown length that is written while the client stays connected. */
     public interface StreamedBody {
         /**
-         * Starts the content. The header is ready.
+         * Starts writing. The status and headers are already set.
          *
          * @param abort closes the connection and drops its unsent bytes
          */
         void start(HttpServerResponse response, Runnable abort);
 
-        /** The client is gone, or wanted the header only. */
+        /** Called when the client disconnects, or instead of {@link #start} for a HEAD request. */
         void close();
     }
 }

@@ -7,11 +7,11 @@ import io.vertx.core.http.HttpVersion;
 import java.util.List;
 
 /**
- * What the header of a request says of its content. That lengths are numbers, and are not given beside a chunked
- * coding, the server's decoder has seen to.
+ * Describes how a request's body will arrive. Netty has already checked that Content-Length is a number and is not
+ * combined with chunked encoding.
  *
- * @param length in bytes, {@link #CHUNKED} when only the end of the content will tell
- * @param expectsContinue whether the client waits for a word before it sends the content
+ * @param length the number of bytes, or {@link #CHUNKED}
+ * @param expectsContinue whether the client waits for "100 Continue" before it sends the body
  */
 record BodyFraming(long length, boolean expectsContinue) {
     static final long CHUNKED = -1;
@@ -22,7 +22,7 @@ record BodyFraming(long length, boolean expectsContinue) {
         MultiMap headers = request.headers();
         String length = headers.get(HttpHeaders.CONTENT_LENGTH);
         boolean chunked = headers.contains(HttpHeaders.TRANSFER_ENCODING);
-        // An expectation of HTTP/1.0 is to be ignored (RFC 9110, section 10.1.1).
+        // Expect must be ignored in HTTP/1.0 (RFC 9110, section 10.1.1).
         boolean expectsContinue = headers.contains(HttpHeaders.EXPECT) && request.version() == HttpVersion.HTTP_1_1;
         return new BodyFraming(chunked ? CHUNKED : length == null ? 0 : Long.parseLong(length.trim()), expectsContinue);
     }
@@ -31,16 +31,14 @@ record BodyFraming(long length, boolean expectsContinue) {
         return length == 0;
     }
 
-    /** Refuses what this server cannot read, or what is known to be too much, before any of it is read. */
+    /** Rejects an unsupported or oversized body before any of it is read. */
     void check(MultiMap headers, int limit) {
         List<String> codings = headers.getAll(HttpHeaders.TRANSFER_ENCODING);
         if (length == CHUNKED && !(codings.size() == 1 && codings.get(0).strip().equalsIgnoreCase("chunked"))) {
-            throw new ProblemException(
-                    ProblemType.MALFORMED_REQUEST, "The only Transfer-Encoding that is taken is 'chunked'.");
+            throw new ProblemException(ProblemType.MALFORMED_REQUEST, "Transfer-Encoding must be 'chunked'.");
         }
         if (expectsContinue && !headers.getAll(HttpHeaders.EXPECT).stream().allMatch(CONTINUE::equalsIgnoreCase)) {
-            throw new ProblemException(
-                    ProblemType.UNKNOWN_EXPECTATION, "The only expectation that is met is 100-continue.");
+            throw new ProblemException(ProblemType.UNKNOWN_EXPECTATION, "Expect must be '100-continue'.");
         }
         if (length > limit) {
             throw tooLarge(limit);
@@ -53,9 +51,8 @@ record BodyFraming(long length, boolean expectsContinue) {
             if (!encoding.isBlank() && !encoding.strip().equalsIgnoreCase("identity")) {
                 throw new ProblemException(
                                 ProblemType.UNSUPPORTED_CONTENT_ENCODING,
-                                "Content is stored as it comes, and would be handed out without its Content-Encoding:"
-                                        + " send it decoded, or leave the field out and say what it is in"
-                                        + " Content-Type.")
+                                "Content-Encoding is not supported. Nothing was changed."
+                                        + " Send the body unencoded, or name its format in Content-Type instead.")
                         .withHeader(HttpHeaders.ACCEPT_ENCODING, "identity");
             }
         }
@@ -65,15 +62,16 @@ record BodyFraming(long length, boolean expectsContinue) {
         if (headers.contains(CONTENT_RANGE)) {
             throw new ProblemException(
                     ProblemType.MALFORMED_HEADER,
-                    "Content-Range says that this is a part, and it would be stored as the whole value: send all of it,"
-                            + " without that field.");
+                    "Partial writes are not supported. Nothing was changed."
+                            + " Send the whole value without Content-Range.");
         }
     }
 
     static ProblemException tooLarge(int limit) {
         return limit == 0
-                ? new ProblemException(ProblemType.MALFORMED_CONTENT, "This call takes no content: send none.")
+                ? new ProblemException(ProblemType.MALFORMED_CONTENT, "This endpoint does not accept a request body.")
                 : new ProblemException(
-                        ProblemType.CONTENT_TOO_LARGE, "The content of this call is at most " + limit + " bytes long.");
+                        ProblemType.CONTENT_TOO_LARGE,
+                        "The request body exceeds the limit of " + limit + " bytes. Nothing was changed.");
     }
 }

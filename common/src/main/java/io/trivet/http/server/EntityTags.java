@@ -8,22 +8,29 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** The value of an If-Match or If-None-Match field (RFC 9110, sections 8.8.3 and 13.1). */
+/**
+ * The ETags in an If-Match or If-None-Match header (RFC 9110, section 13.1). An ETag is opaque to clients. Internally
+ * it encodes the {@link Stamp} of the write.
+ *
+ * @param any whether the header is {@code *}
+ */
 public record EntityTags(boolean any, List<Tag> tags) {
     private static final int STAMP_BYTES = 16;
 
     private static final EntityTags ANY = new EntityTags(true, List.of());
 
-    /** @param opaque what is between the quotes */
+    /**
+     * @param opaque the text between the quotes
+     */
     public record Tag(boolean weak, String opaque) {}
 
-    /** Empty when it is neither an asterisk nor a list of entity tags. */
-    public static Optional<EntityTags> parse(String field) {
-        String text = field.strip();
+    /** Returns empty if the header is malformed. */
+    public static Optional<EntityTags> parse(String header) {
+        String text = header.strip();
         return text.equals("*") ? Optional.of(ANY) : new Parser(text).list().map(tags -> new EntityTags(false, tags));
     }
 
-    /** Goes through the text once. Commas may be inside of tags, and list elements may be empty. */
+    /** Splitting at commas would not work, because tags may contain commas. */
     private static final class Parser {
         private final String text;
         private int at;
@@ -67,7 +74,7 @@ public record EntityTags(boolean any, List<Tag> tags) {
         }
     }
 
-    /** As it stands in a header field, quotes included. */
+    /** Returns the ETag for a stamp, including the quotes. */
     public static String format(Stamp stamp) {
         byte[] bits = ByteBuffer.allocate(STAMP_BYTES)
                 .putLong(stamp.ballot().bits())
@@ -76,7 +83,7 @@ public record EntityTags(boolean any, List<Tag> tags) {
         return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(bits) + '"';
     }
 
-    /** Of what is between the quotes; empty when it is none of ours, which matches nothing. */
+    /** Decodes the text between the quotes. Returns empty for a tag that Trivet cannot have issued. */
     public static Optional<Stamp> toStamp(String opaque) {
         try {
             ByteBuffer bits = ByteBuffer.wrap(Base64.getUrlDecoder().decode(opaque));
@@ -84,7 +91,7 @@ public record EntityTags(boolean any, List<Tag> tags) {
                 return Optional.empty();
             }
             Stamp stamp = new Stamp(new Ballot(bits.getLong()), bits.getLong());
-            // Some texts decode to the same bits; an opaque tag is equal to itself only.
+            // Several base64 strings decode to the same bits, but only the exact tag may match.
             boolean same = format(stamp).equals('"' + opaque + '"');
             return same && !stamp.equals(Stamp.NONE) ? Optional.of(stamp) : Optional.empty();
         } catch (IllegalArgumentException notBase64) {

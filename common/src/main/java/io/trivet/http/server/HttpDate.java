@@ -4,7 +4,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Dates as header fields have them. The date of an answer changes once a second only, and is kept that long. */
+/** Formats HTTP dates. An instance caches the text for the current second. */
 public final class HttpDate {
     private static final int MILLIS_PER_SECOND = 1_000;
     private static final String[] DAYS = {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"};
@@ -16,7 +16,7 @@ public final class HttpDate {
 
     private record Cached(long second, String text) {}
 
-    /** By hand, for each answer with a value has one: a formatter takes as long as all other fields together. */
+    /** Avoids {@code DateTimeFormatter}, which costs as much as all other headers of a read together. */
     public static String format(long wallClock) {
         LocalDateTime time =
                 LocalDateTime.ofEpochSecond(Math.floorDiv(wallClock, MILLIS_PER_SECOND), 0, ZoneOffset.UTC);

@@ -1,5 +1,7 @@
 package io.trivet.http.server;
 
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
 import io.vertx.core.Handler;
@@ -7,29 +9,29 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.LongSupplier;
 
-/** Serves every request by the table of routes; each is seen through by an {@link HttpExchange}. */
+/** Starts an {@link HttpExchange} for each request, and holds the objects that all exchanges share. */
 public final class HttpDispatcher implements Handler<HttpServerRequest> {
     final Vertx vertx;
     final HttpApiSettings settings;
     final RouteTable routes;
     final AccessGuard guard;
-    final RequestLimiter admission;
-    final TelemetrySource instruments;
+    final RequestLimiter limiter;
+    final TelemetrySource telemetry;
     final ResponseWriter writer;
 
     public HttpDispatcher(
             Vertx vertx,
             HttpApiSettings settings,
             RouteTable routes,
-            RequestLimiter admission,
-            TelemetrySource instruments,
+            RequestLimiter limiter,
+            TelemetrySource telemetry,
             LongSupplier wallClock) {
         this.vertx = vertx;
         this.settings = settings;
         this.routes = routes;
         this.guard = new AccessGuard(settings.access());
-        this.admission = admission;
-        this.instruments = instruments;
+        this.limiter = limiter;
+        this.telemetry = telemetry;
         this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);
     }
 
@@ -38,9 +40,22 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
         new HttpExchange(this, request).start();
     }
 
-    /** For what the server's decoder could make no sense of. The connection is of no further use. */
+    /** Rejects a request that Netty could not decode, and closes the connection. */
     public void handleMalformed(HttpServerRequest request) {
         new HttpExchange(this, request)
-                .fail(Undecodable.refusal(request.decoderResult().cause()));
+                .fail(decodingProblem(request.decoderResult().cause()));
+    }
+
+    private static ProblemException decodingProblem(Throwable cause) {
+        if (cause instanceof TooLongHttpLineException) {
+            return new ProblemException(
+                    ProblemType.URI_TOO_LONG,
+                    "The request line is too long. A key may have at most 1024 bytes before percent-encoding.");
+        }
+        if (cause instanceof TooLongHttpHeaderException) {
+            return new ProblemException(
+                    ProblemType.HEADERS_TOO_LARGE, "The headers are too large. Send fewer or shorter headers.");
+        }
+        return new ProblemException(ProblemType.MALFORMED_REQUEST, "The request is not valid HTTP/1.1.");
     }
 }

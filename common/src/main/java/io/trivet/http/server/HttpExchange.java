@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One request, from its header to the last byte of its answer. */
+/** Handles one request: checks access and limits, reads the body, calls the endpoint and sends the response. */
 final class HttpExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
     private static final String NO_ROUTE = "none";
 
-    /** Smaller views are always answered: operators need them most when the node is overloaded. */
+    /** Smaller status responses are always sent, because operators need them most during overload. */
     private static final int LARGE_STATUS_BYTES = 256 << 10;
 
     private final HttpDispatcher server;
@@ -30,14 +30,13 @@ final class HttpExchange {
     HttpExchange(HttpDispatcher server, HttpServerRequest request) {
         this.server = server;
         this.request = request;
-        this.ticket = server.admission.newTicket();
+        this.ticket = server.limiter.newTicket();
     }
 
     void start() {
         try {
             if (request.version() == null) {
-                throw new ProblemException(
-                        ProblemType.MALFORMED_REQUEST, "HTTP is spoken here in versions 1.0 and 1.1.");
+                throw new ProblemException(ProblemType.MALFORMED_REQUEST, "Only HTTP/1.0 and HTTP/1.1 are supported.");
             }
             RequestTarget target = RequestTarget.parse(request.uri());
             Optional<Match> match = server.routes.find(request.method(), target.path());
@@ -67,11 +66,11 @@ final class HttpExchange {
         framing.check(request.headers(), found.maxBodyBytes());
         accessesKeys = found.kind() == Route.Kind.DATA;
         if (accessesKeys) {
-            server.admission.checkCapacity();
+            server.limiter.checkCapacity();
         }
         isLongPoll = found.isLongPoll(query);
         if (isLongPoll) {
-            route += "?wait"; // Its time says nothing about how fast others are.
+            route += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
         }
         readBody(framing, found.maxBodyBytes())
                 .compose(bytes -> {
@@ -103,7 +102,7 @@ final class HttpExchange {
         return RequestBodyReader.read(request, framing, limit, ticket, server.vertx, millis);
     }
 
-    /** The answer to a read is refused if it does not fit. The answer to a write is not: the write has taken effect. */
+    /** A read fails if its response does not fit in memory. A write must not fail here: it has already taken effect. */
     private ApiResponse reserveMemory(ApiResponse response) {
         int bytes = response.body().length;
         if (request.method().equals(HttpMethod.GET) && (accessesKeys || bytes > LARGE_STATUS_BYTES)) {
@@ -124,43 +123,44 @@ final class HttpExchange {
     }
 
     private ApiResponse errorResponse(Throwable failure) {
-        if (failure instanceof ProblemException refusal) {
-            return refusal.toResponse();
+        if (failure instanceof ProblemException problem) {
+            return problem.toResponse();
         }
-        LOG.atError().setCause(failure).addKeyValue("route", route).log("a request failed by a mistake in the server");
+        LOG.atError().setCause(failure).addKeyValue("route", route).log("a request failed with an internal error");
         return new ProblemException(
                         ProblemType.INTERNAL_ERROR,
-                        "A mistake in the server: its log says more. Whether anything was written is not known; read"
-                                + " the key, or send the request again with the same Idempotency-Key.")
+                        "The request failed with an internal error; see this node's log."
+                                + " A write may or may not have been applied."
+                                + " Read the key to check, or retry with the same Idempotency-Key.")
                 .toResponse();
     }
 
     private void respond(ApiResponse response) {
-        // A client that does not read its answer keeps the bytes, but not the place.
+        // A client that reads slowly still holds memory, but not a request slot.
         ticket.releaseSlot();
         ticket.resize(response.body().length);
         if (response.stream().isPresent() || !ResponseWriter.hasUnsentResponses(request)) {
             send(response);
-        } else if (server.admission.isFull()) {
-            // Even refusals take memory if the client asks again and again without reading them.
+        } else if (server.limiter.isFull()) {
+            // Even error responses pile up if the client keeps sending without reading.
             ResponseWriter.abort(request);
             ticket.release();
         } else {
-            // The next pipelined request starts when this one is answered. Other connections get their turn first.
+            // Sending starts the next pipelined request, so let other connections run first.
             server.vertx.setTimer(1, later -> send(response));
         }
     }
 
     private void send(ApiResponse response) {
         if (request.response().headWritten()) {
-            // What followed its header made no sense, and was refused by another exchange.
+            // The body could not be decoded, and another exchange has already sent the error.
             ticket.release();
             return;
         }
         int status = response.status();
         server.writer.send(request, response).onComplete(sent -> {
             ticket.release();
-            server.instruments.recordRequest(route, request.method().name(), status, System.nanoTime() - startNanos);
+            server.telemetry.recordRequest(route, request.method().name(), status, System.nanoTime() - startNanos);
         });
     }
 }

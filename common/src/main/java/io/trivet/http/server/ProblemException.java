@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a call gets no other answer than a problem (RFC 9457). It is thrown while a request is being understood, and what
- * an endpoint's future fails with; whoever serves the call turns it into the answer. It costs no stack trace.
+ * An error that is sent to the client as {@code application/problem+json} (RFC 9457). It has no stack trace, so
+ * rejecting a request is cheap.
  */
 public final class ProblemException extends RuntimeException {
     private static final String RETRY_AFTER_SECONDS = "1";
@@ -24,7 +24,9 @@ public final class ProblemException extends RuntimeException {
         this.fields = fields;
     }
 
-    /** @param detail a sentence that says what is wrong, and one that says what to do */
+    /**
+     * @param detail tells the client what failed, whether data changed and what to do next
+     */
     public ProblemException(ProblemType type, String detail) {
         this(type, detail, List.of(), new JsonObject());
     }
@@ -33,7 +35,6 @@ public final class ProblemException extends RuntimeException {
         return type;
     }
 
-    /** The value of one of the header fields that the answer will have. */
     public Optional<String> header(CharSequence name) {
         return headers.stream()
                 .filter(header -> header.name().equals(name))
@@ -47,7 +48,7 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(type, getMessage(), List.copyOf(more), fields);
     }
 
-    /** With one more member in the problem itself, for programs. */
+    /** Returns a copy with an additional field in the JSON body. */
     public ProblemException withField(String name, Object value) {
         return new ProblemException(type, getMessage(), headers, fields.copy().put(name, value));
     }

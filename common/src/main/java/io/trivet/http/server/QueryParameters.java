@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The query parameters of a request, decoded. None may come twice: which one counts would be anybody's guess. */
+/** The decoded query parameters of a request. A repeated parameter is ambiguous and is rejected. */
 public final class QueryParameters {
     private final Map<String, String> values;
 
@@ -26,21 +26,19 @@ public final class QueryParameters {
             String value = equals < 0 ? "" : decode(part.substring(equals + 1));
             if (!part.isEmpty() && values.put(name, value) != null) {
                 throw new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER,
-                        "The query parameter '" + name + "' is given twice: give it once.");
+                        ProblemType.MALFORMED_PARAMETER, "The query parameter '" + name + "' must appear only once.");
             }
         }
         return new QueryParameters(values);
     }
 
-    /** As forms and the libraries of most languages write it: a plus is a space, in a query alone. */
+    /** In a query, unlike in a path, a plus sign means a space. Forms and most client libraries encode it that way. */
     private static String decode(String raw) {
-        return Percent.percentDecode(raw.replace('+', ' '))
+        return StrictDecoding.percentDecode(raw.replace('+', ' '))
                 .flatMap(StrictDecoding::decodeUtf8)
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.MALFORMED_PARAMETER,
-                        "The query is not percent-encoded UTF-8: a '%' stands before two hexadecimal digits (%25 for"
-                                + " itself)."));
+                        "The query must be percent-encoded UTF-8. Write %25 for a literal '%'."));
     }
 
     public boolean has(String name) {
@@ -51,7 +49,7 @@ public final class QueryParameters {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** Refuses every other parameter: a misspelt {@code ttl} must not make an eternal key. */
+    /** Rejects unknown parameters. Otherwise a misspelt {@code ttl} would create a key that never expires. */
     public void allowOnly(Set<String> known) {
         if (values.isEmpty()) {
             return;
@@ -59,12 +57,11 @@ public final class QueryParameters {
         List<String> unknown =
                 values.keySet().stream().filter(name -> !known.contains(name)).toList();
         if (!unknown.isEmpty()) {
-            String some = known.isEmpty()
-                    ? "takes none"
-                    : "takes " + known.stream().sorted().collect(Collectors.joining(", "));
+            String accepted =
+                    known.isEmpty() ? "no parameters" : known.stream().sorted().collect(Collectors.joining(", "));
             throw new ProblemException(
                     ProblemType.UNKNOWN_PARAMETER,
-                    "There is no query parameter '" + unknown.get(0) + "' here: this call " + some + ".");
+                    "Unknown query parameter '" + unknown.get(0) + "'. This endpoint accepts " + accepted + ".");
         }
     }
 }

@@ -8,10 +8,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Arrays;
 
-/** Reads the content of one request: all of it or, when it breaks off, is too long or too slow, nothing. */
+/** Reads the whole body of a request, within size, memory and time limits. */
 final class RequestBodyReader {
     private static final int MIN_BUFFER_BYTES = 8 << 10;
-    /** Of what is only announced. Were it all counted, a few who then send nothing could keep everybody out. */
+    /**
+     * Limits the memory reserved before data arrives. Otherwise a few clients could exhaust it by announcing large
+     * bodies and sending nothing.
+     */
     private static final int MAX_UPFRONT_BYTES = 8 << 10;
 
     private final HttpServerRequest request;
@@ -32,7 +35,7 @@ final class RequestBodyReader {
         this.bytes = new byte[chunked ? 0 : Math.min(maxLength, MAX_UPFRONT_BYTES)];
     }
 
-    /** The framing has been checked. Fails with a {@link ProblemException}. */
+    /** Call {@link BodyFraming#check} first. Throws or fails with a {@link ProblemException}. */
     static Future<byte[]> read(
             HttpServerRequest request, BodyFraming framing, int limit, Ticket ticket, Vertx vertx, long timeoutMillis) {
         ticket.checkRoom(Math.max(0, framing.length()));
@@ -45,11 +48,11 @@ final class RequestBodyReader {
         request.handler(this::add);
         request.endHandler(ended -> finish());
         request.exceptionHandler(broken -> result.tryFail(new ProblemException(
-                ProblemType.MALFORMED_CONTENT, "The content broke off before its end; nothing was done with it.")));
+                ProblemType.MALFORMED_CONTENT, "The request body is incomplete. Nothing was changed.")));
         if (framing.expectsContinue()) {
             request.response().writeContinue();
         }
-        // What came together with the header is here when this turn is over, and most requests need no timer.
+        // Most bodies arrive with the headers, within this turn of the event loop. They need no timer.
         vertx.runOnContext(turn -> {
             if (!result.future().isComplete()) {
                 long timer = vertx.setTimer(timeoutMillis, late -> result.tryFail(tooSlow(timeoutMillis)));
@@ -59,22 +62,22 @@ final class RequestBodyReader {
         return result.future().andThen(done -> detach());
     }
 
-    /** An idle connection may still refer to its last request, which must not keep the content in memory. */
+    /** An idle connection may still refer to its last request, which must not keep the body in memory. */
     private void detach() {
         request.handler(null).endHandler(null).exceptionHandler(null);
     }
 
     private void add(Buffer more) {
         if (result.future().isComplete()) {
-            return; // It was refused meanwhile, and the rest is thrown away.
+            return; // The request has been rejected, so discard the rest.
         }
         try {
             makeRoom(more.length());
             more.getBytes(bytes, size);
             size += more.length();
-        } catch (ProblemException refusal) {
+        } catch (ProblemException problem) {
             bytes = new byte[0];
-            result.tryFail(refusal);
+            result.tryFail(problem);
         }
     }
 
@@ -99,6 +102,7 @@ final class RequestBodyReader {
     private static ProblemException tooSlow(long timeoutMillis) {
         return new ProblemException(
                 ProblemType.CONTENT_TOO_SLOW,
-                "The content did not arrive within " + timeoutMillis + " ms; nothing was done with it. Send it again.");
+                "The request body did not arrive within " + timeoutMillis
+                        + " ms. Nothing was changed. Retry the request.");
     }
 }

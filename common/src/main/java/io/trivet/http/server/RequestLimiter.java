@@ -8,17 +8,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the requests that one node works on, in number and in bytes. A request above a limit is refused before its
- * content is read. So a flood costs little, and admitted requests are served. All event loops share it.
+ * Limits the number of concurrent requests on a node, and their memory. Excess requests are rejected before their
+ * bodies are read, so a flood costs little. All event loops share one instance.
  */
 public final class RequestLimiter {
-    /** Large requests leave this part of the clients' memory to small ones. */
+    /** Large responses leave this fraction of the client memory to small requests. */
     private static final int SMALL_RESERVE_DIVISOR = 16;
 
-    /** Large uploads leave this part to answers. Otherwise a read would be refused after its value was fetched. */
+    /** Large uploads leave this fraction to responses. Otherwise a read could fail after its value was fetched. */
     private static final int RESPONSE_RESERVE_DIVISOR = 6;
 
-    /** A request that needs more than this is bulk work, which gives way to single values. */
+    /** Requests above this size are bulk work, which has a lower priority than single values. */
     private static final int BULK_BYTES = 3 << 20;
 
     private final MemoryBudget clients;
@@ -28,8 +28,8 @@ public final class RequestLimiter {
     private final AtomicLong refused = new AtomicLong();
 
     /**
-     * @param slowMillis operations that take longer are too many at once
-     * @param clients the part of the node's memory budget that is for clients
+     * @param slowMillis a higher latency indicates overload
+     * @param clients the clients' part of the node's memory budget
      */
     public RequestLimiter(Capacity limits, long slowMillis, MemoryBudget clients) {
         this.clients = clients;
@@ -37,12 +37,11 @@ public final class RequestLimiter {
         this.adaptiveLimit = new AdaptiveRequestLimit(limits.requests(), slowMillis, System.nanoTime());
     }
 
-    /** How many requests may be under way now. */
+    /** Returns the current limit on concurrent requests. */
     public int limit() {
         return adaptiveLimit.limit(System.nanoTime(), requests.get());
     }
 
-    /** An operation was done, and took so long. */
     public void recordLatency(long nanos) {
         adaptiveLimit.recordLatency(nanos);
     }
@@ -55,12 +54,11 @@ public final class RequestLimiter {
         return memory.used();
     }
 
-    /** How many requests were refused so far. */
     public long refused() {
         return refused.get();
     }
 
-    /** Throws if the node is overloaded. The request takes no place yet, so a slow sender keeps nobody out. */
+    /** Throws if the node is overloaded. Takes no slot, so that a slow upload does not block other requests. */
     void checkCapacity() {
         if (requests.get() >= limit() || isFull()) {
             throw overloaded();
@@ -79,11 +77,10 @@ public final class RequestLimiter {
         refused.incrementAndGet();
         return new ProblemException(
                 ProblemType.OVERLOADED,
-                "This node is overloaded: it holds too many requests or bytes. Nothing was changed."
-                        + " Retry in a second, or ask another node.");
+                "This node is overloaded. Nothing was changed. Retry in a second, or use another node.");
     }
 
-    /** The place and the bytes of one request. Belongs to the request's event loop. */
+    /** The slot and the memory that one request holds. Use it only on the request's event loop. */
     public final class Ticket {
         private long heldBytes;
         private boolean holdsSlot;
@@ -91,7 +88,7 @@ public final class RequestLimiter {
 
         private Ticket() {}
 
-        /** Takes a place among the requests under way, or throws. */
+        /** Throws if all slots are taken. */
         void acquireSlot() {
             if (requests.incrementAndGet() > limit()) {
                 requests.decrementAndGet();
@@ -128,19 +125,19 @@ public final class RequestLimiter {
                             && clients.used() + more <= clients.limit() - clients.limit() / divisor;
         }
 
-        /** Makes room for content that is about to arrive, or throws. */
+        /** Reserves memory for incoming data, or throws. */
         public void reserve(long more) {
             checkRoom(more);
             resize(heldBytes + more);
         }
 
-        /** Makes room for an answer, or throws. */
+        /** Reserves memory for a response, or throws. */
         public void reserveResponse(long more) {
             checkRoom(more, Priority.RESPONSE);
             resize(heldBytes + more);
         }
 
-        /** Counts exactly this many bytes from now on. They exist already and cannot be refused. */
+        /** Sets the reservation without checking the limit, for bytes that are already allocated. */
         void resize(long bytes) {
             if (!released) {
                 memory.reserve(bytes - heldBytes);

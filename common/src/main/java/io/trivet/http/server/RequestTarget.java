@@ -3,11 +3,11 @@ package io.trivet.http.server;
 import java.util.Optional;
 
 /**
- * The target of a request (RFC 9112, section 3.2) as it came: the path is neither decoded nor normalized, because keys
- * may hold slashes and dots.
+ * The target of a request (RFC 9112, section 3.2). The path is neither decoded nor normalized, because keys may contain
+ * slashes and dots.
  *
- * @param query without the question mark; empty when there is none
- * @param authority of a target in absolute form, which counts instead of the Host field
+ * @param query the text after the question mark; may be empty
+ * @param authority present if the target is an absolute URI; it overrides the Host header
  */
 public record RequestTarget(String path, String query, Optional<String> authority) {
     private static final String ASTERISK = "*";
@@ -16,8 +16,8 @@ public record RequestTarget(String path, String query, Optional<String> authorit
         for (int i = 0; i < uri.length(); i++) {
             char c = uri.charAt(i);
             if (c <= ' ' || c >= 0x7F || c == '#') {
-                throw malformed("The request target may hold printable ASCII only, and no '#': percent-encode the rest"
-                        + " (a '#' is %23).");
+                throw malformed("The URL must contain only printable ASCII and no '#'."
+                        + " Percent-encode other characters, for example '#' as %23.");
             }
         }
         if (uri.startsWith("/")) {
@@ -29,7 +29,7 @@ public record RequestTarget(String path, String query, Optional<String> authorit
         return absolute(uri);
     }
 
-    /** The server as a whole, for OPTIONS. */
+    /** Returns true for the target of {@code OPTIONS *}. */
     public boolean isAsterisk() {
         return path.equals(ASTERISK);
     }

@@ -14,9 +14,9 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Sends answers, each with the fields that all have. */
+/** Writes responses with their common headers, and disposes of unread request bodies. */
 final class ResponseWriter {
-    /** Content that nobody wants is read to its end, so that the connection can be kept, up to this many bytes. */
+    /** An unread body up to this size is discarded to keep the connection. A larger body closes the connection. */
     private static final long MAX_DISCARDED_BYTES = 64 << 10;
 
     private static final int NOT_MODIFIED = 304;
@@ -39,7 +39,7 @@ final class ResponseWriter {
         this.wallClock = wallClock;
     }
 
-    /** The future is done when the last byte has left, or never will. */
+    /** Completes when the last byte has been written or the connection has failed. */
     Future<Void> send(HttpServerRequest request, ApiResponse apiResponse) {
         HttpServerResponse response = request.response();
         response.setStatusCode(apiResponse.status());
@@ -56,10 +56,7 @@ final class ResponseWriter {
         return sent;
     }
 
-    /**
-     * A stored page must not run scripts beside the console, whatever its type says; and what was read once is not to
-     * be handed out again by anyone.
-     */
+    /** Stops stored HTML from running scripts in the console's origin, and caches from serving stale values. */
     private void addCommonHeaders(HttpServerResponse response, boolean hasEtag) {
         response.headers()
                 .add(HttpHeaders.DATE, date.formatCached(wallClock.getAsLong()))
@@ -74,7 +71,7 @@ final class ResponseWriter {
         }
         byte[] body = apiResponse.body();
         if (request.method().equals(HttpMethod.HEAD)) {
-            // That of a 304 would be the value's, which was not looked at.
+            // A 304 would have to state the length of the value, which is not known here.
             if (apiResponse.status() != NOT_MODIFIED) {
                 request.response().putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
             }
@@ -116,7 +113,7 @@ final class ResponseWriter {
         return finished.future();
     }
 
-    /** Closing at once could reset the connection and take the answer with it: the rest is thrown away for a while. */
+    /** Discards the rest of the body for a while. Closing now could reset the connection and lose the response. */
     private void linger(HttpServerRequest request, boolean closes) {
         request.handler(discarded -> {});
         long timer = vertx.setTimer(
@@ -130,7 +127,7 @@ final class ResponseWriter {
         });
     }
 
-    /** What becomes of content that was not wanted. */
+    /** How to handle a request body that has not been read. */
     private enum UnreadBody {
         NONE,
         DISCARD,
@@ -144,8 +141,8 @@ final class ResponseWriter {
             if (framing.isEmpty() || request.isEnded()) {
                 return NONE;
             }
-            // A client that was refused while it waited for a word to go on may leave its content out; then nobody
-            // could tell where its next request begins.
+            // A client that waits for "100 Continue" may or may not send its body after an error. The start of its next
+            // request would be ambiguous.
             boolean readable =
                     !framing.expectsContinue() && framing.length() >= 0 && framing.length() <= MAX_DISCARDED_BYTES;
             return readable ? DISCARD : CLOSE;
@@ -161,10 +158,10 @@ final class ResponseWriter {
     }
 
     /**
-     * Writes a long answer in pieces, each after the one before has left. Written at once, it would be copied into buffers
-     * outside the heap and stay there for as long as the client does not read.
+     * Writes a large body one piece at a time. A single write would copy all of it into off-heap buffers, where it
+     * would stay until the client reads it.
      */
-    static final class LargeBody {
+    private static final class LargeBody {
         static final int PIECE_BYTES = 64 << 10;
 
         private final HttpServerResponse response;

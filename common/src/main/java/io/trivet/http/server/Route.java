@@ -6,11 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One line of the table of routes.
+ * Connects a method and a path to an endpoint.
  *
- * @param parameters the query parameters that it knows; any other is refused
- * @param waitParameter the parameter, if any, of calls that may wait for long: they take up no place among those under way
- * @param maxBodyBytes how many bytes of content it takes
+ * @param parameters the allowed query parameters
+ * @param waitParameter the query parameter, if any, that turns a request into a long poll
  */
 public record Route(
         HttpMethod method,
@@ -21,15 +20,15 @@ public record Route(
         int maxBodyBytes,
         Endpoint endpoint) {
 
-    /** What a call costs, and who may make it. */
+    /** Determines which limits and access rules apply. */
     public enum Kind {
-        /** Reads or writes keys, and is refused when there is too much to do. */
+        /** Reads or writes keys. Rejected during overload. */
         DATA,
-        /** An operator's order, which has to get through just when there is too much to do. */
+        /** An admin command. Exempt from the request limit, because it may be the cure for the overload. */
         ADMIN,
-        /** Answered at once from memory, so that one can see what is going on when there is too much to do. */
+        /** Shows the state of the cluster. Exempt from the request limit. */
         STATUS,
-        /** A view that needs no token. */
+        /** Like {@link #STATUS}, but needs no token. */
         PUBLIC
     }
 
@@ -49,7 +48,7 @@ public record Route(
         return new Route(method, path, kind, parameters, Optional.of(parameter), maxBodyBytes, endpoint);
     }
 
-    /** Whether it may wait for long, and so takes up no place among the requests under way. */
+    /** Long polls do not count towards the request limit. */
     boolean isLongPoll(QueryParameters query) {
         return waitParameter.filter(query::has).isPresent();
     }
@@ -57,13 +56,13 @@ public record Route(
     /** Serves one route. */
     @FunctionalInterface
     public interface Endpoint {
-        /** Throws, or fails with, a {@link ProblemException}; whatever else comes is a mistake in the server. */
-        Future<ApiResponse> serve(ApiRequest call);
+        /** Reports errors by throwing or failing with a {@link ProblemException}. Any other exception becomes a 500. */
+        Future<ApiResponse> serve(ApiRequest request);
     }
 
     /**
-     * A path as the documentation has it. {@code {key}} at the end stands for all the rest, slashes and dots included; any
-     * other variable stands for one segment.
+     * A path with at most one variable. A trailing {@code {key}} matches the rest of the path, including slashes. Any
+     * other variable matches one segment.
      */
     public static final class PathPattern {
         private final String text;
@@ -82,7 +81,7 @@ public record Route(
             this.allowsSlashes = text.endsWith("{key}");
         }
 
-        /** What the variable stands for, not decoded; empty text when there is none; empty when the path is another. */
+        /** Returns the raw value of the variable, or "" if the pattern has none. Empty if the path does not match. */
         Optional<String> match(String path) {
             if (!hasVariable) {
                 return path.equals(text) ? Optional.of("") : Optional.empty();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Finds the route of a request. Where several fit, the first one counts. */
+/** Finds the route for a request. The first match wins. */
 public final class RouteTable {
     private final List<Route> routes;
 
@@ -14,14 +14,9 @@ public final class RouteTable {
         this.routes = List.copyOf(routes);
     }
 
-    public List<Route> routes() {
-        return routes;
-    }
-
-    /** A route, and what the variable of its path stands for. */
     record Match(Route route, String variable) {}
 
-    /** HEAD is answered wherever GET is. */
+    /** A HEAD request matches the route for GET. */
     Optional<Match> find(HttpMethod method, String path) {
         HttpMethod wanted = method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method;
         for (Route route : routes) {
@@ -35,20 +30,21 @@ public final class RouteTable {
         return Optional.empty();
     }
 
-    /** Why there is no route: no such path, or not by this method. */
+    /** Returns the 404 or 405 error for a request without a route. */
     ProblemException noRoute(HttpMethod method, String path) {
         String allowed = allowedMethods(path);
         if (allowed.isEmpty()) {
             return new ProblemException(
                     ProblemType.NO_SUCH_PATH,
-                    "There is nothing at this path. Keys are at /v1/kv/{key}; /openapi.yaml lists what else there is.");
+                    "This path does not exist. Keys are at /v1/kv/{key}, and /openapi.yaml lists all paths.");
         }
         return new ProblemException(
-                        ProblemType.METHOD_NOT_ALLOWED, "There is no " + method.name() + " here, only " + allowed + ".")
+                        ProblemType.METHOD_NOT_ALLOWED,
+                        "This path does not support " + method.name() + ". Use one of " + allowed + ".")
                 .withHeader(HttpHeaders.ALLOW, allowed);
     }
 
-    /** The methods that a path knows, for an Allow field; empty when there is no such path. */
+    /** Returns the value of the Allow header, or "" for an unknown path. */
     String allowedMethods(String path) {
         TreeSet<String> methods = new TreeSet<>();
         for (Route route : routes) {

@@ -6,9 +6,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 
-/** UTF-8 to the letter: nothing is replaced by a question mark. */
+/** Converts UTF-8 and percent-encoding. Malformed input is rejected instead of being replaced. */
 public final class StrictDecoding {
     private static final int SCRATCH_CHARS = 1024;
 
@@ -27,7 +28,6 @@ public final class StrictDecoding {
         return result.isUnderflow();
     }
 
-    /** Empty when the bytes are no UTF-8. */
     public static Optional<String> decodeUtf8(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
@@ -39,7 +39,7 @@ public final class StrictDecoding {
         }
     }
 
-    /** Empty when the text holds half a surrogate pair, which no UTF-8 can express. */
+    /** Returns empty if the text contains an unpaired surrogate. */
     public static Optional<byte[]> encodeUtf8(String text) {
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text.toCharArray()));
@@ -49,5 +49,31 @@ public final class StrictDecoding {
         } catch (CharacterCodingException loneSurrogate) {
             return Optional.empty();
         }
+    }
+
+    /** Decodes ASCII text once, leaving plus signs unchanged. Returns empty for a malformed escape. */
+    public static Optional<byte[]> percentDecode(String raw) {
+        byte[] bytes = new byte[raw.length()];
+        int size = 0;
+        for (int i = 0; i < raw.length(); i++) {
+            char c = raw.charAt(i);
+            if (c == '%') {
+                int high = hexDigit(raw, i + 1);
+                int low = hexDigit(raw, i + 2);
+                if (high < 0 || low < 0) {
+                    return Optional.empty();
+                }
+                bytes[size++] = (byte) (high << 4 | low);
+                i += 2;
+            } else {
+                bytes[size++] = (byte) c;
+            }
+        }
+        return Optional.of(size == bytes.length ? bytes : Arrays.copyOf(bytes, size));
+    }
+
+    private static int hexDigit(String raw, int at) {
+        // Character.digit also accepts digits of other scripts, but the input is ASCII.
+        return at < raw.length() ? Character.digit(raw.charAt(at), 16) : -1;
     }
 }

@@ -1,2 +1,2 @@
-/** HTTP as such, as the RFCs have it: nothing here knows what the calls are for. */
+/** HTTP itself: parsing, access control, limits, routing and responses. Start with {@code HttpExchange}. */
 package io.trivet.http.server;

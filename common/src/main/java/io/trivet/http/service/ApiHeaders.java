@@ -2,7 +2,7 @@ package io.trivet.http.service;
 
 import io.vertx.core.http.HttpHeaders;
 
-/** The header fields of this API's own. */
+/** The names of Trivet's custom HTTP headers. */
 public final class ApiHeaders {
     public static final CharSequence OPERATION = HttpHeaders.createOptimized("Trivet-Operation");
     public static final CharSequence VERSION = HttpHeaders.createOptimized("Trivet-Version");

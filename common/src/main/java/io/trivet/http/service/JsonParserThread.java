@@ -6,8 +6,8 @@ import io.vertx.core.WorkerExecutor;
 import java.util.function.Function;
 
 /**
- * Parses long content on a thread of its own, so that the event loop stays responsive. There is only one such thread:
- * content takes twice its size while it is parsed, and the memory budget counts it once.
+ * Parses large bodies off the event loop. There is only one thread, because parsing doubles a body's memory and the
+ * budget counts it once.
  */
 public final class JsonParserThread {
     private static final int MAX_INLINE_BYTES = 32 << 10;

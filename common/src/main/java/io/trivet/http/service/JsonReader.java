@@ -16,12 +16,12 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Reads a request's JSON from front to back. What is not expected is refused, duplicate members included. */
+/** Reads a JSON request body as a stream, without building a tree. Rejects wrong types and duplicate fields. */
 public final class JsonReader {
-    /** The largest allowed value fits as base64. A string takes several times its length while it is read. */
+    /** Fits the largest allowed value as base64. Parsing a string takes several times its length in memory. */
     private static final int MAX_STRING = 3 << 20;
 
-    /** Keys, types and conditions are no longer in JSON than in a request's header. */
+    /** Keys, content types and preconditions get the same limit as request headers. */
     private static final int MAX_SHORT_STRING = 16 << 10;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -38,19 +38,19 @@ public final class JsonReader {
         this.parser = parser;
     }
 
-    /** Reads the value at which the input stands. */
+    /** Reads the top-level value. */
     @FunctionalInterface
     public interface DocumentReader<T> {
         T from(JsonReader input) throws IOException;
     }
 
-    /** Takes up a member of an object; the input stands at its value, which must be read. */
+    /** Called for each field of an object. It must consume the field's value. */
     @FunctionalInterface
     public interface FieldReader {
         void read(String name) throws IOException;
     }
 
-    /** Takes up an element of an array; the input stands at it. */
+    /** Called for each element of an array. It must consume the element. */
     @FunctionalInterface
     public interface ElementReader {
         void read(int index) throws IOException;
@@ -58,35 +58,35 @@ public final class JsonReader {
 
     public static <T> T read(byte[] body, DocumentReader<T> document) {
         if (!StrictDecoding.isUtf8(body) || containsZeroByte(body)) {
-            throw malformed("The content is no JSON in UTF-8.");
+            throw malformed("The request body must be JSON in UTF-8.");
         }
-        // A factory remembers the member names that it has read. A shared one would let clients fill the heap.
+        // A factory caches the field names that it has read. A shared factory would let clients fill the heap.
         try (JsonParser parser = FACTORY.copy().createParser(body)) {
             JsonReader input = new JsonReader(body, parser);
             parser.nextToken();
             T value = document.from(input);
             if (parser.nextToken() != null) {
-                throw malformed("There is something after the end of the JSON.");
+                throw malformed("The request body has extra data after the JSON value.");
             }
             return value;
         } catch (JsonProcessingException invalid) {
-            throw malformed(
-                    "The content is no JSON: " + invalid.getOriginalMessage() + " (" + location(invalid) + ").");
+            throw malformed("The request body is not valid JSON: " + invalid.getOriginalMessage() + " ("
+                    + location(invalid) + ").");
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }
 
-    /** Whether this is one JSON value in UTF-8, and nothing else. */
+    /** Returns whether the bytes are exactly one JSON value in UTF-8. */
     public static boolean isJson(byte[] body) {
         try {
-            return read(body, input -> input.skip());
+            return read(body, JsonReader::skip);
         } catch (ProblemException notJson) {
             return false;
         }
     }
 
-    /** No JSON has a zero byte; what has one may be taken for UTF-16. */
+    /** Valid JSON has no zero bytes, and Jackson could mistake them for UTF-16. */
     private static boolean containsZeroByte(byte[] body) {
         for (byte each : body) {
             if (each == 0) {
@@ -98,12 +98,12 @@ public final class JsonReader {
 
     private static String location(JsonProcessingException invalid) {
         JsonLocation at = invalid.getLocation();
-        return at == null ? "somewhere" : "line " + at.getLineNr() + ", column " + at.getColumnNr();
+        return at == null ? "position unknown" : "line " + at.getLineNr() + ", column " + at.getColumnNr();
     }
 
     private boolean skip() throws IOException {
         if (parser.currentToken() == null) {
-            throw malformed("There is no JSON.");
+            throw malformed("A JSON value is missing.");
         }
         parser.skipChildren();
         parser.finishToken();
@@ -111,12 +111,12 @@ public final class JsonReader {
     }
 
     public void object(String what, FieldReader field) throws IOException {
-        expect(JsonToken.START_OBJECT, what + " is a JSON object.");
+        expect(JsonToken.START_OBJECT, what + " must be a JSON object.");
         Set<String> seen = new HashSet<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
             if (!seen.add(name)) {
-                throw malformed("The member '" + name + "' is given twice: give it once.");
+                throw malformed("The field '" + name + "' must appear only once.");
             }
             parser.nextToken();
             field.read(name);
@@ -124,10 +124,10 @@ public final class JsonReader {
     }
 
     public void array(String what, int max, ElementReader element) throws IOException {
-        expect(JsonToken.START_ARRAY, what + " is a JSON array.");
+        expect(JsonToken.START_ARRAY, what + " must be a JSON array.");
         for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
             if (i == max) {
-                throw malformed(what + " has at most " + max + " elements.");
+                throw malformed(what + " may have at most " + max + " elements.");
             }
             element.read(i);
         }
@@ -141,9 +141,9 @@ public final class JsonReader {
         return text;
     }
 
-    /** Reads a string that holds a value. */
+    /** Reads a string that may be as large as a stored value. */
     public String longString(String name) throws IOException {
-        expect(JsonToken.VALUE_STRING, "'" + name + "' is a string.");
+        expect(JsonToken.VALUE_STRING, "'" + name + "' must be a string.");
         try {
             return parser.getText();
         } catch (StreamConstraintsException tooLong) {
@@ -153,7 +153,7 @@ public final class JsonReader {
     }
 
     public long integer(String name) throws IOException {
-        expect(JsonToken.VALUE_NUMBER_INT, "'" + name + "' is an integer.");
+        expect(JsonToken.VALUE_NUMBER_INT, "'" + name + "' must be an integer.");
         if (parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
             throw malformed("'" + name + "' does not fit into 64 bits.");
         }
@@ -164,7 +164,7 @@ public final class JsonReader {
         return parser.currentToken() == JsonToken.VALUE_STRING;
     }
 
-    /** The value as it was written, to the letter: numbers are not rounded, nor members put in another order. */
+    /** Returns the exact bytes of the current value, which preserves number precision and field order. */
     public byte[] verbatim() throws IOException {
         int from = (int) parser.currentTokenLocation().getByteOffset();
         skip();
@@ -172,7 +172,7 @@ public final class JsonReader {
     }
 
     public ProblemException unknownField(String name, String known) {
-        return malformed("There is no member '" + name + "' here, only " + known + ".");
+        return malformed("Unknown field '" + name + "'. The allowed fields are: " + known + ".");
     }
 
     public static ProblemException malformed(String detail) {

@@ -1,36 +1,45 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
 import io.trivet.core.routing.ClientOperation;
+import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.KeyListing;
 import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.ListParameters.ResultPage;
+import io.trivet.http.service.StoredValue.Consistency;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** Reads and writes single keys. All faces go through here, so they obey the same rules. */
+/**
+ * Reads, writes and lists keys for all three APIs, so that they follow the same rules. Every outcome other than success
+ * becomes a {@link ProblemException}, including a missing key.
+ */
 public final class KeyValueService {
-    private final Backend ports;
+    private final Backend backend;
     private final HttpApiSettings settings;
     private final ClusterLookup names;
     private final OutcomeMapper outcomes;
     private final WorkerStorageReader storage;
-    private final Reading reading;
 
-    public KeyValueService(Backend ports, HttpApiSettings settings) {
-        this.ports = ports;
+    public KeyValueService(Backend backend, HttpApiSettings settings) {
+        this.backend = backend;
         this.settings = settings;
-        this.names = new ClusterLookup(ports.cluster());
+        this.names = new ClusterLookup(backend.cluster());
         this.outcomes = new OutcomeMapper(names);
-        this.storage = new WorkerStorageReader(ports, names, settings.sizes().page());
-        this.reading = new Reading(ports.operations(), storage, names, outcomes);
+        this.storage = new WorkerStorageReader(backend, names, settings.sizes().page());
     }
 
-    /** How a write is to be made. */
+    /**
+     * @param id the client's idempotency key, if it sent one
+     */
     public record WriteOptions(Precondition condition, long timeoutMillis, Optional<OperationId> id) {
         public WriteOptions withCondition(Precondition other) {
             return new WriteOptions(other, timeoutMillis, id);
@@ -39,10 +48,6 @@ public final class KeyValueService {
 
     public ClusterLookup names() {
         return names;
-    }
-
-    public OutcomeMapper outcomes() {
-        return outcomes;
     }
 
     public WorkerStorageReader storage() {
@@ -54,27 +59,25 @@ public final class KeyValueService {
     }
 
     public long wallClock() {
-        return ports.wallClock().getAsLong();
+        return backend.wallClock().getAsLong();
     }
 
-    /** As the fields and parameters of a call have it. */
-    public WriteOptions writeOptions(ApiRequest call) {
+    public WriteOptions writeOptions(ApiRequest request) {
         return new WriteOptions(
-                RequestPreconditions.of(call),
-                timeoutMillis(call),
-                call.header(ApiHeaders.IDEMPOTENCY_KEY).map(OperationIds::idempotencyKey));
+                RequestPreconditions.of(request),
+                timeoutMillis(request),
+                request.header(ApiHeaders.IDEMPOTENCY_KEY).map(RequestFields::idempotencyKey));
     }
 
-    public long timeoutMillis(ApiRequest call) {
-        return Durations.timeoutMillis(call.query(), settings.timeouts().requestMillis());
+    public long timeoutMillis(ApiRequest request) {
+        return RequestFields.timeoutMillis(request.query(), settings.timeouts().requestMillis());
     }
 
-    public Future<WriteReceipt> write(Bytes key, Operation.Action action, ApiRequest call) {
-        return write(key, action, writeOptions(call));
+    public Future<WriteReceipt> write(Bytes key, Action action, ApiRequest request) {
+        return write(key, action, writeOptions(request));
     }
 
-    /** Fails with a refusal unless the write was made. */
-    public Future<WriteReceipt> write(Bytes key, Operation.Action action, WriteOptions options) {
+    public Future<WriteReceipt> write(Bytes key, Action action, WriteOptions options) {
         ClientOperation operation = new ClientOperation(
                 key,
                 action,
@@ -82,23 +85,58 @@ public final class KeyValueService {
                 RequestFingerprint.of(key, action, options.condition()),
                 options.timeoutMillis(),
                 options.id());
-        return ports.operations()
+        return backend.operations()
                 .submit(operation)
                 .map(result -> outcomes.requireWritten(result, options.id().isPresent()));
     }
 
-    /** Fails with a refusal unless the key is there. */
-    public Future<StoredValue> read(Bytes key, ApiRequest call) {
-        return reading.read(key, Reading.Terms.of(call, timeoutMillis(call)));
+    /** Reads at the consistency level that the request asks for. */
+    public Future<StoredValue> read(Bytes key, ApiRequest request) {
+        long timeoutMillis = timeoutMillis(request);
+        Consistency consistency =
+                request.query().get("consistency").map(Consistency::of).orElse(Consistency.LINEARIZABLE);
+        if (request.query().has("worker") && consistency != Consistency.LOCAL) {
+            throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'worker' requires consistency=local.");
+        }
+        // Session reads go to the leader, which is never behind a client. So the header is only validated.
+        request.header(ApiHeaders.SEEN).ifPresent(etag -> RequestPreconditions.parseSingleTag("Trivet-Seen", etag));
+        if (consistency != Consistency.LOCAL) {
+            return readFromLeader(key, consistency, timeoutMillis);
+        }
+        int worker = storage.worker(request.query());
+        return storage.row(worker, key, timeoutMillis)
+                .map(row -> requireValue(row, worker, consistency, Optional.empty()));
     }
 
-    /** Fails with a refusal when some partition cannot be listed. */
-    public Future<KeyListing.Page> list(KeyListing listing, KeyListing.Query query) {
-        return listing.page(query).recover(WorkerStorageReader::toProblem);
-    }
-
-    /** What was just written, for faces that tell more of it than a write is answered. */
     public Future<StoredValue> readLinearizable(Bytes key, long timeoutMillis) {
-        return reading.read(key, Reading.Terms.linearizable(timeoutMillis));
+        return readFromLeader(key, Consistency.LINEARIZABLE, timeoutMillis);
+    }
+
+    private Future<StoredValue> readFromLeader(Bytes key, Consistency consistency, long timeoutMillis) {
+        ClientOperation operation = ClientOperation.of(key, new Action.Get()).withTimeoutMillis(timeoutMillis);
+        return backend.operations().submit(operation).map(result -> {
+            OperationResult.Found found = outcomes.requireFound(result);
+            return requireValue(found.row(), found.worker(), consistency, Optional.of(found.id()));
+        });
+    }
+
+    private StoredValue requireValue(Optional<Row> row, int worker, Consistency consistency, Optional<OperationId> id) {
+        String replica = names.nameOf(worker);
+        if (row.isPresent() && row.get().state().content() instanceof KeyState.Content.Value value) {
+            return new StoredValue(row.get().state(), value, replica, consistency, id);
+        }
+        ProblemException absent = new ProblemException(ProblemType.NO_SUCH_KEY, "The key does not exist.")
+                .withHeader(ApiHeaders.REPLICA, replica)
+                .withHeader(ApiHeaders.CONSISTENCY, consistency.text());
+        throw id.map(operation -> absent.withHeader(ApiHeaders.OPERATION, operation.toString()))
+                .orElse(absent);
+    }
+
+    public Future<ResultPage> list(Bytes prefix, ListParameters parameters, long timeoutMillis) {
+        int pageBytes = settings.sizes().page();
+        return backend.listing()
+                .page(parameters.query(prefix, pageBytes, timeoutMillis))
+                .map(page -> ResultPage.of(page, pageBytes))
+                .recover(OutcomeMapper::mapUnavailable);
     }
 }

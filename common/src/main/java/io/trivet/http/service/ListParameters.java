@@ -2,6 +2,7 @@ package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Item;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
@@ -9,14 +10,15 @@ import io.trivet.http.server.StrictDecoding;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Which page of a list is wanted.
+ * The query parameters that select one page of a listing.
  *
- * @param after the last key of the page before; empty for the first page
+ * @param after the last key of the previous page, or empty for the first page
  */
 public record ListParameters(Bytes after, int limit, boolean values) {
-    /** Tokens are told from what users may take for one; and their form can be changed some day. */
+    /** Distinguishes a page token from a plain key, and lets the format change later. */
     private static final byte TOKEN_VERSION = 1;
 
     public static ListParameters of(QueryParameters query, int defaultLimit, int maxLimit) {
@@ -26,12 +28,11 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                 query.get("values").map(ListParameters::parseValuesFlag).orElse(false));
     }
 
-    public KeyListing.Query query(Bytes prefix, int bytes, long timeoutMillis) {
+    KeyListing.Query query(Bytes prefix, int bytes, long timeoutMillis) {
         return new KeyListing.Query(prefix, after, limit, values, bytes, timeoutMillis);
     }
 
-    /** As it is given out in {@code next}, and taken in {@code after}. */
-    public static String encodeToken(Bytes lastKey) {
+    private static String encodeToken(Bytes lastKey) {
         byte[] bytes = new byte[lastKey.length() + 1];
         bytes[0] = TOKEN_VERSION;
         System.arraycopy(lastKey.array(), 0, bytes, 1, lastKey.length());
@@ -47,9 +48,9 @@ public record ListParameters(Bytes after, int limit, boolean values) {
             if (valid && StrictDecoding.isUtf8(key)) {
                 return Bytes.of(key);
             }
-            throw new IllegalArgumentException("made by somebody else");
+            throw new IllegalArgumentException("not a page token");
         } catch (IllegalArgumentException noToken) {
-            throw malformed("'after' is the 'next' of the page before, as it was.");
+            throw malformed("'after' must be the 'next' value of the previous page.");
         }
     }
 
@@ -57,7 +58,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         boolean digits = !text.isEmpty() && text.length() < 10 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         int limit = digits ? Integer.parseInt(text) : 0;
         if (limit < 1 || limit > max) {
-            throw malformed("'limit' is an integer between 1 and " + max + ".");
+            throw malformed("'limit' must be an integer between 1 and " + max + ".");
         }
         return limit;
     }
@@ -66,15 +67,32 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return switch (text) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw malformed("'values' is true or false.");
+            default -> throw malformed("'values' must be true or false.");
         };
     }
 
-    /** As many of the first items as fit, one at least: a value may be as large as a page. */
-    public static List<KeyListing.Item> truncate(int bytes, List<KeyListing.Item> items) {
+    /**
+     * A page as the client receives it.
+     *
+     * @param next the token to send as {@code after}; empty on the last page
+     */
+    public record ResultPage(List<Item> items, Optional<String> next) {
+        static ResultPage of(KeyListing.Page page, int maxBytes) {
+            List<Item> items = truncate(maxBytes, page.items());
+            boolean more = page.more() || items.size() < page.items().size();
+            if (!more || items.isEmpty()) {
+                return new ResultPage(items, Optional.empty());
+            }
+            Item last = items.get(items.size() - 1);
+            return new ResultPage(items, Optional.of(encodeToken(last.key())));
+        }
+    }
+
+    /** Always keeps the first item, because a single value may be larger than a page. */
+    private static List<Item> truncate(int bytes, List<Item> items) {
         long sum = 0;
         for (int i = 0; i < items.size(); i++) {
-            KeyListing.Item item = items.get(i);
+            Item item = items.get(i);
             sum += item.key().length() + item.value().map(Bytes::length).orElse(0);
             if (sum > bytes && i > 0) {
                 return items.subList(0, i);

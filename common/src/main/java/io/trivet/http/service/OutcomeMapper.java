@@ -5,99 +5,115 @@ import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.OperationResult;
 import io.trivet.core.routing.OperationResult.NotApplied;
 import io.trivet.core.routing.OperationResult.Served;
+import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says what became of an operation. Each sentence is for somebody who has to decide what to do next, and that differs
- * with what is certain: it did not happen, or nobody knows.
+ * Translates operation results into receipts and HTTP errors. An error must say whether the write certainly did not
+ * happen or may have happened, because that decides how to retry.
  */
-public final class OutcomeMapper {
+final class OutcomeMapper {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeMapper.class);
     private static final String OPERATION = "operation";
-    static final String SEE_CLUSTER = " If this goes on, /v1/cluster shows which workers are down.";
+    private static final String SEE_CLUSTER = " If this persists, check /v1/cluster for workers that are down.";
 
     private final ClusterLookup names;
 
-    public OutcomeMapper(ClusterLookup names) {
+    OutcomeMapper(ClusterLookup names) {
         this.names = names;
     }
 
-    /** A write that was made; otherwise throws why it was not. */
-    public WriteReceipt requireWritten(OperationResult result, boolean clientChoseId) {
+    /** Throws a {@link ProblemException} unless the write was applied. */
+    WriteReceipt requireWritten(OperationResult result, boolean clientChoseId) {
         if (result instanceof OperationResult.Done done) {
             if (done.reply().isDecline()) {
                 throw withOrigin(declined(done.reply()), done);
             }
             return new WriteReceipt(done.id(), done.worker(), names.nameOf(done.worker()), done.reply());
         }
-        if (result instanceof NotApplied why) {
-            LOG.atDebug().addKeyValue(OPERATION, why.id()).log("a write was not done: {}", why.reason());
-            throw withId(notDone(why.reason(), clientChoseId), why.id());
+        if (result instanceof NotApplied notApplied) {
+            LOG.atDebug()
+                    .addKeyValue(OPERATION, notApplied.id())
+                    .log("a write was not applied: {}", notApplied.reason());
+            throw withId(notDone(notApplied.reason(), clientChoseId), notApplied.id());
         }
         LOG.atWarn().addKeyValue(OPERATION, result.id()).log("the outcome of a write is unknown");
         throw withId(outcomeUnknown(result.id()), result.id());
     }
 
-    /** A read that was answered; otherwise throws why it was not. */
-    public OperationResult.Found requireFound(OperationResult result) {
+    /** Throws a {@link ProblemException} unless a leader answered the read. */
+    OperationResult.Found requireFound(OperationResult result) {
         if (result instanceof OperationResult.Found found) {
             return found;
         }
-        boolean overloaded = result instanceof NotApplied why && why.reason() == OperationResult.Reason.OVERLOADED;
+        boolean overloaded =
+                result instanceof NotApplied notApplied && notApplied.reason() == OperationResult.Reason.OVERLOADED;
         throw withId(overloaded ? overloaded() : readTimedOut(), result.id());
     }
 
-    private ProblemException withOrigin(ProblemException refusal, Served happened) {
-        return withId(refusal, happened.id()).withHeader(ApiHeaders.REPLICA, names.nameOf(happened.worker()));
+    /** Turns an {@link UnavailableException} into a 503 and leaves other failures unchanged. */
+    static <T> Future<T> mapUnavailable(Throwable failure) {
+        return Future.failedFuture(
+                failure instanceof UnavailableException
+                        ? new ProblemException(
+                                ProblemType.UNAVAILABLE, failure.getMessage() + " Retry in a moment." + SEE_CLUSTER)
+                        : failure);
     }
 
-    private static ProblemException withId(ProblemException refusal, OperationId id) {
-        return refusal.withHeader(ApiHeaders.OPERATION, id.toString());
+    private ProblemException withOrigin(ProblemException problem, Served served) {
+        return withId(problem, served.id()).withHeader(ApiHeaders.REPLICA, names.nameOf(served.worker()));
+    }
+
+    private static ProblemException withId(ProblemException problem, OperationId id) {
+        return problem.withHeader(ApiHeaders.OPERATION, id.toString());
     }
 
     private static ProblemException declined(WriteReply reply) {
         return switch (reply.kind()) {
             case ABSENT ->
-                new ProblemException(ProblemType.NO_SUCH_KEY, "There is no such key, so nothing was changed.");
+                new ProblemException(ProblemType.NO_SUCH_KEY, "The key does not exist. Nothing was changed.");
             case PRECONDITION_FAILED ->
                 withCurrentVersion(
                         ProblemType.PRECONDITION_FAILED,
-                        "If-Match or If-None-Match does not hold, so nothing was written. Read the key, decide anew,"
-                                + " and send its present ETag.",
+                        "The If-Match or If-None-Match condition does not hold. Nothing was changed."
+                                + " Read the key again, and retry with its current ETag.",
                         reply);
             case VERSION_CONFLICT ->
                 withCurrentVersion(
                         ProblemType.VERSION_CONFLICT,
-                        "The key is at version " + reply.version() + ", so a write becomes version "
-                                + (reply.version() + 1) + "; nothing was written. Read the key, and decide anew.",
+                        "The key is at version " + reply.version() + ", so the next version must be "
+                                + (reply.version() + 1) + ". Nothing was changed. Read the key again before you retry.",
                         reply);
             case NOT_A_NUMBER ->
                 withCurrentVersion(
                         ProblemType.NOT_A_NUMBER,
-                        "The value is no decimal number within 64 bits, or would be none afterwards; nothing was"
-                                + " written.",
+                        "The value is not a 64-bit decimal integer, or the sum would overflow."
+                                + " Nothing was changed.",
                         reply);
             case ANOTHER_REQUEST ->
                 new ProblemException(
                         ProblemType.IDEMPOTENCY_KEY_REUSED,
-                        "This operation id was used for another request on this key; nothing was written. Send a retry"
-                                + " exactly as it was sent first, and every other request under an id of its own.");
-            case CREATED, REPLACED, DELETED, TOUCHED -> throw new IllegalArgumentException("no decline: " + reply);
+                        "This idempotency key was already used for a different request."
+                                + " Nothing was changed. Send a retry unchanged, and use a new idempotency key"
+                                + " for each new request.");
+            case CREATED, REPLACED, DELETED, TOUCHED ->
+                throw new IllegalArgumentException("not a declined write: " + reply);
         };
     }
 
     private static ProblemException withCurrentVersion(ProblemType type, String detail, WriteReply reply) {
-        ProblemException refusal = new ProblemException(type, detail).withField("version", reply.version());
+        ProblemException problem = new ProblemException(type, detail).withField("version", reply.version());
         if (reply.version() == 0) {
-            return refusal;
+            return problem;
         }
         String etag = EntityTags.format(reply.etag());
-        return refusal.withField("etag", etag)
+        return problem.withField("etag", etag)
                 .withHeader(HttpHeaders.ETAG, etag)
                 .withHeader(ApiHeaders.VERSION, Long.toString(reply.version()));
     }
@@ -108,52 +124,51 @@ public final class OutcomeMapper {
             case DEADLINE ->
                 new ProblemException(
                         ProblemType.UNAVAILABLE,
-                        "No worker took this request in time: nothing was written by it, and nothing will be. Send"
-                                + " it again"
-                                + (clientChoseId ? " under the same id." : ".") + SEE_CLUSTER);
-            case ID_NOT_VERSION_7 -> OperationIds.malformedIdempotencyKey();
+                        "No worker accepted the write in time. Nothing was changed by this request. Retry it"
+                                + (clientChoseId ? " with the same idempotency key." : ".") + SEE_CLUSTER);
+            case ID_NOT_VERSION_7 -> RequestFields.malformedIdempotencyKey();
             case ID_TOO_OLD ->
                 new ProblemException(
                         ProblemType.IDEMPOTENCY_KEY_TOO_OLD,
-                        "This operation id was made more than 30 s ago, or before the last 50 operations on the key,"
-                                + " and what became of it is forgotten: nothing was done now. If it was sent before,"
-                                + " read the key to see whether that was done; then send the request with a new id.");
+                        "The idempotency key is older than 30 s, or than the key's last 50"
+                                + " operations. Nothing was changed by this request, but an earlier attempt"
+                                + " may have been applied. Read the key to check, and use a new idempotency"
+                                + " key if you retry.");
             case ID_FROM_THE_FUTURE ->
                 clientChoseId
                         ? new ProblemException(
                                 ProblemType.IDEMPOTENCY_KEY_FROM_THE_FUTURE,
-                                "The time in this operation id lies ahead of this node's: nothing was done now. If it"
-                                        + " was sent before, read the key to see whether that was done. One clock is"
-                                        + " wrong: this node's, or that of the machine that made the id.")
+                                "The timestamp in the idempotency key is ahead of this node's clock."
+                                        + " Nothing was changed by this request."
+                                        + " If you sent it before, read the key to check."
+                                        + " Compare the clocks of your client and this node.")
                         : new ProblemException(
                                 ProblemType.UNAVAILABLE,
-                                "This node's clock is more than an hour ahead of that of the worker that leads the key,"
-                                        + " which refuses it for that; nothing was written. One of them is wrong:"
-                                        + " compare the clocks of all nodes.");
+                                "This node's clock is more than an hour ahead of the leader's clock."
+                                        + " Nothing was changed. Synchronize the clocks of all nodes.");
         };
     }
 
-    static ProblemException overloaded() {
+    private static ProblemException overloaded() {
         return new ProblemException(
                 ProblemType.OVERLOADED,
-                "There is too much to do, so this request was not done. Send it again after a while, or to another"
-                        + " node.");
+                "The cluster is overloaded. Nothing was changed." + " Retry in a second, or use another node.");
     }
 
-    static ProblemException readTimedOut() {
+    private static ProblemException readTimedOut() {
         return new ProblemException(
                 ProblemType.UNAVAILABLE,
-                "No worker could answer this read in time. Send it again; or, where an old answer is better than none,"
-                        + " with ?consistency=local." + SEE_CLUSTER);
+                "No worker answered the read in time."
+                        + " Retry it, or use ?consistency=local if a stale value is acceptable." + SEE_CLUSTER);
     }
 
     private static ProblemException outcomeUnknown(OperationId id) {
         return new ProblemException(
                         ProblemType.OUTCOME_UNKNOWN,
-                        "The write was begun, and whether it took effect is not known: it may yet. Send the very same"
-                                + " request with 'Idempotency-Key: " + id
-                                + "' within 30 s of when you first did, and it takes effect once only; after that, read"
-                                + " the key to see.")
+                        "The write was started but not confirmed, so it may or may not take effect."
+                                + " Retry it with the header 'Idempotency-Key: " + id
+                                + "' within 30 s of the first attempt; it will be applied at most once."
+                                + " After that time, read the key to check.")
                 .withField(OPERATION, id.toString());
     }
 }

@@ -8,59 +8,59 @@ import io.trivet.http.backend.Backend;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** How far a write that was chosen has come. Whatever cannot be found out is taken as not there yet. */
+/** Finds out which replicas have stored a committed write. A replica that does not answer counts as missing. */
 public final class ReplicaAcknowledgement {
     private static final long LEADER_WAIT_MILLIS = 100;
 
-    private final Backend ports;
+    private final Backend backend;
 
-    public ReplicaAcknowledgement(Backend ports) {
-        this.ports = ports;
+    public ReplicaAcknowledgement(Backend backend) {
+        this.backend = backend;
     }
 
-    /** The members of a key's partition, and those of them that hold a write. */
+    /** The replicas of a key, and those among them that have stored the write. */
     public record Acks(WorkerSet replicas, WorkerSet holders) {
         public WorkerSet missing() {
             return replicas.minus(holders);
         }
 
-        /** As in {@code Trivet-Replicas: 2/3}. */
+        /** Returns the value of the Trivet-Replicas header, such as {@code 2/3}. */
         @Override
         public String toString() {
             return holders.size() + "/" + replicas.size();
         }
     }
 
-    /** Waits for all members, at most so long. */
+    /** Waits until all replicas have the write or the timeout passes. */
     public Future<Acks> awaitAll(Bytes key, Stamp write, long timeoutMillis) {
         WorkerSet replicas = replicas(key);
         return awaitAcks(key, write, replicas, replicas.size(), timeoutMillis);
     }
 
     /**
-     * Waits for the majority, which is known to have it, to say so. The leader may not be among the first of them, but
-     * is never far behind, and a list of copies without it would puzzle people: then one more moment is spent.
+     * Waits until a majority confirms the write. If the leader is not among them, waits a little longer, because a list
+     * without the leader would confuse users.
      */
-    public Future<Acks> awaitMajority(Bytes key, WriteReceipt written, long timeoutMillis) {
+    public Future<Acks> awaitMajority(Bytes key, WriteReceipt receipt, long timeoutMillis) {
         WorkerSet replicas = replicas(key);
-        Stamp write = written.reply().etag();
+        Stamp write = receipt.reply().etag();
         return awaitAcks(key, write, replicas, replicas.size() / 2 + 1, timeoutMillis)
-                .compose(first -> first.holders().contains(written.worker())
+                .compose(first -> first.holders().contains(receipt.worker())
                         ? Future.succeededFuture(first)
                         : awaitAcks(
                                 key, write, replicas, replicas.size(), Math.min(LEADER_WAIT_MILLIS, timeoutMillis)));
     }
 
-    public WorkerSet replicas(Bytes key) {
-        Optional<ClusterMap> map = ports.cluster().map();
+    private WorkerSet replicas(Bytes key) {
+        Optional<ClusterMap> map = backend.cluster().map();
         return map.map(known -> known.config(known.partitionOf(key.array())).replicas())
                 .orElseGet(WorkerSet::empty);
     }
 
     private Future<Acks> awaitAcks(Bytes key, Stamp write, WorkerSet replicas, int enough, long timeoutMillis) {
-        return ports.storage()
+        return backend.storage()
                 .holders(key, write, enough, timeoutMillis)
-                // The write was made, whatever becomes of this question.
+                // The write is committed, so this check must not fail the request.
                 .otherwise(WorkerSet.empty())
                 .map(holders -> new Acks(replicas, replicas.minus(replicas.minus(holders))));
     }

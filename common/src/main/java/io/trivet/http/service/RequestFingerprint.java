@@ -2,7 +2,7 @@ package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
-import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.Stamp;
@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A hash of what a write is to do, by which a retry is told from another request under the same id. It is the same
- * whichever face the request came through, and leaves out what does not matter to the effect, such as the timeout.
+ * Hashes a write, to distinguish a retry from a different request with the same idempotency key. The hash covers only
+ * the effect of the write, not the timeout or the API that was used.
  */
 final class RequestFingerprint {
     private long hash;
@@ -20,15 +20,15 @@ final class RequestFingerprint {
         this.hash = seed;
     }
 
-    static int of(Bytes key, Operation.Action action, Precondition condition) {
+    static int of(Bytes key, Action action, Precondition condition) {
         RequestFingerprint fingerprint = new RequestFingerprint(0).add(key);
-        if (action instanceof Operation.Action.Put put) {
+        if (action instanceof Action.Put put) {
             fingerprint.add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
-        } else if (action instanceof Operation.Action.Delete) {
+        } else if (action instanceof Action.Delete) {
             fingerprint.add(2);
-        } else if (action instanceof Operation.Action.Increment increment) {
+        } else if (action instanceof Action.Increment increment) {
             fingerprint.add(3).add(increment.delta());
-        } else if (action instanceof Operation.Action.Touch touch) {
+        } else if (action instanceof Action.Touch touch) {
             fingerprint.add(4).add(touch.ttlMillis());
         }
         fingerprint.add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
@@ -46,7 +46,7 @@ final class RequestFingerprint {
     }
 
     private RequestFingerprint add(Bytes bytes) {
-        // The length is part of the hash, so two neighbours cannot trade bytes.
+        // The hash includes the length, so ("ab", "c") differs from ("a", "bc").
         hash = KeyHash.hash(bytes.array(), 0, bytes.length(), hash);
         return this;
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * If-Match and If-None-Match, as RFC 9110 section 13 has them. A weak tag never satisfies If-Match, for that compares
- * strongly; If-None-Match compares weakly, so there it counts like the strong one.
+ * Converts If-Match and If-None-Match into a {@link Precondition}, which the leader checks atomically with the write. A
+ * weak tag never satisfies If-Match, but counts like a strong tag in If-None-Match (RFC 9110, section 13).
  */
 public final class RequestPreconditions {
     private static final CharSequence IF_UNMODIFIED_SINCE = HttpHeaders.createOptimized("If-Unmodified-Since");
@@ -21,20 +21,20 @@ public final class RequestPreconditions {
 
     private RequestPreconditions() {}
 
-    /** What must hold when the call takes effect; checked by the key's leader, in one step with the write. */
-    public static Precondition of(ApiRequest call) {
-        Precondition condition = of(call.listHeader(HttpHeaders.IF_MATCH), call.listHeader(HttpHeaders.IF_NONE_MATCH));
-        // The field is to be ignored beside If-Match. Alone it is a condition, and ignoring that would lose a write.
+    public static Precondition of(ApiRequest request) {
+        Precondition condition =
+                of(request.listHeader(HttpHeaders.IF_MATCH), request.listHeader(HttpHeaders.IF_NONE_MATCH));
+        // The RFC ignores If-Unmodified-Since next to If-Match. Ignoring it on its own could cause a lost update.
         if (condition.ifMatch() instanceof Match.NotGiven
-                && call.listHeader(IF_UNMODIFIED_SINCE).isPresent()) {
+                && request.listHeader(IF_UNMODIFIED_SINCE).isPresent()) {
             throw new ProblemException(
                     ProblemType.UNSUPPORTED_CONDITION,
-                    "If-Unmodified-Since cannot tell two writes within a second apart: send If-Match with the ETag.");
+                    "If-Unmodified-Since is not supported, because a key can change twice in a second."
+                            + " Use If-Match with the ETag.");
         }
         return condition;
     }
 
-    /** Of the values of the two fields. */
     public static Precondition of(Optional<String> ifMatch, Optional<String> ifNoneMatch) {
         return new Precondition(
                 ifMatch.map(header -> match("If-Match", header, false)).orElse(Match.NOT_GIVEN),
@@ -42,14 +42,12 @@ public final class RequestPreconditions {
                 Precondition.ANY_VERSION);
     }
 
-    /** A single ETag, as in {@code Trivet-Seen}. */
-    public static Stamp parseSingleTag(String name, String header) {
+    static Stamp parseSingleTag(String name, String header) {
         return EntityTags.parse(header)
                 .filter(list -> !list.any() && list.tags().size() == 1)
                 .flatMap(list -> EntityTags.toStamp(list.tags().get(0).opaque()))
                 .orElseThrow(() -> new ProblemException(
-                        ProblemType.MALFORMED_HEADER,
-                        name + " is one ETag of this key as it was sent, quotes included."));
+                        ProblemType.MALFORMED_HEADER, name + " must be one ETag of this key, including its quotes."));
     }
 
     private static Match match(String name, String header, boolean weak) {
@@ -57,8 +55,7 @@ public final class RequestPreconditions {
                 .filter(tags -> tags.tags().size() <= MAX_TAGS)
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.MALFORMED_HEADER,
-                        name + " is '*', or a list of at most " + MAX_TAGS
-                                + " ETags as they were sent, quotes included."));
+                        name + " must be '*' or a list of at most " + MAX_TAGS + " ETags in double quotes."));
         if (list.any()) {
             return Match.ANY;
         }

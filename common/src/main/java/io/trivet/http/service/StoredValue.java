@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A key that was read, and is there.
+ * The result of reading a key that exists.
  *
- * @param content the same as the state's
+ * @param content the content of {@code state}
  * @param replica the name of the worker that answered
- * @param id of the operation, where one was needed
+ * @param id the idempotency key of the read; empty for a local read
  */
 public record StoredValue(
         KeyState state,
@@ -31,8 +31,8 @@ public record StoredValue(
         Optional<OperationId> id) {
 
     /**
-     * The value as it was stored, under a condition. If-Match is looked at first (RFC 9110, section 13.2.2); only
-     * If-None-Match makes a 304 of it.
+     * Returns the value, or 304 if only If-None-Match fails. A failed If-Match takes precedence and throws a 412 (RFC
+     * 9110, section 13.2.2).
      */
     public ApiResponse toResponse(Precondition condition, long wallClock) {
         if (condition.check(state).isEmpty()) {
@@ -49,26 +49,25 @@ public record StoredValue(
         throw ifMatchFailed();
     }
 
-    /** Says as much of what was found as an answer with the value would. */
     private ProblemException ifMatchFailed() {
-        ProblemException refusal = new ProblemException(
-                        ProblemType.PRECONDITION_FAILED, "If-Match does not hold: the value is another one by now.")
+        ProblemException problem = new ProblemException(
+                        ProblemType.PRECONDITION_FAILED,
+                        "The If-Match condition does not hold: the key has a different ETag.")
                 .withHeader(HttpHeaders.ETAG, EntityTags.format(state.etag()))
                 .withHeader(ApiHeaders.VERSION, Long.toString(state.version()))
                 .withHeader(ApiHeaders.REPLICA, replica)
                 .withHeader(ApiHeaders.CONSISTENCY, consistency.text());
-        return id.map(operation -> refusal.withHeader(ApiHeaders.OPERATION, operation.toString()))
-                .orElse(refusal);
+        return id.map(operation -> problem.withHeader(ApiHeaders.OPERATION, operation.toString()))
+                .orElse(problem);
     }
 
     private ApiResponse addHeadersWithEtag(ApiResponse response, long wallClock) {
         return addHeaders(response)
                 .withHeader(HttpHeaders.ETAG, EntityTags.format(state.etag()))
-                // A validator must not lie in the future (RFC 9110, section 8.8.2.1), whatever the leader's clock says.
+                // The leader's clock may be ahead, but Last-Modified must not be in the future.
                 .withHeader(HttpHeaders.LAST_MODIFIED, HttpDate.format(Math.min(state.writtenAt(), wallClock)));
     }
 
-    /** Tells in header fields what was read. */
     public ApiResponse addHeaders(ApiResponse response) {
         id.ifPresent(operation -> response.withHeader(ApiHeaders.OPERATION, operation.toString()));
         response.withHeader(ApiHeaders.VERSION, Long.toString(state.version()))
@@ -79,14 +78,14 @@ public record StoredValue(
         return response;
     }
 
-    /** When it will be gone, if ever. */
+    /** Returns the expiry time in ISO 8601 format, if the key has one. */
     public Optional<String> expiry() {
         return state.expiresAt() == KeyState.NEVER
                 ? Optional.empty()
                 : Optional.of(Instant.ofEpochMilli(state.expiresAt()).toString());
     }
 
-    /** As long as there is one site only, the JSON is not worth the way through a generator. */
+    /** Skips the JSON encoder in the common case of a single site. */
     private String clockText() {
         VectorClock clock = state.clock();
         boolean local = clock.counts().size() == 1 && clock.count(VectorClock.LOCAL) > 0;
@@ -99,13 +98,13 @@ public record StoredValue(
         return clock;
     }
 
-    /** What a read promises. */
+    /** The guarantee of a read. */
     public enum Consistency {
-        /** It sees every write that was answered before it was sent. */
+        /** Sees every write that was acknowledged before the read started. */
         LINEARIZABLE,
-        /** It sees at least what its client has seen. The leader answers these, too, so they see more than they must. */
+        /** Never returns an older value than the client has seen. Served by the leader, like a linearizable read. */
         SESSION,
-        /** It sees what one worker happens to store. */
+        /** Returns the row that one worker stores, which may be stale or uncommitted. */
         LOCAL;
 
         static Consistency of(String text) {
@@ -115,7 +114,7 @@ public record StoredValue(
                 case "local" -> LOCAL;
                 default ->
                     throw new ProblemException(
-                            ProblemType.MALFORMED_PARAMETER, "'consistency' is linearizable, session or local.");
+                            ProblemType.MALFORMED_PARAMETER, "'consistency' must be linearizable, session or local.");
             };
         }
 

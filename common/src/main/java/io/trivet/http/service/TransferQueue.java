@@ -10,48 +10,49 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Lets only a few large values travel between this gateway and the workers at a time. More would not get done faster.
- * They would fill the workers' memory and delay small operations until healthy leaders look frozen.
+ * Limits the large values in flight between this gateway and the workers. More would not raise the throughput. They
+ * would fill the workers' memory and delay small operations until healthy leaders look frozen.
  */
 final class TransferQueue {
-    /** A transfer that takes unusually long gives up its place. An unavailable partition must not block the others. */
+    /** An unusually slow transfer stops counting, so that an unavailable partition cannot block the others. */
     private static final long MIN_STUCK_MILLIS = 1_000;
 
     private static final int STUCK_FACTOR = 4;
 
-    /** If transfers take longer than this, the workers are busy, and get half as many. */
+    /** A higher average duration means that the workers are busy, and halves the window. */
     private static final long SLOW_MILLIS = 250;
 
     private static final long REFUSE_WITHIN_MILLIS = 750;
 
-    private final Scheduler timing;
+    private final Scheduler scheduler;
     private final long windowBytes;
     private final Supplier<ProblemException> overloaded;
     private final ArrayDeque<Transfer> waiting = new ArrayDeque<>();
-    private long underWay;
+    private long bytesInFlight;
     private boolean starting;
 
-    /** The bytes that wait, and the time that recent transfers took. Together they tell the waiting time. */
     private long queuedBytes;
 
     private long averageMillis;
 
     private record Transfer(long queuedAt, long latestStart, Promise<Void> turn) {}
 
-    /** @param windowBytes no transfer starts while this many bytes are under way */
-    TransferQueue(Scheduler timing, long windowBytes, Supplier<ProblemException> overloaded) {
-        this.timing = timing;
+    /**
+     * @param windowBytes no transfer starts while this many bytes are in flight
+     */
+    TransferQueue(Scheduler scheduler, long windowBytes, Supplier<ProblemException> overloaded) {
+        this.scheduler = scheduler;
         this.windowBytes = windowBytes;
         this.overloaded = overloaded;
     }
 
     /**
-     * Fails with a {@link ProblemException} if the transfer cannot start in time, if possible at once.
+     * Queues a transfer. If it cannot start in time, it fails as early as possible with a {@link ProblemException}.
      *
-     * @param work gets the milliseconds that are left
+     * @param work receives the remaining time in milliseconds
      */
     <T> Future<T> run(long bytes, long timeoutMillis, LongFunction<Future<T>> work) {
-        long now = timing.nowMillis();
+        long now = scheduler.nowMillis();
         // A write that starts just before its deadline would end with an unknown outcome.
         long maxWaitMillis =
                 timeoutMillis - Math.max(timeoutMillis / 5, Math.min(timeoutMillis / 2, 2 * averageMillis));
@@ -59,8 +60,8 @@ final class TransferQueue {
             return Future.failedFuture(overloaded.get());
         }
         Transfer transfer = new Transfer(now, now + maxWaitMillis, Promise.promise());
-        Cancellable expiry = timing.schedule(maxWaitMillis, () -> refuse(transfer));
-        transfer.turn.future().onComplete(released -> {
+        Cancellable expiry = scheduler.schedule(maxWaitMillis, () -> refuse(transfer));
+        transfer.turn.future().onComplete(dequeued -> {
             expiry.cancel();
             queuedBytes -= bytes;
         });
@@ -68,26 +69,28 @@ final class TransferQueue {
         Future<T> result = transfer.turn
                 .future()
                 .compose(turn -> occupy(
-                        bytes, now + timeoutMillis, work.apply(Math.max(1, now + timeoutMillis - timing.nowMillis()))));
+                        bytes,
+                        now + timeoutMillis,
+                        work.apply(Math.max(1, now + timeoutMillis - scheduler.nowMillis()))));
         waiting.add(transfer);
         startNext();
         return result;
     }
 
     private <T> Future<T> occupy(long bytes, long deadline, Future<T> work) {
-        underWay += bytes;
-        long startedAt = timing.nowMillis();
+        bytesInFlight += bytes;
+        long startedAt = scheduler.nowMillis();
         Promise<Void> released = Promise.promise();
         Cancellable stuck =
-                timing.schedule(Math.max(MIN_STUCK_MILLIS, STUCK_FACTOR * averageMillis), released::tryComplete);
+                scheduler.schedule(Math.max(MIN_STUCK_MILLIS, STUCK_FACTOR * averageMillis), released::tryComplete);
         released.future().onSuccess(free -> {
             stuck.cancel();
 
-            underWay -= bytes;
+            bytesInFlight -= bytes;
             startNext();
         });
         return work.andThen(done -> {
-            long took = timing.nowMillis() - startedAt;
+            long took = scheduler.nowMillis() - startedAt;
             // A transfer that ran into its deadline says nothing about the speed of the others.
             averageMillis += took < (deadline - startedAt) * 9 / 10
                     ? (Math.min(took, 2 * MIN_STUCK_MILLIS) - averageMillis) / 4
@@ -100,10 +103,11 @@ final class TransferQueue {
         return averageMillis > SLOW_MILLIS ? windowBytes / 2 : windowBytes;
     }
 
-    /** The waiting time is only an estimate. A transfer that has waited a while keeps its chance. */
+    /** The waiting time is only an estimate, so it rejects only transfers that were queued recently. */
     private boolean shouldRefuse(Transfer last) {
-        long expectedStart = timing.nowMillis() + averageMillis * queuedBytes / Math.max(windowBytes(), underWay);
-        return expectedStart > last.latestStart && timing.nowMillis() - last.queuedAt < REFUSE_WITHIN_MILLIS;
+        long expectedStart =
+                scheduler.nowMillis() + averageMillis * queuedBytes / Math.max(windowBytes(), bytesInFlight);
+        return expectedStart > last.latestStart && scheduler.nowMillis() - last.queuedAt < REFUSE_WITHIN_MILLIS;
     }
 
     private void refuse(Transfer transfer) {
@@ -111,14 +115,14 @@ final class TransferQueue {
         transfer.turn.fail(overloaded.get());
     }
 
-    /** A loop instead of recursion: thousands of transfers may end as soon as they start. */
+    /** Loops instead of recursing, because thousands of transfers may complete synchronously. */
     private void startNext() {
         if (starting) {
             return;
         }
         starting = true;
         try {
-            while (underWay < windowBytes() && !waiting.isEmpty()) {
+            while (bytesInFlight < windowBytes() && !waiting.isEmpty()) {
                 waiting.poll().turn.complete();
             }
             while (!waiting.isEmpty() && shouldRefuse(waiting.peekLast())) {

@@ -11,20 +11,20 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** How values look in JSON. */
+/** Encodes stored values as JSON. */
 public final class ValueJson {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private ValueJson() {}
 
-    /** {@code {"text"}} for what is UTF-8, {@code {"base64"}} for what is not. */
+    /** Returns {@code {"text": ...}} for valid UTF-8, and {@code {"base64": ...}} otherwise. */
     public static JsonObject tagged(Bytes value) {
         return StrictDecoding.decodeUtf8(value.array())
                 .map(text -> new JsonObject().put("text", text))
                 .orElseGet(() -> new JsonObject().put("base64", base64(value)));
     }
 
-    /** The value itself: JSON as it is, text as a string, and bytes that are neither as {@code {"base64"}}. */
+    /** Returns JSON unchanged, other text as a string, and binary data as {@code {"base64": ...}}. */
     public static byte[] plain(Bytes value, String type) {
         if (isJson(type) && !hasByteOrderMark(value.array()) && JsonReader.isJson(value.array())) {
             return value.array();
@@ -34,7 +34,7 @@ public final class ValueJson {
                 .orElseGet(() -> ascii("{\"base64\":\"" + base64(value) + "\"}"));
     }
 
-    /** A byte order mark is passed over at the beginning of a document, but not within one. */
+    /** Parsers accept a byte order mark at the start of a document, but not in an embedded value. */
     private static boolean hasByteOrderMark(byte[] value) {
         return value.length > 0 && value[0] == (byte) 0xEF;
     }

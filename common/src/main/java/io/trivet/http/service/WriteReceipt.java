@@ -7,24 +7,23 @@ import io.trivet.http.server.EntityTags;
 import io.vertx.core.http.HttpHeaders;
 
 /**
- * A write that was made.
+ * The result of a write that was applied.
  *
- * @param worker that answered for it, by number
- * @param replica the same worker's name
+ * @param worker the number of the worker that answered
+ * @param replica the name of that worker
  */
 public record WriteReceipt(OperationId id, int worker, String replica, WriteReply reply) {
     public boolean created() {
         return reply.kind() == WriteReply.Kind.CREATED;
     }
 
-    /** With the ETag of what was stored: for faces that store content as it comes (RFC 9110, section 9.3.4). */
+    /** Use this only if the request body was stored unchanged (RFC 9110, section 9.3.4). */
     public ApiResponse addHeadersWithEtag(ApiResponse response) {
         return reply.version() == 0
                 ? addHeaders(response)
                 : addHeaders(response).withHeader(HttpHeaders.ETAG, EntityTags.format(reply.etag()));
     }
 
-    /** Tells in header fields what was done. */
     public ApiResponse addHeaders(ApiResponse response) {
         response.withHeader(ApiHeaders.OPERATION, id.toString()).withHeader(ApiHeaders.REPLICA, replica);
         return reply.version() == 0

@@ -1,2 +1,2 @@
-/** The data plane: what all faces of the store have in common. */
+/** Key-value logic that the endpoints share. Start with {@code KeyValueService}. */
 package io.trivet.http.service;

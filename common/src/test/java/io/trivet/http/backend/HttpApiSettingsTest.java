@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Settings of the HTTP interface. */
+/** Tests reading and validating the settings of the HTTP API. */
 class HttpApiSettingsTest {
     private static HttpApiSettings read(Map<String, String> environment) {
         Map<String, String> named = new HashMap<>(environment);
@@ -23,20 +23,20 @@ class HttpApiSettingsTest {
     }
 
     @Test
-    void whatIsNotSetIsTheDefault() {
+    void usesDefaults() {
         HttpApiSettings read = read(Map.of());
         assertEquals(HttpApiSettings.DEFAULTS, read.with(HttpApiSettings.Access.DEFAULTS));
         assertEquals(Optional.empty(), read.access().token());
     }
 
     @Test
-    void theNameThatOthersAreToldIsOneOfItsOwn() {
+    void allowsTheAdvertisedHost() {
         HttpApiSettings read = read(Map.of("TRIVET_HTTP_HOST", "0.0.0.0", "TRIVET_CLUSTER_HOST", "worker-1"));
         assertTrue(read.access().hosts().contains("worker-1"));
     }
 
     @Test
-    void whatIsSetCounts() {
+    void readsConfiguredValues() {
         HttpApiSettings read = read(Map.of(
                 "TRIVET_MAX_VALUE_SIZE", "64KiB",
                 "TRIVET_MAX_REQUESTS", "10",
@@ -51,7 +51,7 @@ class HttpApiSettingsTest {
     }
 
     @Test
-    void whatDoesNotFitTogetherStopsTheStart() {
+    void rejectsInconsistentSettings() {
         assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_MAX_BATCH_SIZE", "512KiB")));
         assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_MAX_REQUEST_BYTES", "1MiB")));
         assertThrows(InvalidSettingsException.class, () -> read(Map.of("TRIVET_REQUEST_TIMEOUT", "1m")));

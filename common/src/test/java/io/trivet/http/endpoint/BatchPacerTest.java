@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** Tests how a batch adapts to the latency of its operations. */
 class BatchPacerTest {
     private long now;
     private final BatchPacer pace = new BatchPacer(5_000, () -> now);

@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** Tests the backlog and the memory accounting of event streams. */
 class EventStreamTest {
     private static final WatchEvent LONG = new WatchEvent.Checkpoint("x".repeat(100_000));
 
-    private final ManualScheduler timing = new ManualScheduler();
+    private final ManualScheduler scheduler = new ManualScheduler();
     private final MemoryBudget memory = new MemoryBudget(4 << 20);
-    private final EventStreamGroup streams = new EventStreamGroup(timing, memory);
-    private final EventEncoder texts = new EventEncoder();
+    private final EventStreamGroup streams = new EventStreamGroup(scheduler, memory);
+    private final EventEncoder encoder = new EventEncoder();
 
     private final class Client {
         private final EventStream stream;
@@ -32,7 +33,7 @@ class EventStreamTest {
         private boolean aborted;
 
         Client(int backlog) {
-            stream = new EventStream(texts, streams, backlog);
+            stream = new EventStream(encoder, streams, backlog);
             assertFalse(stream.isWritable(), "it has not begun");
             reading.complete();
             ClassLoader loader = HttpServerResponse.class.getClassLoader();
@@ -71,7 +72,7 @@ class EventStreamTest {
         client.stream.onEvent(LONG);
         client.stream.onEvent(new WatchEvent.KeepAlive());
         client.reading.complete();
-        assertEquals("retry: 1000\n\n" + texts.encode(LONG) + ": alive\n\n", client.received.toString());
+        assertEquals("retry: 1000\n\n" + encoder.encode(LONG) + ": alive\n\n", client.received.toString());
     }
 
     @Test
@@ -80,7 +81,7 @@ class EventStreamTest {
         client.stream.onEvent(LONG);
         client.stream.onEvent(LONG);
         client.reading.complete();
-        assertEquals("retry: 1000\n\n" + texts.encode(LONG) + EventEncoder.TOO_SLOW, client.received.toString());
+        assertEquals("retry: 1000\n\n" + encoder.encode(LONG) + EventEncoder.TOO_SLOW, client.received.toString());
         assertTrue(client.ended);
         assertEquals(0, memory.used());
     }
@@ -90,12 +91,12 @@ class EventStreamTest {
         Client slow = new Client(1 << 30).stopReading();
         Client fast = new Client(1 << 30);
         for (int i = 0; i < 20; i++) {
-            WatchEvent told = new WatchEvent.Checkpoint("x".repeat(100_000));
-            fast.stream.onEvent(told);
-            slow.stream.onEvent(told);
+            WatchEvent received = new WatchEvent.Checkpoint("x".repeat(100_000));
+            fast.stream.onEvent(received);
+            slow.stream.onEvent(received);
         }
         assertTrue(slow.aborted);
-        assertEquals(13 + 20 * texts.encode(LONG).length(), fast.received.length());
+        assertEquals(13 + 20 * encoder.encode(LONG).length(), fast.received.length());
         assertEquals(0, memory.used());
     }
 
@@ -103,12 +104,12 @@ class EventStreamTest {
     void manyStreamsShareOneTextAndGetSeveralEventsInOneWrite() {
         List<Client> clients =
                 IntStream.range(0, 100).mapToObj(i -> new Client(1 << 20)).toList();
-        WatchEvent told = new WatchEvent.Checkpoint("x".repeat(5_000));
+        WatchEvent received = new WatchEvent.Checkpoint("x".repeat(5_000));
         for (int i = 0; i < 3; i++) {
-            clients.forEach(client -> client.stream.onEvent(told));
+            clients.forEach(client -> client.stream.onEvent(received));
         }
         assertTrue(memory.used() < 20_000, "bytes: " + memory.used());
-        timing.advance(1_000);
+        scheduler.advance(1_000);
         clients.forEach(client -> assertEquals(2, client.writes));
         assertEquals(0, memory.used());
     }

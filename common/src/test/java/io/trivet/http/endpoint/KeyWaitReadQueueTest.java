@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
+import io.trivet.http.endpoint.KeyWaitEndpoint.LongPoll;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -17,8 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests the reads of long polls. */
 class KeyWaitReadQueueTest {
-    private static final int MOST = 64;
+    private static final int MAX = 64;
 
     private final Vertx vertx = Vertx.vertx();
     private final KeyWaitReadQueue reads = new KeyWaitReadQueue(vertx);
@@ -29,7 +31,7 @@ class KeyWaitReadQueueTest {
         vertx.close().await(20, TimeUnit.SECONDS);
     }
 
-    private Future<ApiResponse> readForLong() {
+    private Future<ApiResponse> startSlowRead() {
         return reads.read(() -> {
             Promise<ApiResponse> answer = Promise.promise();
             open.add(answer);
@@ -52,16 +54,16 @@ class KeyWaitReadQueueTest {
         return done.future().await(20, TimeUnit.SECONDS);
     }
 
-    /** Would each begin the next within itself, no stack would be deep enough. */
+    /** The stack would overflow if each read started the next one recursively. */
     @Test
-    void veryManyMayBeOverAsSoonAsTheyBegin() throws Exception {
+    void handlesManyReadsThatFailImmediately() throws Exception {
         AtomicInteger answered = new AtomicInteger();
         onLoop(() -> {
-            for (int i = 0; i < MOST; i++) {
-                readForLong();
+            for (int i = 0; i < MAX; i++) {
+                startSlowRead();
             }
             for (int i = 0; i < 100_000; i++) {
-                reads.read(KeyWaitEndpoint.LongPoll::notReadInTime).onFailure(late -> answered.incrementAndGet());
+                reads.read(LongPoll::notReadInTime).onFailure(late -> answered.incrementAndGet());
             }
             assertEquals(0, answered.get());
             open.get(0).complete(ApiResponse.of(200));
@@ -70,13 +72,13 @@ class KeyWaitReadQueueTest {
         assertEquals(100_000, answered.get());
     }
 
-    /** Nor with one that was never set: Vert.x counts them from 0. */
+    /** Vert.x timer ids start at 0, so 0 cannot stand for "no timer". */
     @Test
-    void whoIsAnsweredEndsNobodyElsesTimer() throws Exception {
+    void aLongPollCancelsOnlyItsOwnTimers() throws Exception {
         long first = vertx.setPeriodic(60_000, tick -> {});
         onLoop(() -> {
-            KeyWaitEndpoint.LongPoll wait = new KeyWaitEndpoint.LongPoll(
-                    vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+            LongPoll wait =
+                    new LongPoll(vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
             Future<ApiResponse> answer = wait.respondWithin(60_000);
             wait.readKey();
             return answer;
@@ -84,12 +86,12 @@ class KeyWaitReadQueueTest {
         assertTrue(vertx.cancelTimer(first));
     }
 
-    /** What it waits for may be among that. */
+    /** The awaited change may be among the missed ones. */
     @Test
-    void whoWaitsForAKeyLooksWhenChangesAreMissing() throws Exception {
+    void aLongPollRereadsAfterMissedChanges() throws Exception {
         ApiResponse response = onLoop(() -> {
-            KeyWaitEndpoint.LongPoll wait = new KeyWaitEndpoint.LongPoll(
-                    vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+            LongPoll wait =
+                    new LongPoll(vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
             Future<ApiResponse> answer = wait.respondWithin(60_000);
             wait.onEvent(new WatchEvent.Gap());
             return answer;
@@ -98,16 +100,16 @@ class KeyWaitReadQueueTest {
     }
 
     @Test
-    void whatTakesLongKeepsNobodyFromBeingRead() throws Exception {
+    void slowReadsDoNotBlockOthers() throws Exception {
         ApiResponse response = onLoop(() -> {
-            for (int i = 0; i < MOST; i++) {
-                readForLong();
+            for (int i = 0; i < MAX; i++) {
+                startSlowRead();
             }
             Future<ApiResponse> other = reads.read(() -> Future.succeededFuture(ApiResponse.of(200)));
             assertFalse(other.isComplete());
             return other;
         });
         assertEquals(200, response.status());
-        assertEquals(MOST, open.size());
+        assertEquals(MAX, open.size());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.http.endpoint.KeyWaitEndpoint.LongPoll;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Too many wait for keys, so that a read has to wait for its turn. */
+/** Tests a long poll that times out while its read is queued or running. */
 class LongPollTest {
     private static final long LONG = 100_000;
 
@@ -28,32 +29,32 @@ class LongPollTest {
         vertx.close().await(20, TimeUnit.SECONDS);
     }
 
-    private Future<ApiResponse> overWhile(Function<BooleanSupplier, Future<ApiResponse>> read) {
-        KeyWaitEndpoint.LongPoll wait = new KeyWaitEndpoint.LongPoll(vertx, read, Bytes.utf8("a"), false);
-        Future<ApiResponse> answer = wait.respondWithin(LONG);
+    private Future<ApiResponse> timeOutDuring(Function<BooleanSupplier, Future<ApiResponse>> read) {
+        LongPoll wait = new LongPoll(vertx, read, Bytes.utf8("a"), false);
+        Future<ApiResponse> response = wait.respondWithin(LONG);
         wait.readKey();
         wait.timeOut();
-        return answer;
+        return response;
     }
 
     @Test
-    void whoNeverHadItIsAnsweredWhenTheTimeIsOver() {
-        Future<ApiResponse> answer =
-                overWhile(late -> Promise.<ApiResponse>promise().future());
+    void failsIfTheReadIsStillQueued() {
+        Future<ApiResponse> response =
+                timeOutDuring(late -> Promise.<ApiResponse>promise().future());
         assertEquals(
                 ProblemType.OVERLOADED,
-                assertInstanceOf(ProblemException.class, answer.cause()).type());
+                assertInstanceOf(ProblemException.class, response.cause()).type());
     }
 
     @Test
-    void whoHasItGetsWhatIsRead() {
+    void waitsForARunningRead() {
         Promise<ApiResponse> read = Promise.promise();
-        Future<ApiResponse> answer = overWhile(late -> {
+        Future<ApiResponse> response = timeOutDuring(late -> {
             assertFalse(late.getAsBoolean());
             return read.future();
         });
-        assertFalse(answer.isComplete());
+        assertFalse(response.isComplete());
         read.fail("a reason");
-        assertEquals("a reason", answer.cause().getMessage());
+        assertEquals("a reason", response.cause().getMessage());
     }
 }

@@ -6,63 +6,63 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How fast partitions are moved, and for how long still. */
+/** Tests the estimates of rebalancing speed and remaining time. */
 class RebalanceTrackerTest {
     private long now;
-    private final RebalanceTracker pace = new RebalanceTracker(() -> now);
+    private final RebalanceTracker tracker = new RebalanceTracker(() -> now);
 
-    private void note(int left) {
-        pace.sample(left);
+    private void sample(int left) {
+        tracker.sample(left);
         now += TimeUnit.SECONDS.toNanos(2);
     }
 
     @Test
     void isUnknownBeforeAnythingWasDone() {
-        assertEquals(OptionalLong.empty(), pace.secondsLeft(10));
-        note(10);
-        note(10);
-        assertEquals(0, pace.donePerSecond());
-        assertEquals(OptionalLong.empty(), pace.secondsLeft(10));
-        assertEquals(OptionalLong.of(0), pace.secondsLeft(0));
+        assertEquals(OptionalLong.empty(), tracker.secondsLeft(10));
+        sample(10);
+        sample(10);
+        assertEquals(0, tracker.donePerSecond());
+        assertEquals(OptionalLong.empty(), tracker.secondsLeft(10));
+        assertEquals(OptionalLong.of(0), tracker.secondsLeft(0));
     }
 
     @Test
-    void isThatOfWhatWasDone() {
-        note(10);
-        note(6);
-        assertEquals(2, pace.donePerSecond());
-        assertEquals(OptionalLong.of(3), pace.secondsLeft(6));
-        assertEquals(OptionalLong.of(3), pace.secondsLeft(5), "rounded up");
+    void measuresCompletedMoves() {
+        sample(10);
+        sample(6);
+        assertEquals(2, tracker.donePerSecond());
+        assertEquals(OptionalLong.of(3), tracker.secondsLeft(6));
+        assertEquals(OptionalLong.of(3), tracker.secondsLeft(5), "rounded up");
     }
 
     @Test
-    void isNoSlowerForWhatIsAddedMeanwhile() {
-        note(10);
-        note(6);
-        note(30);
-        note(18);
-        assertEquals(16 / 6.0, pace.donePerSecond());
+    void newMovesDoNotLowerTheRate() {
+        sample(10);
+        sample(6);
+        sample(30);
+        sample(18);
+        assertEquals(16 / 6.0, tracker.donePerSecond());
     }
 
     @Test
-    void forgetsWhatIsLongerAgoThanAMinute() {
+    void dropsSamplesOlderThanAMinute() {
         int left = 10_000;
-        note(left);
-        note(left -= 1_000);
+        sample(left);
+        sample(left -= 1_000);
         for (int i = 0; i < 30; i++) {
-            note(left -= 4);
+            sample(left -= 4);
         }
-        assertEquals(2, pace.donePerSecond());
+        assertEquals(2, tracker.donePerSecond());
     }
 
     @Test
-    void beginsAnewWhenAllWasDone() {
-        note(100);
-        note(0);
-        note(0);
-        assertEquals(0, pace.donePerSecond());
-        note(8);
-        note(4);
-        assertEquals(1, pace.donePerSecond());
+    void resetsAfterARebalance() {
+        sample(100);
+        sample(0);
+        sample(0);
+        assertEquals(0, tracker.donePerSecond());
+        sample(8);
+        sample(4);
+        assertEquals(1, tracker.donePerSecond());
     }
 }

@@ -6,21 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** Tests how the request limit follows the latency. */
 class AdaptiveRequestLimitTest {
-    private static final int MOST = 4_000;
+    private static final int MAX = 4_000;
     private static final long SLOW_MILLIS = 500;
     private static final long SLOW = TimeUnit.MILLISECONDS.toNanos(SLOW_MILLIS) + 1;
     private static final long FAST = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final AdaptiveRequestLimit throttle = new AdaptiveRequestLimit(MOST, SLOW_MILLIS, 0);
+    private final AdaptiveRequestLimit throttle = new AdaptiveRequestLimit(MAX, SLOW_MILLIS, 0);
     private long now;
 
-    /** What the limit is after a window in which so many operations were done. */
-    private int after(int underWay, int fast, int slow) {
+    /** Returns the limit after one window with the given numbers of fast and slow operations. */
+    private int after(int inFlight, int fast, int slow) {
         done(fast, FAST);
         done(slow, SLOW);
         now += AdaptiveRequestLimit.WINDOW_NANOS;
-        return throttle.limit(now, underWay);
+        return throttle.limit(now, inFlight);
     }
 
     private void done(int count, long nanos) {
@@ -31,29 +32,29 @@ class AdaptiveRequestLimitTest {
 
     private void slowDown() {
         for (int i = 0; i < 10; i++) {
-            after(MOST, 0, 100);
+            after(MAX, 0, 100);
         }
     }
 
     private void open() {
         for (int i = 0; i < 10; i++) {
-            after(MOST, 100, 0);
+            after(MAX, 100, 0);
         }
     }
 
     @Test
-    void itBeginsWithSomeAndTakesOnMoreWhileAllIsFast() {
+    void growsWhileOperationsAreFast() {
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(0, 0));
         for (int i = 0; i < 10; i++) {
-            after(MOST, 100, 9);
+            after(MAX, 100, 9);
         }
-        assertEquals(MOST, throttle.limit(now, MOST));
+        assertEquals(MAX, throttle.limit(now, MAX));
     }
 
     @Test
-    void whatGetsSlowIsTakenOnNoMoreWithinSeconds() {
+    void shrinksQuicklyWhileOperationsAreSlow() {
         open();
-        int limit = after(MOST, 10, 100);
+        int limit = after(MAX, 10, 100);
         for (int i = 0; i < 6; i++) {
             assertTrue(after(limit, 10, 100) < limit);
             limit = throttle.limit(now, limit);
@@ -63,69 +64,69 @@ class AdaptiveRequestLimitTest {
     }
 
     @Test
-    void whatIsUnderWayIsWhatWasTooMuch() {
+    void shrinksToHalfOfTheActiveRequests() {
         after(200, 10, 100);
         assertEquals(100, after(200, 10, 100));
     }
 
-    /** The disk stood still for a moment: all that waited for it got done at once. */
+    /** After a short disk stall, all delayed operations complete in the same window. */
     @Test
-    void oneSlowWindowIsNotTooMuch() {
+    void ignoresASingleSlowWindow() {
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(200, 10, 100));
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(100, 100, 0));
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(200, 10, 100));
     }
 
     @Test
-    void whenSomeAreSlowItStays() {
+    void holdsWhileSomeOperationsAreSlow() {
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(AdaptiveRequestLimit.INITIAL_LIMIT, 100, 11));
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(AdaptiveRequestLimit.INITIAL_LIMIT, 51, 50));
     }
 
-    /** How fast more of them would be, nobody knows. */
+    /** Low load is not evidence that higher load would be fast too. */
     @Test
-    void whatIsNotUsedDoesNotGrow() {
+    void doesNotGrowUnderLowLoad() {
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(AdaptiveRequestLimit.INITIAL_LIMIT / 2, 100, 0));
         open();
-        assertEquals(MOST, after(1, 100, 0));
+        assertEquals(MAX, after(1, 100, 0));
     }
 
     @Test
-    void itIsAsInTheBeginningAgainWhenNobodyComes() {
+    void recoversWhileIdle() {
         slowDown();
         now += 40 * AdaptiveRequestLimit.WINDOW_NANOS;
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now, 0));
     }
 
     @Test
-    void aSlowWindowOfLongAgoCountsNoMore() {
+    void ignoresAnOldSlowWindow() {
         done(100, SLOW);
         now += 41 * AdaptiveRequestLimit.WINDOW_NANOS;
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now, 0));
     }
 
-    /** While all that is under way waits for its deadline. */
+    /** This happens while all requests are waiting for their deadline. */
     @Test
-    void itStaysWhenNothingGetsDone() {
+    void holdsWhileNothingCompletes() {
         slowDown();
         assertEquals(AdaptiveRequestLimit.MIN_LIMIT, after(AdaptiveRequestLimit.MIN_LIMIT, 0, 0));
     }
 
-    /** They may have waited for a takeover. */
+    /** They may have waited for a failover. */
     @Test
-    void aFewSlowOnesSayNothing() {
+    void ignoresAFewSlowOperations() {
         assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, after(AdaptiveRequestLimit.INITIAL_LIMIT, 0, 7));
     }
 
     @Test
-    void betweenTwoWindowsItIsTheSame() {
+    void isConstantWithinAWindow() {
         done(100, SLOW);
         assertEquals(
-                AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now + AdaptiveRequestLimit.WINDOW_NANOS - 1, MOST));
+                AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now + AdaptiveRequestLimit.WINDOW_NANOS - 1, MAX));
     }
 
     @Test
-    void aLowerMostIsTheLeast() {
+    void respectsAMaximumBelowTheUsualMinimum() {
         AdaptiveRequestLimit low = new AdaptiveRequestLimit(5, SLOW_MILLIS, 0);
         for (int i = 0; i < 100; i++) {
             low.recordLatency(SLOW);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Targets, and what is in them. */
+/** Tests the parsing of request targets, queries, paths and encodings. */
 class RequestParsingTest {
     @ParameterizedTest
     @CsvSource(
@@ -30,7 +30,7 @@ class RequestParsingTest {
                 "http://h?b / b h",
                 "* * '' -",
             })
-    void isTakenApartAndLeftAsItCame(String uri, String path, String query, String authority) {
+    void splitsATargetWithoutDecodingIt(String uri, String path, String query, String authority) {
         assertEquals(new RequestTarget(path, query, Optional.ofNullable(authority)), RequestTarget.parse(uri));
     }
 
@@ -51,14 +51,15 @@ class RequestParsingTest {
                 boolean plain = each > ' ' && each < 0x7F && each != '%' && random.nextBoolean();
                 text.append(plain ? "" + (char) each : String.format(random.nextBoolean() ? "%%%02x" : "%%%02X", each));
             }
-            assertArrayEquals(bytes, Percent.percentDecode(text.toString()).orElseThrow());
+            assertArrayEquals(
+                    bytes, StrictDecoding.percentDecode(text.toString()).orElseThrow());
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"%", "%1", "a%", "%1g", "%g1", "%%20", "% 1", "%+1"})
-    void whatIsNotPercentEncodedIsRefused(String text) {
-        assertEquals(Optional.empty(), Percent.percentDecode(text));
+    void rejectsMalformedPercentEncoding(String text) {
+        assertEquals(Optional.empty(), StrictDecoding.percentDecode(text));
     }
 
     @Test
@@ -99,7 +100,7 @@ class RequestParsingTest {
     }
 
     @Test
-    void utf8IsTakenToTheLetter() {
+    void utf8IsStrict() {
         for (String text : new String[] {"", "a", "é€😀\u0000", "x".repeat(5_000) + "€".repeat(5_000)}) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             assertTrue(StrictDecoding.isUtf8(bytes));
@@ -116,7 +117,7 @@ class RequestParsingTest {
     }
 
     @Test
-    void validityIsWhatDecodingSays() {
+    void validationAgreesWithDecoding() {
         Random random = new Random(2);
         for (int i = 0; i < 10_000; i++) {
             byte[] bytes = new byte[random.nextInt(6)];

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Stamp;
 import io.trivet.http.server.EntityTags;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ETags and fingerprints. */
+/** Tests ETags and request fingerprints. */
 class EtagAndFingerprintTest {
     private static final Stamp STAMP = new Stamp(Ballot.of(3, 7, 2), 41);
 
@@ -29,7 +29,7 @@ class EtagAndFingerprintTest {
     }
 
     @Test
-    void aTagIsTheStampItWasMadeOf() {
+    void stampsSurviveARoundTrip() {
         Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {
             Stamp stamp = new Stamp(new Ballot(random.nextLong()), random.nextLong());
@@ -41,12 +41,12 @@ class EtagAndFingerprintTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "a", "AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAB", "AAAAAAAAAAAAAAAAAAAAAA==", "*"})
-    void otherTagsAreNobodys(String opaque) {
+    void foreignTagsHaveNoStamp(String opaque) {
         assertEquals(Optional.empty(), EntityTags.toStamp(opaque));
     }
 
     @Test
-    void aTagThatDecodesAlikeIsAnotherTag() {
+    void acceptsOnlyTheCanonicalEncoding() {
         String opaque = opaque(STAMP);
         // The last character holds four bits that decoding ignores.
         for (char last : "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".toCharArray()) {
@@ -62,17 +62,17 @@ class EtagAndFingerprintTest {
     void requestsThatDifferHaveFingerprintsThatDiffer() {
         List<Integer> prints = new ArrayList<>();
         for (String key : new String[] {"a", "b"}) {
-            for (Operation.Action action : new Operation.Action[] {
+            for (Action action : new Action[] {
                 put("x", "t", 0),
                 put("y", "t", 0),
                 put("x", "u", 0),
                 put("x", "t", 1),
                 put("", "xt", 0),
-                new Operation.Action.Delete(),
-                new Operation.Action.Increment(1),
-                new Operation.Action.Increment(-1),
-                new Operation.Action.Touch(1),
-                new Operation.Action.Touch(2)
+                new Action.Delete(),
+                new Action.Increment(1),
+                new Action.Increment(-1),
+                new Action.Touch(1),
+                new Action.Touch(2)
             }) {
                 for (Precondition condition : new Precondition[] {
                     Precondition.NONE,
@@ -101,7 +101,7 @@ class EtagAndFingerprintTest {
         assertNotEquals(0, first);
     }
 
-    private static Operation.Action put(String value, String type, long ttl) {
-        return new Operation.Action.Put(Bytes.utf8(value), type, ttl);
+    private static Action put(String value, String type, long ttl) {
+        return new Action.Put(Bytes.utf8(value), type, ttl);
     }
 }

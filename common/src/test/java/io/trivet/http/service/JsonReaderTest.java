@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests that parsing retains no client data. */
 class JsonReaderTest {
     @Test
     void keepsNoMemberNamesFromOneRequestToTheNext() {

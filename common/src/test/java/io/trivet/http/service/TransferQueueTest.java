@@ -13,10 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the queueing and rejection of large transfers. */
 class TransferQueueTest {
-    private final ManualScheduler timing = new ManualScheduler();
+    private final ManualScheduler scheduler = new ManualScheduler();
     private final TransferQueue queue =
-            new TransferQueue(timing, 100, () -> new ProblemException(ProblemType.OVERLOADED, "overloaded"));
+            new TransferQueue(scheduler, 100, () -> new ProblemException(ProblemType.OVERLOADED, "overloaded"));
     private final List<Promise<Long>> started = new ArrayList<>();
 
     private Future<Long> transfer(int bytes, long timeout) {
@@ -32,7 +33,7 @@ class TransferQueueTest {
         transfer(60, 5_000);
         transfer(60, 5_000);
         Future<Long> third = transfer(60, 5_000);
-        timing.advance(300);
+        scheduler.advance(300);
         assertEquals(2, started.size());
         started.get(0).fail("a failure makes room too");
         started.get(2).complete();
@@ -43,7 +44,7 @@ class TransferQueueTest {
     void aStuckTransferGivesUpItsPlace() {
         transfer(100, 30_000);
         transfer(100, 30_000);
-        timing.advance(5_000);
+        scheduler.advance(5_000);
         assertEquals(2, started.size());
     }
 
@@ -51,7 +52,7 @@ class TransferQueueTest {
     void aTransferThatWaitedTooLongNeverStarts() {
         transfer(100, 5_000);
         Future<Long> late = transfer(100, 500);
-        timing.advance(450);
+        scheduler.advance(450);
         assertInstanceOf(ProblemException.class, late.cause());
         started.get(0).complete();
         assertEquals(1, started.size());
@@ -62,7 +63,7 @@ class TransferQueueTest {
         transfer(100, 5_000);
         transfer(100, 5_000);
         transfer(100, 5_000);
-        timing.advance(1_500);
+        scheduler.advance(1_500);
         started.get(0).complete();
         assertInstanceOf(ProblemException.class, transfer(100, 500).cause());
         assertFalse(transfer(100, 30_000).isComplete());
@@ -72,7 +73,7 @@ class TransferQueueTest {
     void transfersThatTimeOutDoNotSlowTheQueue() {
         for (int i = 0; i < 10; i++) {
             transfer(60, 5_000);
-            timing.advance(5_000);
+            scheduler.advance(5_000);
             started.get(i).complete();
         }
         transfer(60, 5_000);
