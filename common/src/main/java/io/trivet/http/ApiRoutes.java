@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.trivet.core.Scheduler;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
@@ -31,7 +32,6 @@ import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.ReplicaAcknowledgement;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.server.VertxScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -46,6 +46,7 @@ final class ApiRoutes {
     private static final int MAX_RECOVER_BYTES = 64 << 10;
 
     private final Vertx vertx;
+    private final Scheduler scheduler;
     private final Backend backend;
     private final WatchService watchService;
     private final HttpApiSettings settings;
@@ -58,12 +59,14 @@ final class ApiRoutes {
 
     ApiRoutes(
             Vertx vertx,
+            Scheduler scheduler,
             Backend backend,
             WatchService watchService,
             HttpApiSettings settings,
             RebalanceTracker rebalance,
             MemoryBudget memory) {
         this.vertx = vertx;
+        this.scheduler = scheduler;
         this.backend = backend;
         this.watchService = watchService;
         this.settings = settings;
@@ -96,8 +99,7 @@ final class ApiRoutes {
         data(POST, key, keys::post, "increment", "touch", "ttl", "acks", "timeout");
         data(GET, "/v1/kv", new ListKeysEndpoint(service), "prefix", "after", "limit", "values", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
-        Endpoint watch =
-                new WatchEndpoint(watchService, backend.cluster(), VertxScheduler.forCurrentEventLoop(vertx), memory);
+        Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         routes.add(Route.of(GET, "/v1/watch", Kind.STATUS, watch).withParameters("prefix", "values", "since"));
     }
 

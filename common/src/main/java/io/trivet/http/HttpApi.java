@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.routing.OperationResult;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
@@ -15,7 +16,6 @@ import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueThrottle;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.server.VertxScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -55,7 +55,12 @@ public final class HttpApi {
     private final AdminClient admin;
 
     public HttpApi(
-            Vertx vertx, Backend backend, WatchService watchService, HttpApiSettings settings, MemoryBudget memory) {
+            Vertx vertx,
+            Scheduler scheduler,
+            Backend backend,
+            WatchService watchService,
+            HttpApiSettings settings,
+            MemoryBudget memory) {
         // Clients must not be able to take the memory that replication needs.
         MemoryBudget clients = memory.part(memory.limit() * 4 / 5);
         this.vertx = vertx;
@@ -67,10 +72,10 @@ public final class HttpApi {
         this.connections = new ConnectionLimiter(settings.capacity());
 
         Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations())));
-        Backend queued = LargeValueThrottle.wrap(checked, limiter, VertxScheduler.forCurrentEventLoop(vertx), memory);
-        this.routes = new ApiRoutes(
-                        vertx, queued, watchService, settings, startRebalanceTracker(backend.cluster()), clients)
-                .all(readOpenApi());
+        Backend queued = LargeValueThrottle.wrap(checked, limiter, scheduler, memory);
+        RebalanceTracker rebalance = startRebalanceTracker(backend.cluster());
+        this.routes =
+                new ApiRoutes(vertx, scheduler, queued, watchService, settings, rebalance, clients).all(readOpenApi());
         this.dispatcher = new HttpDispatcher(
                 vertx, settings, new RouteTable(routes), limiter, backend.telemetry(), backend.wallClock());
         registerMetrics(backend.telemetry());

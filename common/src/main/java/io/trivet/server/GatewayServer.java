@@ -141,6 +141,7 @@ public final class GatewayServer {
     private HttpServer createHttpServer() {
         HttpApi api = new HttpApi(
                 vertx,
+                VertxScheduler.forCurrentEventLoop(vertx),
                 backend,
                 new WatchService(watchHub::watch, settings.watch().backlogBytes()),
                 settings.api(),

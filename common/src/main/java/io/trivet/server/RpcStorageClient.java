@@ -27,8 +27,6 @@ final class RpcStorageClient implements WorkerStorageClient {
     /** A worker that does not answer within this time is polled again in the next round. */
     private static final long POLL_TIMEOUT_MILLIS = 500;
 
-    private static final int MAX_PAGE_BYTES = 1 << 20;
-
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
     private final ClusterInfo cluster;

@@ -72,7 +72,13 @@ final class HttpTestServer implements AutoCloseable {
                 new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         workers.onChange = leaders::changed;
         context.complete(vertx.getOrCreateContext());
-        api = new HttpApi(vertx, all, new WatchService(hub::watch, watch.backlogBytes()), settings, memory);
+        api = new HttpApi(
+                vertx,
+                VertxScheduler.forCurrentEventLoop(vertx),
+                all,
+                new WatchService(hub::watch, watch.backlogBytes()),
+                settings,
+                memory);
         Router router = Router.router(vertx);
         api.mount(router);
         return api.createServer(router, "127.0.0.1", 0).listen();
