@@ -3,17 +3,17 @@ package io.trivet.core.routing;
 import java.util.Arrays;
 
 /**
- * How long a send may stay unanswered: a few times the recent 99th percentile, within bounds. The upper one rises with
- * the median. Where half of all answers are late, nobody is frozen but all have too much to do, and to have leaders
- * replaced would be more of it.
+ * Adapts the timeout of an attempt to a multiple of the recent 99th-percentile latency, within bounds.
+ *
+ * <p>The upper bound rises with the median. If half of all responses are slow, the cluster is overloaded rather than
+ * frozen, and failovers would only add load.
  */
 final class AttemptTimeout {
     private static final int WINDOW = 256;
-    /** Sorting on every answer would cost more than it tells. */
+    /** Sorting after every response would be too expensive. */
     private static final int REFRESH_EVERY = 16;
 
     private static final int MEDIAN_FACTOR = 4;
-    /** Whatever the median is. */
     private static final long MAX_MILLIS_UNDER_LOAD = 2_000;
 
     private final GatewaySettings.Attempts settings;

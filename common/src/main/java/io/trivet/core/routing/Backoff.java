@@ -2,7 +2,7 @@ package io.trivet.core.routing;
 
 import java.util.function.LongSupplier;
 
-/** Keeps one operation from being sent in circles: a few times at once, then after ever longer pauses. */
+/** Spaces out the retries of one operation: a few immediate retries, then exponentially growing pauses. */
 final class Backoff {
     private final GatewaySettings.Pauses settings;
     private final LongSupplier random;
@@ -15,19 +15,18 @@ final class Backoff {
         reset();
     }
 
-    /** An attempt time has gone by: that was pause enough. */
     void reset() {
         retries = 0;
         pauseMillis = settings.minMillis();
     }
 
-    /** The operation was turned away: how long to wait before it is sent on. */
+    /** Counts a retry and returns the delay before it. */
     long nextRetryDelayMillis() {
         retries++;
         return isLooping() ? nextPauseMillis() : 0;
     }
 
-    /** Between half and all of a pause, so that those turned away together do not come back together. */
+    /** Returns 50 to 100 % of the current pause, so that operations rejected together do not retry together. */
     long nextPauseMillis() {
         long half = (pauseMillis + 1) / 2;
         long wait = half + Math.floorMod(random.getAsLong(), pauseMillis - half + 1);
@@ -35,7 +34,7 @@ final class Backoff {
         return wait;
     }
 
-    /** Turned away so often in a row that those who were asked seem to point at one another. */
+    /** Whether so many attempts in a row were rejected that the workers seem to redirect to each other. */
     boolean isLooping() {
         return retries > settings.immediateRetries();
     }

@@ -7,11 +7,11 @@ import io.trivet.core.data.Precondition;
 import java.util.Optional;
 
 /**
- * What a client wants done.
+ * A client's read or write, as submitted to a {@link Gateway}.
  *
- * @param fingerprint a hash of the request, to tell a retry from another request under the same id
+ * @param fingerprint a hash of the request, which distinguishes a retry from a different request with the same id
  * @param timeoutMillis how long the client waits, or {@link #DEFAULT_TIMEOUT}
- * @param id the client's own, which counts as a retry: the client may have used it before, here or elsewhere
+ * @param id the client's idempotency key. It may have been used before, on any gateway, so it always counts as a retry.
  */
 public record ClientOperation(
         Bytes key,
@@ -24,7 +24,7 @@ public record ClientOperation(
 
     public ClientOperation {
         if (timeoutMillis < 0) {
-            throw new IllegalArgumentException("a timeout below 0: " + timeoutMillis);
+            throw new IllegalArgumentException("the timeout must not be negative: " + timeoutMillis);
         }
     }
 

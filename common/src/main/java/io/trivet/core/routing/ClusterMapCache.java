@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 
-/** The newest cluster map seen, and one question at a time for a newer one, shared by all who wait for it. */
+/** Holds the gateway's newest cluster map. Operations that need a newer map share a single fetch. */
 final class ClusterMapCache {
     private final Scheduler scheduler;
     private final WorkerClient workers;
@@ -35,7 +35,7 @@ final class ClusterMapCache {
         }
     }
 
-    /** Completes when there is a newer map than this version, or there seems to be none; always, and never fails. */
+    /** Succeeds when a newer map is known, or when the fetch ends or times out without one. Never fails. */
     Future<Void> awaitNewerThan(long version) {
         if (version() > version) {
             return Future.succeededFuture();

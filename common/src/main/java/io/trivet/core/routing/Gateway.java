@@ -1,6 +1,8 @@
 package io.trivet.core.routing;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.OperationResult.NotApplied;
@@ -9,49 +11,111 @@ import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** Takes operations in and sees each through to its end: the work of one is done by its {@link OperationDriver}. */
+/**
+ * Accepts client operations and starts an {@link OperationDriver} for each. It holds the state that all drivers share.
+ */
 public final class Gateway {
-    private final Shared shared;
+    final int number;
+    final GatewaySettings settings;
+    final Scheduler scheduler;
+    final LongSupplier random;
+    final WorkerClient workers;
+    final OperationIdClock idClock;
+    final AttemptTimeout attemptTimeout;
+    final SuspectWorkers suspects;
+    final ClusterMapCache maps;
+    final LeaderRouter router;
 
-    /** @param number of this gateway's session, by which rows tell its operations from those of others */
+    /** The number of running operations per id. A client may submit the same id several times at once. */
+    private final TreeMap<OperationId, Integer> pendingIds = new TreeMap<>();
+
+    private int inFlight;
+
+    /**
+     * @param number identifies this gateway's session, so that rows can tell its operations from those of others
+     */
     public Gateway(
             int number, GatewaySettings settings, Scheduler scheduler, LongSupplier random, WorkerClient workers) {
-        this.shared = new Shared(number, settings, scheduler, random, workers);
+        this.number = number;
+        this.settings = settings;
+        this.scheduler = scheduler;
+        this.random = random;
+        this.workers = workers;
+        this.idClock = new OperationIdClock(scheduler, random);
+        this.attemptTimeout = new AttemptTimeout(settings.attempts());
+        this.suspects = new SuspectWorkers(settings.suspicion(), scheduler);
+        this.maps = new ClusterMapCache(scheduler, workers, settings.mapFetchTimeoutMillis());
+        this.router = new LeaderRouter(maps, suspects);
     }
 
-    /** A map that was chosen. One that is not newer than the newest seen changes nothing. */
+    /** Adopts a chosen cluster map, unless the gateway already has the same or a newer version. */
     public void updateMap(ClusterMap map) {
-        shared.maps.update(map);
+        maps.update(map);
     }
 
-    /** What a worker says in its heartbeat that it leads: the ballot by partition. */
+    /** Notes the partitions that a worker claims to lead, each with its ballot. */
     public void onHeartbeat(int worker, Map<Integer, Ballot> ballots) {
-        shared.router.onHeartbeat(worker, ballots);
+        router.onHeartbeat(worker, ballots);
     }
 
-    /** The future never fails, and completes by the deadline at the latest. */
+    /** Runs an operation. The future completes by the deadline and never fails. */
     public Future<OperationResult> submit(ClientOperation operation) {
-        Optional<Reason> refusal = operation.id().flatMap(this::refusal);
-        OperationId id = operation.id().orElseGet(shared.idClock::next);
+        Optional<Reason> refusal = operation.id().flatMap(this::checkClientId);
+        OperationId id = operation.id().orElseGet(idClock::next);
         if (refusal.isPresent()) {
             return refused(id, refusal.get());
         }
-        if (inFlight() >= shared.settings.maxInFlight()) {
+        if (inFlight() >= settings.maxInFlight()) {
             return refused(id, Reason.OVERLOADED);
         }
-        return new OperationDriver(shared, operation, id).start();
+        return new OperationDriver(this, operation, id).start();
     }
 
-    /** How many operations are under way. */
     public int inFlight() {
-        return shared.pending.size();
+        return inFlight;
     }
 
-    private Optional<Reason> refusal(OperationId clientId) {
-        return IdempotencyTracker.checkClientId(
-                clientId, shared.idClock.time(), shared.scheduler.wallClockMillis(), shared.settings.ids());
+    void addPending(OperationId id) {
+        pendingIds.merge(id, 1, Integer::sum);
+        inFlight++;
+    }
+
+    void removePending(OperationId id) {
+        pendingIds.computeIfPresent(id, (same, count) -> count == 1 ? null : count - 1);
+        inFlight--;
+    }
+
+    /** Rows may forget this gateway's ids below the returned id, because those operations have finished. */
+    OperationId oldestPendingId() {
+        return pendingIds.isEmpty() ? OperationId.NONE : pendingIds.firstKey();
+    }
+
+    /** Updates the shared state from a response, even if its operation finished long ago. */
+    void onResponse(IdempotencyTracker.Attempt attempt, OperationResponse response) {
+        suspects.onResponse(attempt.worker());
+        idClock.observe(response.newestIdMillis());
+        boolean served = response.outcome() instanceof OperationOutcome.Done
+                || response.outcome() instanceof OperationOutcome.Found;
+        if (served) {
+            recordLatency(attempt);
+        }
+    }
+
+    /**
+     * Records the time until a response or a timeout. Timeouts count because an overloaded cluster sends few responses.
+     * Failovers do not count, because they say nothing about normal latency.
+     */
+    void recordLatency(IdempotencyTracker.Attempt attempt) {
+        if (!attempt.failover()) {
+            attemptTimeout.record(scheduler.nowMillis() - attempt.sentAt());
+        }
+    }
+
+    private Optional<Reason> checkClientId(OperationId clientId) {
+        return IdempotencyTracker.checkClientId(clientId, idClock.time(), scheduler.wallClockMillis(), settings.ids());
     }
 
     private static Future<OperationResult> refused(OperationId id, Reason reason) {

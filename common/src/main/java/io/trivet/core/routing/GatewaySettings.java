@@ -1,11 +1,11 @@
 package io.trivet.core.routing;
 
 /**
- * The limits of a gateway. All times are in milliseconds.
+ * The timeouts and limits of a gateway.
  *
- * @param defaultTimeout the deadline of an operation that names none
- * @param maxInFlight operations under way at once; one more is refused
- * @param mapFetchTimeout how long an answer to the question for a newer map is waited for
+ * @param defaultTimeoutMillis applies to operations without their own timeout
+ * @param maxInFlight the number of concurrent operations above which new ones are rejected
+ * @param mapFetchTimeoutMillis how long operations wait for a newer cluster map
  */
 public record GatewaySettings(
         long defaultTimeoutMillis,
@@ -21,14 +21,15 @@ public record GatewaySettings(
     public GatewaySettings {
         Check.that(
                 defaultTimeoutMillis > 0 && maxInFlight > 0 && mapFetchTimeoutMillis > 0,
-                "timeouts and limits are above 0");
+                "timeouts and limits must be positive");
     }
 
     /**
-     * How long a send may stay unanswered before the next one: {@code factor} times the recent p99, within bounds.
+     * The settings of {@link AttemptTimeout}.
      *
-     * @param takeover what a send that asks for a takeover is given on top: the asked worker's own question takes time,
-     *     and asking the next one too early would set the two against each other
+     * @param factor multiplies the recent 99th-percentile latency
+     * @param failoverExtraMillis extra time for a failover, in which the worker first probes the old leader. Asking the
+     *     next voter too early would make the two compete.
      */
     public record Attempts(long minMillis, long maxMillis, int factor, long failoverExtraMillis) {
         public static final Attempts DEFAULTS = new Attempts(50, 200, 3, 200);
@@ -36,15 +37,15 @@ public record GatewaySettings(
         public Attempts {
             Check.that(
                     minMillis > 0 && minMillis <= maxMillis && factor > 0 && failoverExtraMillis >= 0,
-                    "attempt times are in order");
+                    "attempt timeouts must be positive, with min <= max");
         }
     }
 
     /**
-     * What keeps an operation that is turned away from being sent in circles.
+     * The settings of {@link Backoff}.
      *
-     * @param atOnce how many times in a row it is sent on without a pause
-     * @param shortest the first pause; each is twice the one before
+     * @param immediateRetries the number of consecutive retries without a pause
+     * @param minMillis the first pause, which doubles up to {@code maxMillis}
      */
     public record Pauses(int immediateRetries, long minMillis, long maxMillis) {
         public static final Pauses DEFAULTS = new Pauses(4, 10, 100);
@@ -52,35 +53,37 @@ public record GatewaySettings(
         public Pauses {
             Check.that(
                     immediateRetries >= 0 && minMillis > 0 && minMillis <= maxMillis,
-                    "pauses are above 0 and in order");
+                    "pauses must be positive, with min <= max");
         }
     }
 
     /**
-     * When a worker is passed by.
+     * The settings of {@link SuspectWorkers}.
      *
-     * @param after attempts in a row that it let time out
-     * @param probeInterval one operation per interval goes to it all the same
+     * @param afterTimeouts the number of consecutive timeouts that make a worker suspect
+     * @param probeIntervalMillis how often one operation is still sent to a suspect worker
      */
     public record Suspicion(int afterTimeouts, long probeIntervalMillis) {
         public static final Suspicion DEFAULTS = new Suspicion(3, 1_000);
 
         public Suspicion {
-            Check.that(afterTimeouts > 0 && probeIntervalMillis > 0, "suspicion takes at least one attempt");
+            Check.that(afterTimeouts > 0 && probeIntervalMillis > 0, "the suspicion limits must be positive");
         }
     }
 
     /**
-     * What ids are good for.
+     * The time limits for idempotency keys.
      *
-     * @param retryHorizon how long rows remember an id; nothing is sent later than half of it
-     * @param clientLead how far a client's id may be ahead of the gateway's id clock
+     * @param retryHorizonMillis how long rows remember an id. Attempts are sent only during the first half.
+     * @param maxClientLeadMillis how far a client's id may be ahead of the gateway's id clock
      */
     public record Ids(long retryHorizonMillis, long maxClientLeadMillis) {
         public static final Ids DEFAULTS = new Ids(60_000, 60_000);
 
         public Ids {
-            Check.that(retryHorizonMillis > 1 && maxClientLeadMillis >= 0, "the retry horizon is above 1 ms");
+            Check.that(
+                    retryHorizonMillis > 1 && maxClientLeadMillis >= 0,
+                    "the retry horizon must exceed 1 ms, and the client lead must not be negative");
         }
 
         public long retryWindowMillis() {
@@ -96,11 +99,11 @@ public record GatewaySettings(
         return new GatewaySettings(millis, maxInFlight, mapFetchTimeoutMillis, attempts, pauses, suspicion, ids);
     }
 
-    /** A class of its own: the parts must not initialize the whole, which needs their defaults to be there. */
+    /** A separate class avoids an initialization cycle between the nested defaults and {@link #DEFAULTS}. */
     private static final class Check {
         static void that(boolean condition, String text) {
             if (!condition) {
-                throw new IllegalArgumentException("not so: " + text);
+                throw new IllegalArgumentException("invalid gateway settings: " + text);
             }
         }
     }

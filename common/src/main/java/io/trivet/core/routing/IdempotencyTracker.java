@@ -15,20 +15,20 @@ import java.util.Optional;
  * decline was held back. A rejected attempt counts as never sent.
  */
 final class IdempotencyTracker {
-    private final Shared shared;
+    private final Gateway gateway;
     private final ClientOperation operation;
     private final List<Attempt> openAttempts = new ArrayList<>();
     private OperationId id;
     private long idCreatedAt;
 
-    IdempotencyTracker(Shared shared, ClientOperation operation, OperationId id) {
-        this.shared = shared;
+    IdempotencyTracker(Gateway gateway, ClientOperation operation, OperationId id) {
+        this.gateway = gateway;
         this.operation = operation;
         this.id = id;
-        // An id that a client brings has an age already.
-        long age = hasClientId() ? Math.max(0, shared.scheduler.wallClockMillis() - id.timeMillis()) : 0;
-        this.idCreatedAt = shared.scheduler.nowMillis() - age;
-        shared.pending.add(id);
+        // A client's id may have been created long before it arrived.
+        long age = hasClientId() ? Math.max(0, gateway.scheduler.wallClockMillis() - id.timeMillis()) : 0;
+        this.idCreatedAt = gateway.scheduler.nowMillis() - age;
+        gateway.addPending(id);
     }
 
     /**
@@ -52,9 +52,10 @@ final class IdempotencyTracker {
     }
 
     Attempt startAttempt(LeaderRouter.Route route, int leader) {
-        // The leader records the decline of a marked attempt, so no other attempt can be applied after it.
-        boolean marked = hasClientId() || !openAttempts.isEmpty();
-        Attempt attempt = new Attempt(route, marked, leader, shared.maps.version(), shared.scheduler.nowMillis());
+        // With this flag the leader records even a decline, so no other attempt can be applied after it.
+        boolean mayBeDuplicate = hasClientId() || !openAttempts.isEmpty();
+        Attempt attempt =
+                new Attempt(route, mayBeDuplicate, leader, gateway.maps.version(), gateway.scheduler.nowMillis());
         openAttempts.add(attempt);
         return attempt;
     }
@@ -66,30 +67,30 @@ final class IdempotencyTracker {
                 operation.action(),
                 operation.condition(),
                 operation.fingerprint(),
-                shared.number,
-                shared.pending.answeredBelow());
+                gateway.number,
+                gateway.oldestPendingId());
         return new OperationRequest(
-                partition, payload, attempt.marked(), attempt.failover(), deadline, attempt.mapVersion());
+                partition, payload, attempt.mayBeDuplicate(), attempt.failover(), deadline, attempt.mapVersion());
     }
 
-    /** It was not taken and never will be: as if it had never been. */
+    /** Forgets an attempt that was certainly not applied and never will be. */
     void discard(Attempt attempt) {
         openAttempts.remove(attempt);
     }
 
     /**
-     * The decline of an unmarked attempt is not recorded. It is held back while another attempt is open, because that
-     * attempt could be applied after the client saw the decline (F4).
+     * Whether the client may see this reply. Without {@code mayBeDuplicate}, the leader does not record a decline.
+     * Another open attempt could then be applied after the client saw the decline, so it is held back (F4).
      */
     boolean mayReturn(Attempt attempt, WriteReply reply) {
         boolean othersOpen = openAttempts.stream().anyMatch(other -> other != attempt);
-        return !reply.isDecline() || attempt.marked() || !othersOpen;
+        return !reply.isDecline() || attempt.mayBeDuplicate() || !othersOpen;
     }
 
     /** Rows remember ids for a limited time. Retries use half of it, which leaves the rest for attempts in flight. */
     boolean maySendAgain() {
-        return shared.scheduler.nowMillis() - idCreatedAt
-                <= shared.settings.ids().retryWindowMillis();
+        return gateway.scheduler.nowMillis() - idCreatedAt
+                <= gateway.settings.ids().retryWindowMillis();
     }
 
     /** A write may get a new id only if it was certainly not applied. A client's id may have been used elsewhere. */
@@ -100,9 +101,9 @@ final class IdempotencyTracker {
     void takeNewId(OperationId above) {
         close();
         openAttempts.clear();
-        id = shared.idClock.nextAbove(above);
-        idCreatedAt = shared.scheduler.nowMillis();
-        shared.pending.add(id);
+        id = gateway.idClock.nextAbove(above);
+        idCreatedAt = gateway.scheduler.nowMillis();
+        gateway.addPending(id);
     }
 
     /** A read changes nothing, so its outcome is never unknown. */
@@ -114,28 +115,30 @@ final class IdempotencyTracker {
         return openAttempts.stream().anyMatch(attempt -> !attempt.isFinished());
     }
 
-    /** The id is not waited for any more. */
+    /** Tells the gateway that the current id is no longer pending. */
     void close() {
-        shared.pending.remove(id);
+        gateway.removePending(id);
     }
 
     private boolean hasClientId() {
         return operation.id().isPresent();
     }
 
-    /** One send of an operation. No two are the same, whatever they look like. */
+    /** One send of the operation to a worker. Attempts are compared by identity. */
     static final class Attempt {
         private final LeaderRouter.Route route;
-        private final boolean marked;
+        private final boolean mayBeDuplicate;
         private final int assumedLeader;
         private final long mapVersion;
         private final long sentAt;
         private boolean finished;
 
-        /** @param assumedLeader who was thought to lead then */
-        Attempt(LeaderRouter.Route route, boolean marked, int assumedLeader, long mapVersion, long sentAt) {
+        /**
+         * @param assumedLeader the last known leader at the time of sending
+         */
+        Attempt(LeaderRouter.Route route, boolean mayBeDuplicate, int assumedLeader, long mapVersion, long sentAt) {
             this.route = route;
-            this.marked = marked;
+            this.mayBeDuplicate = mayBeDuplicate;
             this.assumedLeader = assumedLeader;
             this.mapVersion = mapVersion;
             this.sentAt = sentAt;
@@ -149,8 +152,8 @@ final class IdempotencyTracker {
             return route.failover();
         }
 
-        boolean marked() {
-            return marked;
+        boolean mayBeDuplicate() {
+            return mayBeDuplicate;
         }
 
         int assumedLeader() {
@@ -165,7 +168,7 @@ final class IdempotencyTracker {
             return sentAt;
         }
 
-        /** Nothing more will be heard of it, and yet it may have been taken. */
+        /** Notes that no further response will arrive. The attempt stays open. */
         void finish() {
             finished = true;
         }

@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * Who is said to lead which partition. Heartbeats name the ballot, and a hint gives way to no lower one, so a deposed
- * leader that goes on boasting is not believed. Answers name no ballot: who has just served is believed until the next
- * heartbeat, who has just refused is not. Nothing iterates over the map: its order is not to matter.
+ * Remembers the last known leader of each partition.
+ *
+ * <p>Heartbeats carry ballots, so the claims of a replaced leader are ignored. Responses carry no ballot: they override
+ * the cached leader only until the next heartbeat.
  */
 final class LeaderCache {
     private final Map<Integer, Hint> hints = new HashMap<>();
@@ -21,7 +22,7 @@ final class LeaderCache {
 
     void onHeartbeat(int partition, int worker, Ballot ballot) {
         Hint known = hintFor(partition);
-        // The same ballot again may put right what an answer has put wrong meanwhile.
+        // An equal ballot counts too, because a late response may have overwritten the correct leader.
         if (!ballot.isBelow(known.ballot)) {
             hints.put(partition, new Hint(worker, ballot));
         }
@@ -31,7 +32,9 @@ final class LeaderCache {
         hints.put(partition, new Hint(worker, hintFor(partition).ballot));
     }
 
-    /** A worker says that it does not lead, and perhaps who does. */
+    /**
+     * @param hint the leader that the worker named, or {@link Rejected#NO_HINT}
+     */
     void onNotLeader(int partition, int worker, int hint) {
         Hint known = hintFor(partition);
         if (known.worker == worker || known.worker == Rejected.NO_HINT) {

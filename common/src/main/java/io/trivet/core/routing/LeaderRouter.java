@@ -7,7 +7,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import java.util.Map;
 
-/** Which worker to send to: the leader as last known, and who comes after it. Needs a map to have been seen. */
+/** Chooses the worker for the next attempt, and whether to ask it for a failover. Routing requires a cluster map. */
 final class LeaderRouter {
     private final ClusterMapCache maps;
     private final SuspectWorkers suspects;
@@ -24,7 +24,7 @@ final class LeaderRouter {
 
     void onHeartbeat(int worker, Map<Integer, Ballot> ballots) {
         ballots.forEach((partition, ballot) -> {
-            // A gateway serves keys, never the map's own partition; and hints are not to grow without bound.
+            // Gateways never route to the map's partition. The upper limit bounds the cache.
             if (partition >= 0 && partition < ClusterMap.MAX_PARTITIONS) {
                 leaders.onHeartbeat(partition, worker, ballot);
             }
@@ -43,14 +43,14 @@ final class LeaderRouter {
         return assignment(partition).config().isReplica(worker);
     }
 
-    /** As last known: a hint, as long as it names a member, else the map's primary. */
+    /** Returns the last known leader if it is still a replica, or else the preferred leader. */
     int leader(int partition) {
         ClusterMap.Assignment assignment = assignment(partition);
         int hint = leaders.leader(partition).orElse(assignment.preferredLeader());
         return assignment.config().isReplica(hint) ? hint : assignment.preferredLeader();
     }
 
-    /** To the leader; past it when it is suspect and somebody is not, but for a probe now and then. */
+    /** Routes to the leader. Apart from probes, a suspect leader is bypassed if another voter is not suspect. */
     Route toLeader(int partition) {
         int leader = leader(partition);
         if (suspects.isSuspect(leader) && !suspects.tryProbe(leader)) {
@@ -60,14 +60,14 @@ final class LeaderRouter {
         return new Route(leader, false);
     }
 
-    /** To the voter after this worker, with the wish that it takes over. */
+    /** Routes to the next voter and asks it for a failover, unless it is the leader. */
     Route toVoterAfter(int partition, int worker) {
         return failoverTo(partition, nextVoter(partition, worker));
     }
 
     /**
-     * After a worker has said that it does not lead. When those who are asked point at one another, the next one is to
-     * take over; that unseats no leader that still leads.
+     * Routes after a worker has responded that it is not the leader. A redirect loop is broken by asking for a
+     * failover, which never replaces a working leader.
      */
     Route afterNotLeader(int partition, int rejectedBy, int hint, boolean looping) {
         if (hint != Rejected.NO_HINT) {
@@ -82,8 +82,8 @@ final class LeaderRouter {
     }
 
     /**
-     * The next voter in ascending order, from the last on to the first, suspects passed by if that leaves anyone. All
-     * gateways go round the same way, so that those who give up on a leader ask the same worker to succeed it.
+     * Returns the next voter in cyclic order, skipping suspects if possible. All gateways use the same order, so they
+     * ask the same worker to replace a failed leader.
      */
     private int nextVoter(int partition, int worker) {
         WorkerSet voters = assignment(partition).config().voters();
@@ -109,9 +109,9 @@ final class LeaderRouter {
     }
 
     /**
-     * Where to send an operation.
+     * The destination of an attempt.
      *
-     * @param failover the worker is asked to take the partition over unless its leader still leads
+     * @param failover asks the worker to become leader, unless the current leader proves that it still leads
      */
     record Route(int worker, boolean failover) {}
 }

@@ -5,6 +5,8 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.routing.IdempotencyTracker.Attempt;
+import io.trivet.core.routing.LeaderRouter.Route;
 import io.trivet.core.routing.OperationResult.NotApplied;
 import io.trivet.core.routing.OperationResult.Reason;
 import io.trivet.core.routing.OperationResult.Unknown;
@@ -14,57 +16,58 @@ import io.vertx.core.Promise;
 import java.util.Optional;
 
 /**
- * One operation from its submission to its end. At any time it waits for one next step: an answer to its latest send
- * (or that send's time to run out), the end of a pause, or a newer map.
+ * Drives one operation until it has a result that {@link IdempotencyTracker} allows, or until its deadline.
  *
- * <ol>
- *   <li>Send it to the leader as last known.
- *   <li>Turned away: go where the answer points to, at once a few times, then after a pause.
- *   <li>No answer in time: ask the next voter to take over. Earlier sends may still be answered, and count.
- *   <li>An answer that {@link IdempotencyTracker} lets pass, or the deadline, ends it.
- * </ol>
+ * <p>The first attempt goes to the last known leader. After a rejection, the driver follows the redirect or retries
+ * with {@link Backoff}. After a timeout, it asks the next voter for a failover. Late responses to earlier attempts
+ * still count.
+ *
+ * <p>The driver always waits for one next step: the latest attempt's response or timeout, the end of a pause, or a
+ * newer cluster map.
  */
 final class OperationDriver {
-    /** A large value gets one more attempt time for so many bytes. Sending it again too early doubles the load. */
+    /** A large value gets one extra attempt timeout per this many bytes. Resending it too early doubles the load. */
     private static final int BYTES_PER_ATTEMPT_TIMEOUT = 128 << 10;
 
     private static final long MAX_TRANSFER_MILLIS = 2_500;
 
-    private final Shared shared;
+    private final Gateway gateway;
     private final ClientOperation operation;
     private final IdempotencyTracker tracker;
     private final Backoff backoff;
     private final long deadline;
     private final Promise<OperationResult> promise = Promise.promise();
-    private Optional<IdempotencyTracker.Attempt> awaited = Optional.empty();
+    /** The attempt whose response decides the next step. Empty during a pause or a map fetch. */
+    private Optional<Attempt> awaited = Optional.empty();
+
     private Reason reasonAtDeadline = Reason.DEADLINE;
     private Cancellable nextStep = () -> {};
     private Cancellable deadlineTimer = () -> {};
 
-    OperationDriver(Shared shared, ClientOperation operation, OperationId id) {
-        this.shared = shared;
+    OperationDriver(Gateway gateway, ClientOperation operation, OperationId id) {
+        this.gateway = gateway;
         this.operation = operation;
-        this.tracker = new IdempotencyTracker(shared, operation, id);
-        this.backoff = new Backoff(shared.settings.pauses(), shared.random);
-        this.deadline = shared.scheduler.nowMillis() + operation.timeoutOr(shared.settings.defaultTimeoutMillis());
+        this.tracker = new IdempotencyTracker(gateway, operation, id);
+        this.backoff = new Backoff(gateway.settings.pauses(), gateway.random);
+        this.deadline = gateway.scheduler.nowMillis() + operation.timeoutOr(gateway.settings.defaultTimeoutMillis());
     }
 
     Future<OperationResult> start() {
-        deadlineTimer = shared.scheduler.schedule(deadline - shared.scheduler.nowMillis(), this::giveUp);
+        deadlineTimer = gateway.scheduler.schedule(deadline - gateway.scheduler.nowMillis(), this::giveUp);
         sendToLeader();
         return promise.future();
     }
 
     private void sendToLeader() {
-        if (shared.maps.newest().isEmpty()) {
+        if (gateway.maps.newest().isEmpty()) {
             whenMapIsNewer(0, this::sendToLeader);
         } else {
-            send(shared.router.toLeader(partition()));
+            send(gateway.router.toLeader(partition()));
         }
     }
 
-    private void send(LeaderRouter.Route route) {
-        if (shared.scheduler.nowMillis() >= deadline) {
+    private void send(Route route) {
+        if (gateway.scheduler.nowMillis() >= deadline) {
             giveUp();
             return;
         }
@@ -73,28 +76,28 @@ final class OperationDriver {
                 if (!tracker.awaitsResponses()) {
                     giveUp(Reason.ID_TOO_OLD);
                 }
-                return; // What is under way may still be answered, until the deadline.
+                return; // Open attempts may still get a response before the deadline.
             }
             tracker.takeNewId(OperationId.NONE);
         }
-        IdempotencyTracker.Attempt attempt = tracker.startAttempt(route, shared.router.leader(partition()));
+        Attempt attempt = tracker.startAttempt(route, gateway.router.leader(partition()));
         long transferMillis = Math.min(
                 MAX_TRANSFER_MILLIS,
-                shared.attemptTimeout.millis(false) * operation.action().largeBytes() / BYTES_PER_ATTEMPT_TIMEOUT);
-        schedule(shared.attemptTimeout.millis(route.failover()) + transferMillis, () -> onTimeout(attempt));
+                gateway.attemptTimeout.millis(false) * operation.action().largeBytes() / BYTES_PER_ATTEMPT_TIMEOUT);
+        schedule(gateway.attemptTimeout.millis(route.failover()) + transferMillis, () -> onTimeout(attempt));
         awaited = Optional.of(attempt);
-        shared.workers
+        gateway.workers
                 .send(route.worker(), tracker.request(attempt, partition(), deadline))
                 .onComplete(response -> onCompletion(attempt, response));
     }
 
-    private void onTimeout(IdempotencyTracker.Attempt attempt) {
-        shared.recordLatency(attempt);
-        shared.workers.onTimeout(attempt.worker());
-        shared.suspects.onTimeout(attempt.worker());
+    private void onTimeout(Attempt attempt) {
+        gateway.recordLatency(attempt);
+        gateway.workers.onTimeout(attempt.worker());
+        gateway.suspects.onTimeout(attempt.worker());
         backoff.reset();
         reasonAtDeadline = Reason.DEADLINE;
-        int leader = shared.router.leader(partition());
+        int leader = gateway.router.leader(partition());
         if (leader != attempt.assumedLeader() && leader != attempt.worker()) {
             sendToLeader();
         } else {
@@ -102,13 +105,13 @@ final class OperationDriver {
         }
     }
 
-    private void sendToNextVoter(IdempotencyTracker.Attempt attempt) {
-        send(shared.router.toVoterAfter(partition(), attempt.worker()));
+    private void sendToNextVoter(Attempt attempt) {
+        send(gateway.router.toVoterAfter(partition(), attempt.worker()));
     }
 
-    private void onCompletion(IdempotencyTracker.Attempt attempt, AsyncResult<OperationResponse> response) {
+    private void onCompletion(Attempt attempt, AsyncResult<OperationResponse> response) {
         if (response.succeeded()) {
-            shared.onResponse(attempt, response.result());
+            gateway.onResponse(attempt, response.result());
         }
         if (isFinished()) {
             return;
@@ -120,7 +123,7 @@ final class OperationDriver {
         }
     }
 
-    private void onFailure(IdempotencyTracker.Attempt attempt, Throwable cause) {
+    private void onFailure(Attempt attempt, Throwable cause) {
         // After any other failure, the attempt may have arrived.
         if (cause instanceof WorkerClient.NeverSentException) {
             tracker.discard(attempt);
@@ -130,25 +133,25 @@ final class OperationDriver {
         if (isAwaited(attempt)
                 && cause instanceof WorkerClient.NeverSentException neverSent
                 && neverSent.isQueueFull()) {
-            // It answers, and has much to do: to have another take over from it would make it more.
+            // The worker is alive but busy. A failover would only add load.
             reasonAtDeadline = Reason.OVERLOADED;
             schedule(backoff.nextPauseMillis(), this::sendToLeader);
         } else if (isAwaited(attempt)) {
-            shared.suspects.onTimeout(attempt.worker());
+            gateway.suspects.onTimeout(attempt.worker());
             schedule(backoff.nextRetryDelayMillis(), () -> sendToNextVoter(attempt));
         }
     }
 
-    private void onOutcome(IdempotencyTracker.Attempt attempt, OperationOutcome outcome) {
-        if (outcome instanceof Rejected cause) {
+    private void onOutcome(Attempt attempt, OperationOutcome outcome) {
+        if (outcome instanceof Rejected rejection) {
             tracker.discard(attempt);
             if (isAwaited(attempt)) {
-                onRejected(attempt, cause);
+                onRejected(attempt, rejection);
             }
             return;
         }
         if (isAwaited(attempt)) {
-            shared.router.onServed(partition(), attempt.worker());
+            gateway.router.onServed(partition(), attempt.worker());
         }
         if (outcome instanceof OperationOutcome.Found found) {
             finish(new OperationResult.Found(tracker.id(), attempt.worker(), found.row()));
@@ -161,40 +164,42 @@ final class OperationDriver {
         }
     }
 
-    /** Its step may still be chosen, or its decline has to wait for that of a marked send. */
-    private void onInconclusive(IdempotencyTracker.Attempt attempt) {
+    /** Retries after an unknown outcome, or after a decline that must be held back. */
+    private void onInconclusive(Attempt attempt) {
         attempt.finish();
         if (isAwaited(attempt)) {
             schedule(backoff.nextRetryDelayMillis(), this::sendToLeader);
         }
     }
 
-    private void onRejected(IdempotencyTracker.Attempt attempt, Rejected cause) {
-        reasonAtDeadline = cause.reason() == OperationOutcome.Reason.OVERLOADED ? Reason.OVERLOADED : Reason.DEADLINE;
-        switch (cause.reason()) {
+    private void onRejected(Attempt attempt, Rejected rejection) {
+        reasonAtDeadline =
+                rejection.reason() == OperationOutcome.Reason.OVERLOADED ? Reason.OVERLOADED : Reason.DEADLINE;
+        switch (rejection.reason()) {
             case NOT_LEADER ->
-                onNotLeader(attempt, cause.leaderHint() == attempt.worker() ? Rejected.NO_HINT : cause.leaderHint());
+                onNotLeader(
+                        attempt,
+                        rejection.leaderHint() == attempt.worker() ? Rejected.NO_HINT : rejection.leaderHint());
             case STALE_MAP -> onStaleMap(attempt);
             case OVERLOADED, DEADLINE_EXCEEDED -> schedule(backoff.nextPauseMillis(), this::sendToLeader);
-            case ID_TOO_OLD -> onIdTooOld(attempt, cause.newestId());
+            case ID_TOO_OLD -> onIdTooOld(attempt, rejection.newestId());
             case ID_IN_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
         }
     }
 
-    private void onNotLeader(IdempotencyTracker.Attempt attempt, int hint) {
-        shared.router.onNotLeader(partition(), attempt.worker(), hint);
-        if (hint != Rejected.NO_HINT && !shared.router.isReplica(partition(), hint)) {
+    private void onNotLeader(Attempt attempt, int hint) {
+        gateway.router.onNotLeader(partition(), attempt.worker(), hint);
+        if (hint != Rejected.NO_HINT && !gateway.router.isReplica(partition(), hint)) {
             onStaleMap(attempt);
         } else {
             long pause = backoff.nextRetryDelayMillis();
-            LeaderRouter.Route route =
-                    shared.router.afterNotLeader(partition(), attempt.worker(), hint, backoff.isLooping());
+            Route route = gateway.router.afterNotLeader(partition(), attempt.worker(), hint, backoff.isLooping());
             schedule(pause, () -> send(route));
         }
     }
 
-    /** Somebody knows another map. If that cannot be had, the next voter is tried in the end. */
-    private void onStaleMap(IdempotencyTracker.Attempt attempt) {
+    /** Fetches a newer map. If that repeatedly does not help, tries the next voter. */
+    private void onStaleMap(Attempt attempt) {
         whenMapIsNewer(attempt.mapVersion(), () -> {
             if (backoff.isLooping()) {
                 sendToNextVoter(attempt);
@@ -207,26 +212,29 @@ final class OperationDriver {
     private void whenMapIsNewer(long version, Runnable then) {
         nextStep.cancel();
         awaited = Optional.empty();
-        shared.maps.awaitNewerThan(version).onComplete(seen -> {
+        gateway.maps.awaitNewerThan(version).onComplete(seen -> {
             if (!isFinished()) {
                 schedule(backoff.nextRetryDelayMillis(), then);
             }
         });
     }
 
-    /** Its id counts as forgotten: who has it may have been applied. What else is open gets one more attempt time. */
-    private void onIdTooOld(IdempotencyTracker.Attempt attempt, OperationId newest) {
+    /**
+     * The leader can no longer tell whether this id was applied. Other open attempts get one more timeout to settle
+     * that.
+     */
+    private void onIdTooOld(Attempt attempt, OperationId newest) {
         if (tracker.mayTakeNewId() || !tracker.awaitsResponses()) {
             retryWithNewId(attempt, newest);
         } else {
-            schedule(shared.attemptTimeout.millis(false), () -> retryWithNewId(attempt, newest));
+            schedule(gateway.attemptTimeout.millis(false), () -> retryWithNewId(attempt, newest));
         }
     }
 
-    private void retryWithNewId(IdempotencyTracker.Attempt attempt, OperationId newest) {
+    private void retryWithNewId(Attempt attempt, OperationId newest) {
         if (tracker.mayTakeNewId()) {
             tracker.takeNewId(newest);
-            schedule(backoff.nextRetryDelayMillis(), () -> send(new LeaderRouter.Route(attempt.worker(), false)));
+            schedule(backoff.nextRetryDelayMillis(), () -> send(new Route(attempt.worker(), false)));
         } else {
             giveUp(Reason.ID_TOO_OLD);
         }
@@ -247,18 +255,18 @@ final class OperationDriver {
         promise.complete(result);
     }
 
-    /** Replaces whatever was the next step. */
+    /** Replaces the pending next step. A task without delay runs immediately. */
     private void schedule(long delayMillis, Runnable task) {
         nextStep.cancel();
         awaited = Optional.empty();
         if (delayMillis == 0) {
             task.run();
         } else {
-            nextStep = shared.scheduler.schedule(delayMillis, task);
+            nextStep = gateway.scheduler.schedule(delayMillis, task);
         }
     }
 
-    private boolean isAwaited(IdempotencyTracker.Attempt attempt) {
+    private boolean isAwaited(Attempt attempt) {
         return awaited.filter(latest -> latest == attempt).isPresent();
     }
 
@@ -267,6 +275,6 @@ final class OperationDriver {
     }
 
     private int partition() {
-        return shared.router.partition(operation.key());
+        return gateway.router.partition(operation.key());
     }
 }

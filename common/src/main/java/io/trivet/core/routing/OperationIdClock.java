@@ -5,9 +5,11 @@ import io.trivet.core.data.OperationId;
 import java.util.function.LongSupplier;
 
 /**
- * Makes operation ids, each above the one before. It does not run behind a time that it was told: on a key that is
- * written by faster clocks, ids that lag would be taken for forgotten ones and refused. But only up to a bound: leaders
- * refuse ids of more than an hour ahead, and one key with such an id must not be the measure of all others.
+ * Creates increasing ids for operations whose client sent no idempotency key.
+ *
+ * <p>The clock catches up with id times seen in responses. Otherwise its ids would be rejected as too old on keys that
+ * nodes with faster clocks write. It runs at most 20 minutes ahead, because leaders reject ids more than an hour ahead.
+ * One key with such an id must not break writes to all other keys.
  */
 final class OperationIdClock {
     private static final long LOW_BITS = (1L << 62) - 1;
@@ -34,7 +36,7 @@ final class OperationIdClock {
         observedTime = Math.max(observedTime, idTime);
     }
 
-    /** Above all that were made here, unless the clock has been set back by so much that those lie ahead. */
+    /** Returns an id above all earlier ones, unless the wall clock was set back by more than the maximum lead. */
     OperationId next() {
         OperationId fresh = OperationId.of(time(), random.getAsLong(), random.getAsLong());
         boolean setBack = last.timeMillis() > fresh.timeMillis() + MAX_AHEAD_MILLIS;
@@ -42,14 +44,14 @@ final class OperationIdClock {
         return last;
     }
 
-    /** Above this id too, which may lie far ahead: that concerns its key alone. */
+    /** Returns an id above {@code other}, even if that lies further ahead than the clock may follow. */
     OperationId nextAbove(OperationId other) {
         observe(other.timeMillis() + 1);
         OperationId next = next();
         return next.isAbove(other) ? next : stepAbove(other);
     }
 
-    /** Within a millisecond ids go up by random steps, so that the clock need not run ahead to keep them in order. */
+    /** Within one millisecond, ids grow by random steps, so they stay ordered without advancing the time. */
     private OperationId stepAbove(OperationId below) {
         long low = (below.low() & LOW_BITS) + 1 + (random.getAsLong() & STEP_BITS);
         return low <= LOW_BITS

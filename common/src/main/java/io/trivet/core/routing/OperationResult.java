@@ -5,42 +5,42 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
-/** How an operation ended at its gateway: it happened, it did not, or nobody can say. A read is never unknown. */
+/** The result of an operation for its client: served, not applied, or unknown. A read is never unknown. */
 public sealed interface OperationResult {
-    /** The last id it was sent under; the client's own if it gave one. */
+    /** Returns the client's idempotency key, or else the last id that the gateway used. */
     OperationId id();
 
-    /** It happened, and a worker answered for it. */
+    /** A worker has served the operation. */
     sealed interface Served extends OperationResult {
         int worker();
     }
 
-    /** A write was applied, or declined for good. */
+    /** A write was applied or definitively declined. */
     record Done(OperationId id, int worker, WriteReply reply) implements Served {}
 
-    /** A read, and what was there. */
+    /** A read has returned the key's row, if there is one. */
     record Found(OperationId id, int worker, Optional<Row> row) implements Served {}
 
     /** A read with a size limit found a longer value. */
     record TooLarge(OperationId id, int size) implements OperationResult {}
 
-    /** Nothing came of this submission and nothing ever will. It says nothing of earlier uses of a client's id. */
+    /** This submission was not applied and never will be. An earlier one with the same client id may have been. */
     record NotApplied(OperationId id, Reason reason) implements OperationResult {}
 
-    /** It may have happened, may still happen, or may never. */
+    /** The write may have been applied, may be applied later, or may never be applied. */
     record Unknown(OperationId id) implements OperationResult {}
 
-    /** Why nothing came of it. */
+    /** The reason why an operation was not applied. */
     enum Reason {
-        /** This gateway, or at the deadline the workers, had too much to do. */
+        /** The gateway was full, or the workers were still overloaded at the deadline. */
         OVERLOADED,
-        /** Nobody took it in time. */
+        /** No leader served the operation before its deadline. */
         DEADLINE,
-        /** The client's id is no UUID of version 7. */
+        /** The idempotency key is not a version 7 UUID. */
         ID_NOT_VERSION_7,
-        /** The client's id is so old that what is known of it may have been forgotten. */
+        /** The idempotency key is so old that an earlier use may have been forgotten. */
         ID_TOO_OLD,
-        /** The client's id lies so far ahead that recording it would lock others out; or a leader said so of any id. */
+        /** The idempotency key lies too far in the future. Recording it would make other clients' keys look too old. */
         ID_FROM_THE_FUTURE
     }
 }

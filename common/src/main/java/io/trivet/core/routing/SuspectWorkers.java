@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Workers that let attempt after attempt time out, so that not every operation has to find that out for itself. Any
- * answer clears a worker, also one that comes late. Nothing iterates over the map: its order is not to matter.
+ * Tracks workers that keep timing out, so that later operations can bypass them without waiting. Any response clears
+ * the suspicion, even a late one.
  */
 final class SuspectWorkers {
     private final GatewaySettings.Suspicion settings;
@@ -35,7 +35,7 @@ final class SuspectWorkers {
         return streak != null && streak.timeouts >= settings.afterTimeouts();
     }
 
-    /** Whether one operation is to go to this suspect all the same; says so once per interval. */
+    /** Returns true once per probe interval, so that one operation tests whether the worker has recovered. */
     boolean tryProbe(int worker) {
         TimeoutStreak streak = streaks.get(worker);
         if (streak == null || scheduler.nowMillis() < streak.nextProbeAt) {

@@ -5,23 +5,23 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 
-/** The way from a gateway to the workers. */
+/** Sends a gateway's requests to the workers. */
 public interface WorkerClient {
     /**
-     * Sends once, and is delivered at most once. A future that fails, never completes or completes minutes later leaves
-     * open whether the send was taken, unless it fails with {@link NeverSentException}.
+     * Sends one attempt, which is delivered at most once. The future may complete very late or never. Only {@link
+     * NeverSentException} proves that the worker did not receive the attempt.
      *
-     * @param request its deadline is on this gateway's own clock: the transport carries it as the time that is left
+     * @param request has a deadline on this gateway's clock, which the transport sends as the remaining time
      */
     Future<OperationResponse> send(int worker, OperationRequest request);
 
     /** Reports a worker that has not answered in time. The transport may then look for another route to it. */
     default void onTimeout(int worker) {}
 
-    /** The newest map that anybody at hand knows of. */
+    /** Fetches the newest cluster map that is available to this node. */
     Future<ClusterMap> fetchNewestMap();
 
-    /** A send never left this process, for certain: nobody can take it. Anything less certain must be another exception. */
+    /** The request certainly never left this node. If there is any doubt, use another exception. */
     final class NeverSentException extends RuntimeException {
         private final boolean queueFull;
 
@@ -29,7 +29,9 @@ public interface WorkerClient {
             this(message, false);
         }
 
-        /** @param queueFull its worker answers, but has not answered enough of what was sent there before */
+        /**
+         * @param queueFull the worker is responsive, but has too many outstanding requests
+         */
         public NeverSentException(String message, boolean queueFull) {
             super(message, null, false, false);
             this.queueFull = queueFull;

@@ -1,9 +1,7 @@
 /**
- * Sees one operation through to its end: finds the leader of its key, sends it, sends it again, and tells what became
- * of it. {@link io.trivet.core.routing.Gateway} is the way in; the rules that safety depends on are in
- * {@link io.trivet.core.routing.IdempotencyTracker}.
+ * The gateway's logic: it finds the leader of a key and retries until the outcome is known or time runs out. Each
+ * {@link Gateway} runs on one event loop.
  *
- * <p>Everything runs on one event loop. Nothing here reads a clock, draws a random number or does I/O but through what
- * is handed in, so that production and simulation run the same classes.
+ * <p>Start with {@link OperationDriver}. The exactly-once rules are in {@link IdempotencyTracker}.
  */
 package io.trivet.core.routing;

@@ -9,74 +9,74 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AttemptTimeoutTest {
-    private final GatewayFixture stage = new GatewayFixture();
-    private final AttemptTimeout attemptTime = new AttemptTimeout(new GatewaySettings.Attempts(50, 200, 3, 150));
+    private final GatewayFixture fixture = new GatewayFixture();
+    private final AttemptTimeout timeout = new AttemptTimeout(new GatewaySettings.Attempts(50, 200, 3, 150));
 
     private void record(int times, long latency) {
         for (int i = 0; i < times; i++) {
-            attemptTime.record(latency);
+            timeout.record(latency);
         }
     }
 
     @Test
-    void itIsTheLongestWhileNothingIsKnown() {
-        assertEquals(200, attemptTime.millis(false));
-        assertEquals(350, attemptTime.millis(true));
+    void startsAtTheMaximum() {
+        assertEquals(200, timeout.millis(false));
+        assertEquals(350, timeout.millis(true));
     }
 
     @Test
-    void itIsAFewTimesThe99thPercentile() {
+    void isAMultipleOfThe99thPercentile() {
         record(990, 10);
         record(10, 30);
         record(600, 10);
-        assertEquals(50, attemptTime.millis(false));
+        assertEquals(50, timeout.millis(false));
         record(256, 30);
-        assertEquals(90, attemptTime.millis(false));
+        assertEquals(90, timeout.millis(false));
     }
 
     @Test
     void aRareSlowAnswerDoesNotCount() {
         record(254, 20);
         record(2, 5_000);
-        assertEquals(60, attemptTime.millis(false));
+        assertEquals(60, timeout.millis(false));
         record(16, 5_000);
-        assertEquals(200, attemptTime.millis(false));
+        assertEquals(200, timeout.millis(false));
     }
 
     @Test
-    void whereMostAnswersAreLateTheyAreWaitedFor() {
+    void exceedsTheMaximumIfMostResponsesAreSlow() {
         record(256, 300);
-        assertEquals(900, attemptTime.millis(false));
+        assertEquals(900, timeout.millis(false));
         record(256, 10_000);
-        assertEquals(2_000, attemptTime.millis(false));
+        assertEquals(2_000, timeout.millis(false));
         record(256, 10);
-        assertEquals(50, attemptTime.millis(false));
+        assertEquals(50, timeout.millis(false));
     }
 
     @Test
-    void answersTeachItButTakeoversDoNot() {
-        Shared shared = new Shared(1, GatewaySettings.DEFAULTS, stage.timing, new Random(1)::nextLong, stage);
-        learn(shared, true);
-        assertEquals(GatewayFixture.LONGEST_ATTEMPT, shared.attemptTimeout.millis(false));
-        learn(shared, false);
-        assertEquals(50, shared.attemptTimeout.millis(false));
+    void countsResponsesButNotFailovers() {
+        Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, fixture.scheduler, new Random(1)::nextLong, fixture);
+        recordResponses(gateway, true);
+        assertEquals(GatewayFixture.ATTEMPT_TIMEOUT, gateway.attemptTimeout.millis(false));
+        recordResponses(gateway, false);
+        assertEquals(50, gateway.attemptTimeout.millis(false));
     }
 
     @Test
-    void soDoesSilenceWhereMostAreSilent() {
-        Shared shared = new Shared(1, GatewaySettings.DEFAULTS, stage.timing, new Random(1)::nextLong, stage);
-        IdempotencyTracker.Attempt sent =
-                new IdempotencyTracker.Attempt(new LeaderRouter.Route(0, false), false, 0, 1, stage.timing.nowMillis());
-        stage.pass(GatewayFixture.LONGEST_ATTEMPT);
-        IntStream.range(0, 32).forEach(i -> shared.recordLatency(sent));
-        assertEquals(3 * GatewayFixture.LONGEST_ATTEMPT, shared.attemptTimeout.millis(false));
+    void countsTimeouts() {
+        Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, fixture.scheduler, new Random(1)::nextLong, fixture);
+        IdempotencyTracker.Attempt attempt = new IdempotencyTracker.Attempt(
+                new LeaderRouter.Route(0, false), false, 0, 1, fixture.scheduler.nowMillis());
+        fixture.advance(GatewayFixture.ATTEMPT_TIMEOUT);
+        IntStream.range(0, 32).forEach(i -> gateway.recordLatency(attempt));
+        assertEquals(3 * GatewayFixture.ATTEMPT_TIMEOUT, gateway.attemptTimeout.millis(false));
     }
 
-    private void learn(Shared shared, boolean takeover) {
+    private void recordResponses(Gateway gateway, boolean failover) {
         for (int i = 0; i < 100; i++) {
-            IdempotencyTracker.Attempt sent = new IdempotencyTracker.Attempt(
-                    new LeaderRouter.Route(0, takeover), false, 0, 1, stage.timing.nowMillis());
-            shared.onResponse(sent, new OperationResponse(new OperationOutcome.Done(GatewayFixture.CREATED), 0));
+            IdempotencyTracker.Attempt attempt = new IdempotencyTracker.Attempt(
+                    new LeaderRouter.Route(0, failover), false, 0, 1, fixture.scheduler.nowMillis());
+            gateway.onResponse(attempt, new OperationResponse(new OperationOutcome.Done(GatewayFixture.CREATED), 0));
         }
     }
 }

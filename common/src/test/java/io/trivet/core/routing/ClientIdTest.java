@@ -1,9 +1,9 @@
 package io.trivet.core.routing;
 
+import static io.trivet.core.routing.GatewayFixture.DECLINED;
 import static io.trivet.core.routing.GatewayFixture.PUT;
-import static io.trivet.core.routing.GatewayFixture.REFUSED;
 import static io.trivet.core.routing.GatewayFixture.assertEndsWith;
-import static io.trivet.core.routing.GatewayFixture.assertNothingHappened;
+import static io.trivet.core.routing.GatewayFixture.assertNotApplied;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,100 +18,102 @@ import org.junit.jupiter.api.Test;
 class ClientIdTest {
     private static final GatewaySettings.Ids IDS = GatewaySettings.Ids.DEFAULTS;
 
-    private final GatewayFixture stage = new GatewayFixture();
+    private final GatewayFixture fixture = new GatewayFixture();
 
     private Future<OperationResult> submitMadeAt(long offset) {
-        return stage.gateway.submit(PUT.withId(OperationId.of(stage.timing.wallClockMillis() + offset, 3, 4)));
+        return fixture.gateway.submit(PUT.withId(OperationId.of(fixture.scheduler.wallClockMillis() + offset, 3, 4)));
     }
 
     @Test
-    void itsVeryFirstSendIsMarked() {
-        Future<OperationResult> end = submitMadeAt(0);
-        stage.last().assertIs(0, true, false);
-        stage.last().done(REFUSED);
-        assertEndsWith(REFUSED, end);
+    void flagsEvenTheFirstAttempt() {
+        Future<OperationResult> result = submitMadeAt(0);
+        fixture.last().assertIs(0, true, false);
+        fixture.last().done(DECLINED);
+        assertEndsWith(DECLINED, result);
     }
 
     @Test
-    void oneThatIsNoVersion7IsRefused() {
+    void rejectsOtherUuidVersions() {
         OperationId version4 = OperationId.of(UUID.fromString("8c1d6b1e-5c0f-4c5e-9d43-0d2c52f8a001"));
-        assertNothingHappened(Reason.ID_NOT_VERSION_7, stage.gateway.submit(PUT.withId(version4)));
-        stage.assertSends(0);
+        assertNotApplied(Reason.ID_NOT_VERSION_7, fixture.gateway.submit(PUT.withId(version4)));
+        fixture.assertSends(0);
     }
 
     @Test
-    void oneTooFarAheadIsRefused() {
-        assertNothingHappened(Reason.ID_FROM_THE_FUTURE, submitMadeAt(IDS.maxClientLeadMillis() + 1));
-        stage.assertSends(0);
+    void rejectsAnIdTooFarAhead() {
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, submitMadeAt(IDS.maxClientLeadMillis() + 1));
+        fixture.assertSends(0);
         submitMadeAt(IDS.maxClientLeadMillis());
-        stage.assertSends(1);
+        fixture.assertSends(1);
     }
 
-    /** Each answer tells of the newest id, and what may be ahead is measured by that. */
+    /** Each response advances the id clock, and the allowed lead is measured from that clock. */
     @Test
-    void oneClientCannotMoveTheClockOfAllFarAhead() {
+    void aClientCannotPushTheIdClockFarAhead() {
         long ahead = 0;
-        Future<OperationResult> end;
+        Future<OperationResult> result;
         do {
             ahead += IDS.maxClientLeadMillis() - 1;
-            end = submitMadeAt(ahead);
-            if (!end.isComplete()) {
-                stage.last()
+            result = submitMadeAt(ahead);
+            if (!result.isComplete()) {
+                fixture.last()
                         .answer()
                         .complete(new OperationResponse(
                                 new OperationOutcome.Done(GatewayFixture.CREATED),
-                                stage.timing.wallClockMillis() + ahead));
+                                fixture.scheduler.wallClockMillis() + ahead));
             }
-        } while (end.result() instanceof OperationResult.Done && ahead < 3_600_000);
-        assertNothingHappened(Reason.ID_FROM_THE_FUTURE, end);
+        } while (result.result() instanceof OperationResult.Done && ahead < 3_600_000);
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, result);
         assertTrue(ahead < 3_600_000 / 2);
     }
 
     @Test
-    void oneThatGetsTooOldOnItsWayEndsAtOnce() {
-        Future<OperationResult> end = submitMadeAt(-IDS.retryWindowMillis() + 1);
-        stage.pass(5);
-        stage.last().notLeader(1);
-        assertNothingHappened(Reason.ID_TOO_OLD, end);
+    void endsImmediatelyIfTheIdExpiresBetweenAttempts() {
+        Future<OperationResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
+        fixture.advance(5);
+        fixture.last().notLeader(1);
+        assertNotApplied(Reason.ID_TOO_OLD, result);
     }
 
     @Test
-    void oneOlderThanHalfTheHorizonIsRefused() {
-        assertNothingHappened(Reason.ID_TOO_OLD, submitMadeAt(-IDS.retryWindowMillis() - 1));
-        stage.assertSends(0);
+    void rejectsAnIdOlderThanTheRetryWindow() {
+        assertNotApplied(Reason.ID_TOO_OLD, submitMadeAt(-IDS.retryWindowMillis() - 1));
+        fixture.assertSends(0);
         submitMadeAt(-IDS.retryWindowMillis());
-        stage.assertSends(1);
+        fixture.assertSends(1);
     }
 
     @Test
-    void howFarItIsAheadIsByTheIdClockAndHowOldItIsByTheWallClock() {
-        stage.gateway.submit(PUT);
-        long told = stage.timing.wallClockMillis() + 100_000;
-        stage.last().answer().complete(new OperationResponse(new OperationOutcome.Done(GatewayFixture.CREATED), told));
+    void measuresLeadByTheIdClockAndAgeByTheWallClock() {
+        fixture.gateway.submit(PUT);
+        long observed = fixture.scheduler.wallClockMillis() + 100_000;
+        fixture.last()
+                .answer()
+                .complete(new OperationResponse(new OperationOutcome.Done(GatewayFixture.CREATED), observed));
         submitMadeAt(100_000 + IDS.maxClientLeadMillis());
-        stage.assertSends(2);
+        fixture.assertSends(2);
         submitMadeAt(0);
-        stage.assertSends(3);
+        fixture.assertSends(3);
     }
 
     @Test
-    void itsAgeCountsForHowLongItIsSentAgain() {
-        Future<OperationResult> end = submitMadeAt(-IDS.retryWindowMillis() + 1);
-        stage.pass(GatewayFixture.TIMEOUT);
-        stage.assertSends(1);
-        GatewayFixture.assertUnknown(end);
+    void theAgeOfAnIdShortensItsRetryWindow() {
+        Future<OperationResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
+        fixture.advance(GatewayFixture.TIMEOUT);
+        fixture.assertSends(1);
+        GatewayFixture.assertUnknown(result);
     }
 
     @Test
-    void oneSubmittedTwiceAtOnceIsCountedTwice() {
-        OperationId id = OperationId.of(stage.timing.wallClockMillis(), 1, 1);
-        stage.gateway.submit(PUT.withId(id));
-        stage.gateway.submit(PUT.withId(id));
-        assertEquals(2, stage.gateway.inFlight());
-        stage.send(0).done(GatewayFixture.CREATED);
-        assertEquals(1, stage.gateway.inFlight());
-        stage.gateway.submit(PUT);
-        assertEquals(id, stage.last().message().operation().answeredBelow());
-        assertTrue(stage.last().id().isAbove(id));
+    void countsConcurrentUsesOfAnIdSeparately() {
+        OperationId id = OperationId.of(fixture.scheduler.wallClockMillis(), 1, 1);
+        fixture.gateway.submit(PUT.withId(id));
+        fixture.gateway.submit(PUT.withId(id));
+        assertEquals(2, fixture.gateway.inFlight());
+        fixture.send(0).done(GatewayFixture.CREATED);
+        assertEquals(1, fixture.gateway.inFlight());
+        fixture.gateway.submit(PUT);
+        assertEquals(id, fixture.last().message().operation().answeredBelow());
+        assertTrue(fixture.last().id().isAbove(id));
     }
 }

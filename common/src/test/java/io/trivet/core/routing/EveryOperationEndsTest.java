@@ -17,36 +17,36 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever the workers answer, and whenever: operations end in time, leave nothing behind, and are told the truth. */
+/** Checks with random responses that operations end in time, leak nothing and report a correct result. */
 class EveryOperationEndsTest {
     private static final int OPERATIONS = 300;
 
-    private final GatewayFixture stage = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(20));
-    private final List<Future<OperationResult>> ends = new ArrayList<>();
+    private final GatewayFixture fixture = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(20));
+    private final List<Future<OperationResult>> results = new ArrayList<>();
     private int answered;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    void whateverIsAnswered(long seed) {
+    void endsCorrectlyWithRandomResponses(long seed) {
         Random random = new Random(seed);
-        stage.gateway.updateMap(GatewayFixture.MAP);
+        fixture.gateway.updateMap(GatewayFixture.MAP);
         for (int i = 0; i < OPERATIONS; i++) {
-            ends.add(stage.gateway.submit(
-                    submission(i, random.nextInt(4) == 0 ? GatewayFixture.GET : GatewayFixture.PUT)));
+            results.add(fixture.gateway.submit(
+                    operation(i, random.nextInt(4) == 0 ? GatewayFixture.GET : GatewayFixture.PUT)));
             answerSome(random);
-            stage.pass(random.nextInt(60));
+            fixture.advance(random.nextInt(60));
         }
-        stage.pass(GatewayFixture.TIMEOUT);
-        assertEquals(0, stage.gateway.inFlight());
-        assertEquals(0, stage.timing.timers());
-        assertTrue(stage.sends.size() < OPERATIONS * 100, "sends: " + stage.sends.size());
+        fixture.advance(GatewayFixture.TIMEOUT);
+        assertEquals(0, fixture.gateway.inFlight());
+        assertEquals(0, fixture.scheduler.timers());
+        assertTrue(fixture.sends.size() < OPERATIONS * 100, "sends: " + fixture.sends.size());
         for (int i = 0; i < OPERATIONS; i++) {
-            check(ends.get(i).result(), sendsOf(i));
+            check(results.get(i).result(), sendsOf(i));
         }
     }
 
-    /** Each has a key of its own, by which its sends are told from others'. */
-    private static ClientOperation submission(int number, ClientOperation like) {
+    /** Each operation has its own key, which identifies its attempts. */
+    private static ClientOperation operation(int number, ClientOperation like) {
         return ClientOperation.of(key(number), like.action());
     }
 
@@ -55,15 +55,15 @@ class EveryOperationEndsTest {
     }
 
     private List<GatewayFixture.Send> sendsOf(int number) {
-        return stage.sends.stream()
+        return fixture.sends.stream()
                 .filter(send -> send.message().operation().key().equals(key(number)))
                 .toList();
     }
 
     private void answerSome(Random random) {
-        for (; answered < stage.sends.size() && random.nextInt(50) > 0; answered++) {
+        for (; answered < fixture.sends.size() && random.nextInt(50) > 0; answered++) {
             GatewayFixture.Send send =
-                    stage.send(answered - (answered > 0 ? random.nextInt(Math.min(answered, 9)) : 0));
+                    fixture.send(answered - (answered > 0 ? random.nextInt(Math.min(answered, 9)) : 0));
             if (!send.answer().future().isComplete()) {
                 answer(send, random);
             }
@@ -76,14 +76,14 @@ class EveryOperationEndsTest {
             case 0 -> send.fail(new IllegalStateException("lost"));
             case 1 -> send.fail(new WorkerClient.NeverSentException("lost"));
             case 2, 3 -> send.notLeader(random.nextInt(5) - 1);
-            case 4 -> send.notTaken(OperationOutcome.Reason.values()[random.nextInt(4)]);
-            case 5 -> send.tooOld(OperationId.of(stage.timing.wallClockMillis(), random.nextLong(), 0));
+            case 4 -> send.reject(OperationOutcome.Reason.values()[random.nextInt(4)]);
+            case 5 -> send.tooOld(OperationId.of(fixture.scheduler.wallClockMillis(), random.nextLong(), 0));
             case 6 -> send.answer(new OperationOutcome.Unknown());
             case 7 ->
                 send.answer(
                         read
                                 ? new OperationOutcome.Found(Optional.empty())
-                                : new OperationOutcome.Done(GatewayFixture.REFUSED));
+                                : new OperationOutcome.Done(GatewayFixture.DECLINED));
             default ->
                 send.answer(
                         read
@@ -97,11 +97,15 @@ class EveryOperationEndsTest {
             assertFalse(result instanceof OperationResult.Unknown);
             return;
         }
-        List<GatewayFixture.Send> open =
-                sends.stream().filter(EveryOperationEndsTest::mayHaveBeenTaken).toList();
-        assertFalse(result instanceof OperationResult.NotApplied && !open.isEmpty(), "a lie: " + result);
+        List<GatewayFixture.Send> open = sends.stream()
+                .filter(EveryOperationEndsTest::mayHaveBeenApplied)
+                .toList();
+        assertFalse(
+                result instanceof OperationResult.NotApplied && !open.isEmpty(), "may have been applied: " + result);
         assertTrue(open.stream().map(GatewayFixture.Send::id).distinct().count() <= 1, "two ids, both perhaps applied");
-        open.stream().skip(1).forEach(later -> assertTrue(later.message().mayBeDuplicate(), "an unmarked retry"));
+        open.stream()
+                .skip(1)
+                .forEach(later -> assertTrue(later.message().mayBeDuplicate(), "a retry without mayBeDuplicate"));
         if (result instanceof OperationResult.Done done && done.reply().isDecline() && open.size() > 1) {
             assertTrue(open.stream().anyMatch(EveryOperationEndsTest::isRecorded), "a decline that was not recorded");
         }
@@ -114,7 +118,7 @@ class EveryOperationEndsTest {
                 && answer.result().outcome() instanceof OperationOutcome.Done;
     }
 
-    private static boolean mayHaveBeenTaken(GatewayFixture.Send send) {
+    private static boolean mayHaveBeenApplied(GatewayFixture.Send send) {
         Future<OperationResponse> answer = send.answer().future();
         boolean neverSent = answer.failed() && answer.cause() instanceof WorkerClient.NeverSentException;
         return !neverSent && !(answer.succeeded() && answer.result().outcome() instanceof Rejected);

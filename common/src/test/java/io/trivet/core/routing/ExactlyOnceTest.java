@@ -1,11 +1,11 @@
 package io.trivet.core.routing;
 
+import static io.trivet.core.routing.GatewayFixture.ATTEMPT_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.CREATED;
+import static io.trivet.core.routing.GatewayFixture.DECLINED;
+import static io.trivet.core.routing.GatewayFixture.FAILOVER_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.GET;
-import static io.trivet.core.routing.GatewayFixture.LONGEST_ATTEMPT;
 import static io.trivet.core.routing.GatewayFixture.PUT;
-import static io.trivet.core.routing.GatewayFixture.REFUSED;
-import static io.trivet.core.routing.GatewayFixture.TAKEOVER_ATTEMPT;
 import static io.trivet.core.routing.GatewayFixture.assertEndsWith;
 import static io.trivet.core.routing.GatewayFixture.assertPending;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,137 +19,137 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is marked, what is passed on, and what counts as never sent. */
+/** Tests which attempts are flagged as possible duplicates, and which replies reach the client. */
 class ExactlyOnceTest {
-    private final GatewayFixture stage = new GatewayFixture();
+    private final GatewayFixture fixture = new GatewayFixture();
 
     @Test
-    void theFirstSendGoesUnmarkedToThePrimary() {
-        stage.gateway.submit(PUT);
-        stage.last().assertIs(0, false, false);
+    void theFirstAttemptGoesUnflaggedToThePreferredLeader() {
+        fixture.gateway.submit(PUT);
+        fixture.last().assertIs(0, false, false);
     }
 
     @Test
-    void aSendIsMarkedWhenAnEarlierOneIsUnanswered() {
-        stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.last().assertIs(1, true, true);
-        assertEquals(stage.send(0).id(), stage.send(1).id());
+    void flagsARetryAfterATimeout() {
+        fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.last().assertIs(1, true, true);
+        assertEquals(fixture.send(0).id(), fixture.send(1).id());
     }
 
     @ParameterizedTest
     @EnumSource(
             value = OperationOutcome.Reason.class,
             names = {"NOT_LEADER", "STALE_MAP", "OVERLOADED", "DEADLINE_EXCEEDED"})
-    void aSendThatWasNotTakenDoesNotCountForMarking(OperationOutcome.Reason reason) {
-        stage.gateway.submit(PUT);
-        stage.last().notTaken(reason);
-        stage.pass(GatewaySettings.DEFAULTS.mapFetchTimeoutMillis());
-        assertFalse(stage.send(1).message().mayBeDuplicate());
+    void doesNotFlagARetryAfterARejection(OperationOutcome.Reason reason) {
+        fixture.gateway.submit(PUT);
+        fixture.last().reject(reason);
+        fixture.advance(GatewaySettings.DEFAULTS.mapFetchTimeoutMillis());
+        assertFalse(fixture.send(1).message().mayBeDuplicate());
     }
 
     @Test
-    void aSendIsUnmarkedAgainOnceAllEarlierOnesWereNotTaken() {
-        stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(0).notLeader(1);
-        stage.send(1).notLeader(2);
-        stage.last().assertIs(2, false, false);
+    void stopsFlaggingOnceAllEarlierAttemptsWereRejected() {
+        fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(0).notLeader(1);
+        fixture.send(1).notLeader(2);
+        fixture.last().assertIs(2, false, false);
     }
 
     @Test
-    void aFailedSendCountsAsUnanswered() {
-        stage.gateway.submit(PUT);
-        stage.last().fail(new IllegalStateException("connection lost"));
-        stage.last().assertIs(1, true, true);
+    void aFailedAttemptStaysOpen() {
+        fixture.gateway.submit(PUT);
+        fixture.last().fail(new IllegalStateException("connection lost"));
+        fixture.last().assertIs(1, true, true);
     }
 
     @Test
-    void aSendThatNeverLeftDoesNotCountForMarking() {
-        stage.gateway.submit(PUT);
-        stage.last().fail(new WorkerClient.NeverSentException("no connection"));
-        stage.last().assertIs(1, false, true);
+    void doesNotFlagARetryIfNothingWasSent() {
+        fixture.gateway.submit(PUT);
+        fixture.last().fail(new WorkerClient.NeverSentException("no connection"));
+        fixture.last().assertIs(1, false, true);
     }
 
     @Test
-    void anUnknownOutcomeCountsAsUnansweredFromThenOn() {
-        stage.gateway.submit(PUT);
-        stage.last().answer(new OperationOutcome.Unknown());
-        stage.last().assertIs(0, true, false);
+    void anAttemptWithAnUnknownOutcomeStaysOpen() {
+        fixture.gateway.submit(PUT);
+        fixture.last().answer(new OperationOutcome.Unknown());
+        fixture.last().assertIs(0, true, false);
     }
 
     @Test
-    void aDeclineOfTheOnlySendIsPassedOn() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.last().done(REFUSED);
-        assertEndsWith(REFUSED, end);
+    void returnsTheDeclineOfTheOnlyAttempt() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.last().done(DECLINED);
+        assertEndsWith(DECLINED, result);
     }
 
     @Test
-    void aDeclineOfAnUnmarkedSendWaitsForTheMarkedOne() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(0).done(REFUSED);
-        assertPending(end);
-        stage.send(1).done(CREATED);
-        assertEndsWith(CREATED, end);
+    void holdsBackAnUnflaggedDeclineWhileARetryIsOpen() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(0).done(DECLINED);
+        assertPending(result);
+        fixture.send(1).done(CREATED);
+        assertEndsWith(CREATED, result);
     }
 
     @Test
-    void aDeclineThatWasHeldBackKeepsLaterSendsMarked() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(0).done(REFUSED);
-        stage.send(1).notLeader(2);
-        stage.last().assertIs(2, true, false);
-        assertPending(end);
-        stage.last().done(REFUSED);
-        assertEndsWith(REFUSED, end);
+    void flagsRetriesAfterAHeldBackDecline() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(0).done(DECLINED);
+        fixture.send(1).notLeader(2);
+        fixture.last().assertIs(2, true, false);
+        assertPending(result);
+        fixture.last().done(DECLINED);
+        assertEndsWith(DECLINED, result);
     }
 
     @Test
-    void aDeclineOfAMarkedSendIsPassedOn() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(1).done(REFUSED);
-        assertEndsWith(REFUSED, end);
+    void returnsTheDeclineOfAFlaggedAttempt() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(1).done(DECLINED);
+        assertEndsWith(DECLINED, result);
     }
 
     @Test
-    void aDeclineIsPassedOnWhenTheOtherSendWasNotTaken() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(1).notTaken(OperationOutcome.Reason.OVERLOADED);
-        stage.send(0).done(REFUSED);
-        assertEndsWith(REFUSED, end);
+    void returnsADeclineIfTheOtherAttemptWasRejected() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(1).reject(OperationOutcome.Reason.OVERLOADED);
+        fixture.send(0).done(DECLINED);
+        assertEndsWith(DECLINED, result);
     }
 
     @Test
-    void aSuccessOfAnySendIsPassedOn() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT + TAKEOVER_ATTEMPT);
-        stage.assertSends(3);
-        stage.send(0).done(CREATED);
-        assertEndsWith(CREATED, end);
-        assertEquals(0, ((OperationResult.Served) end.result()).worker());
-        assertEquals(0, stage.timing.timers());
+    void returnsTheSuccessOfAnyAttempt() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT + FAILOVER_TIMEOUT);
+        fixture.assertSends(3);
+        fixture.send(0).done(CREATED);
+        assertEndsWith(CREATED, result);
+        assertEquals(0, ((OperationResult.Served) result.result()).worker());
+        assertEquals(0, fixture.scheduler.timers());
     }
 
     @Test
-    void aReadIsAnsweredByAnySend() {
-        Future<OperationResult> end = stage.gateway.submit(GET);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(0).answer(new OperationOutcome.Found(Optional.empty()));
-        assertInstanceOf(OperationResult.Found.class, end.result());
+    void anyAttemptCanAnswerARead() {
+        Future<OperationResult> result = fixture.gateway.submit(GET);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(0).answer(new OperationOutcome.Found(Optional.empty()));
+        assertInstanceOf(OperationResult.Found.class, result.result());
     }
 
     @Test
-    void everySendTellsTheOldestIdThatIsStillWaitedFor() {
-        stage.gateway.submit(PUT);
-        stage.gateway.submit(PUT);
-        assertEquals(stage.send(0).id(), stage.send(1).message().operation().answeredBelow());
-        stage.send(0).done(CREATED);
-        stage.gateway.submit(PUT);
-        assertEquals(stage.send(1).id(), stage.send(2).message().operation().answeredBelow());
+    void everyAttemptCarriesTheOldestPendingId() {
+        fixture.gateway.submit(PUT);
+        fixture.gateway.submit(PUT);
+        assertEquals(fixture.send(0).id(), fixture.send(1).message().operation().answeredBelow());
+        fixture.send(0).done(CREATED);
+        fixture.gateway.submit(PUT);
+        assertEquals(fixture.send(1).id(), fixture.send(2).message().operation().answeredBelow());
     }
 }

@@ -28,21 +28,21 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** A gateway before workers 0, 1 and 2, which answer what the test says when it says so. Worker 0 is the primary. */
+/** A gateway with workers 0, 1 and 2, whose responses the test controls. Worker 0 is the preferred leader. */
 final class GatewayFixture implements WorkerClient {
     static final WriteReply CREATED = new WriteReply(WriteReply.Kind.CREATED, new Stamp(Ballot.of(1, 1, 0), 1), 1, 0);
-    static final WriteReply REFUSED = new WriteReply(WriteReply.Kind.PRECONDITION_FAILED, Stamp.NONE, 0, 0);
-    static final long LONGEST_ATTEMPT = GatewaySettings.Attempts.DEFAULTS.maxMillis();
-    static final long TAKEOVER_ATTEMPT = LONGEST_ATTEMPT + GatewaySettings.Attempts.DEFAULTS.failoverExtraMillis();
+    static final WriteReply DECLINED = new WriteReply(WriteReply.Kind.PRECONDITION_FAILED, Stamp.NONE, 0, 0);
+    static final long ATTEMPT_TIMEOUT = GatewaySettings.Attempts.DEFAULTS.maxMillis();
+    static final long FAILOVER_TIMEOUT = ATTEMPT_TIMEOUT + GatewaySettings.Attempts.DEFAULTS.failoverExtraMillis();
     static final long TIMEOUT = GatewaySettings.DEFAULTS.defaultTimeoutMillis();
     static final ClientOperation PUT = ClientOperation.of(
             Bytes.utf8("k"), new Operation.Action.Put(Bytes.utf8("v"), "text/plain", Operation.Action.NO_TTL));
     static final ClientOperation GET = ClientOperation.of(Bytes.utf8("k"), new Operation.Action.Get());
     static final ClusterMap MAP = map(0, PartitionConfig.of(1, WorkerSet.of(0, 1, 2)));
 
-    final GatewayTestScheduler timing = new GatewayTestScheduler();
+    final GatewayTestScheduler scheduler = new GatewayTestScheduler();
     final List<Send> sends = new ArrayList<>();
-    final List<Promise<ClusterMap>> mapQuestions = new ArrayList<>();
+    final List<Promise<ClusterMap>> mapFetches = new ArrayList<>();
     final Gateway gateway;
 
     GatewayFixture() {
@@ -51,27 +51,27 @@ final class GatewayFixture implements WorkerClient {
     }
 
     GatewayFixture(GatewaySettings settings) {
-        gateway = new Gateway(7, settings, timing, new Random(1)::nextLong, this);
+        gateway = new Gateway(7, settings, scheduler, new Random(1)::nextLong, this);
     }
 
-    static ClusterMap map(int primary, PartitionConfig config) {
+    static ClusterMap map(int preferredLeader, PartitionConfig config) {
         List<WorkerInfo> workers = IntStream.range(0, 4)
                 .mapToObj(i -> new WorkerInfo(i, new UUID(1, i), "w" + i, 1, 1, WorkerInfo.State.ACTIVE, "", ""))
                 .toList();
         return ClusterMap.initial(
-                new UUID(0, 0), 3, workers, List.of(new ClusterMap.Assignment(config, primary)), config);
+                new UUID(0, 0), 3, workers, List.of(new ClusterMap.Assignment(config, preferredLeader)), config);
     }
 
     @Override
     public Future<OperationResponse> send(int worker, OperationRequest send) {
-        sends.add(new Send(worker, send, timing.nowMillis(), Promise.promise()));
+        sends.add(new Send(worker, send, scheduler.nowMillis(), Promise.promise()));
         return last().answer.future();
     }
 
     @Override
     public Future<ClusterMap> fetchNewestMap() {
-        mapQuestions.add(Promise.promise());
-        return mapQuestions.get(mapQuestions.size() - 1).future();
+        mapFetches.add(Promise.promise());
+        return mapFetches.get(mapFetches.size() - 1).future();
     }
 
     Send last() {
@@ -82,15 +82,15 @@ final class GatewayFixture implements WorkerClient {
         return sends.get(index);
     }
 
-    void pass(long millis) {
-        timing.pass(millis);
+    void advance(long millis) {
+        scheduler.advance(millis);
     }
 
-    void heardThatLeads(int worker, int round) {
+    void announceLeader(int worker, int round) {
         gateway.onHeartbeat(worker, Map.of(0, Ballot.of(1, round, worker)));
     }
 
-    /** An operation that ends well, and says where it was sent to. */
+    /** Runs a successful write and returns the worker that it was sent to. */
     int workerAskedFirst() {
         int before = sends.size();
         gateway.submit(PUT);
@@ -103,36 +103,37 @@ final class GatewayFixture implements WorkerClient {
         assertEquals(expected, sends.size());
     }
 
-    static void assertEndsWith(WriteReply reply, Future<OperationResult> end) {
-        assertTrue(end.isComplete());
+    static void assertEndsWith(WriteReply reply, Future<OperationResult> result) {
+        assertTrue(result.isComplete());
         assertEquals(
                 reply,
-                assertInstanceOf(OperationResult.Done.class, end.result()).reply());
+                assertInstanceOf(OperationResult.Done.class, result.result()).reply());
     }
 
-    static void assertNothingHappened(OperationResult.Reason reason, Future<OperationResult> end) {
-        assertTrue(end.isComplete());
+    static void assertNotApplied(OperationResult.Reason reason, Future<OperationResult> result) {
+        assertTrue(result.isComplete());
         assertEquals(
                 reason,
-                assertInstanceOf(OperationResult.NotApplied.class, end.result()).reason());
+                assertInstanceOf(OperationResult.NotApplied.class, result.result())
+                        .reason());
     }
 
-    static void assertUnknown(Future<OperationResult> end) {
-        assertTrue(end.isComplete());
-        assertInstanceOf(OperationResult.Unknown.class, end.result());
+    static void assertUnknown(Future<OperationResult> result) {
+        assertTrue(result.isComplete());
+        assertInstanceOf(OperationResult.Unknown.class, result.result());
     }
 
-    static void assertPending(Future<OperationResult> end) {
-        assertFalse(end.isComplete());
+    static void assertPending(Future<OperationResult> result) {
+        assertFalse(result.isComplete());
     }
 
-    /** A send that a worker has got, and how it answers. */
+    /** An attempt that a worker has received, with methods to respond to it. */
     record Send(int worker, OperationRequest message, long at, Promise<OperationResponse> answer) {
         void done(WriteReply reply) {
             answer(new OperationOutcome.Done(reply));
         }
 
-        void notTaken(OperationOutcome.Reason reason) {
+        void reject(OperationOutcome.Reason reason) {
             answer(Rejected.because(reason));
         }
 
@@ -148,18 +149,19 @@ final class GatewayFixture implements WorkerClient {
             answer.complete(new OperationResponse(outcome, 0));
         }
 
-        void fail(RuntimeException why) {
-            answer.fail(why);
+        void fail(RuntimeException cause) {
+            answer.fail(cause);
         }
 
         OperationId id() {
             return message.operation().id();
         }
 
-        void assertIs(int expectedWorker, boolean marked, boolean takeover) {
+        void assertIs(int expectedWorker, boolean mayBeDuplicate, boolean failover) {
             assertEquals(
-                    "worker " + expectedWorker + " marked " + marked + " takeover " + takeover,
-                    "worker " + worker + " marked " + message.mayBeDuplicate() + " takeover " + message.failover());
+                    "worker " + expectedWorker + " mayBeDuplicate " + mayBeDuplicate + " failover " + failover,
+                    "worker " + worker + " mayBeDuplicate " + message.mayBeDuplicate() + " failover "
+                            + message.failover());
         }
     }
 }

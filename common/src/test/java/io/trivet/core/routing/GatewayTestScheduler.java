@@ -3,7 +3,7 @@ package io.trivet.core.routing;
 import io.trivet.core.Scheduler;
 import java.util.TreeMap;
 
-/** Time that stands still until a test lets it go on. */
+/** A scheduler whose time advances only when the test says so. */
 final class GatewayTestScheduler implements Scheduler {
     static final long WALL_CLOCK_AHEAD = 1_700_000_000_000L;
 
@@ -38,7 +38,7 @@ final class GatewayTestScheduler implements Scheduler {
         setBack += millis;
     }
 
-    void pass(long millis) {
+    void advance(long millis) {
         long until = now + millis;
         while (!timers.isEmpty() && timers.firstKey().at <= until) {
             now = Math.max(now, timers.firstKey().at);
@@ -47,10 +47,10 @@ final class GatewayTestScheduler implements Scheduler {
         now = Math.max(now, until);
     }
 
-    /** The process is frozen: all that falls due meanwhile runs late. */
+    /** Simulates a frozen process: timers that fall due meanwhile run late. */
     void freeze(long millis) {
         now += millis;
-        pass(0);
+        advance(0);
     }
 
     int timers() {

@@ -1,10 +1,10 @@
 package io.trivet.core.routing;
 
+import static io.trivet.core.routing.GatewayFixture.ATTEMPT_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.CREATED;
-import static io.trivet.core.routing.GatewayFixture.LONGEST_ATTEMPT;
 import static io.trivet.core.routing.GatewayFixture.PUT;
 import static io.trivet.core.routing.GatewayFixture.assertEndsWith;
-import static io.trivet.core.routing.GatewayFixture.assertNothingHappened;
+import static io.trivet.core.routing.GatewayFixture.assertNotApplied;
 import static io.trivet.core.routing.GatewayFixture.assertPending;
 import static io.trivet.core.routing.GatewayFixture.assertUnknown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,111 +15,111 @@ import io.trivet.core.data.OperationId;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
-/** Ids that a worker does not take. */
+/** Tests ids that a worker rejects as too old or too far ahead. */
 class IdTooOldTest {
-    private final GatewayFixture stage = new GatewayFixture();
-    private final OperationId newest = OperationId.of(stage.timing.wallClockMillis() + 5_000, 0, 0);
+    private final GatewayFixture fixture = new GatewayFixture();
+    private final OperationId newest = OperationId.of(fixture.scheduler.wallClockMillis() + 5_000, 0, 0);
 
     @Test
-    void anOperationThatWasNeverTakenGetsANewIdAboveTheOneNamed() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.last().notLeader(1);
-        stage.last().tooOld(newest);
-        stage.last().assertIs(1, false, false);
-        assertTrue(stage.last().id().isAbove(newest));
-        stage.last().done(CREATED);
-        assertEquals(stage.last().id(), end.result().id());
+    void aRejectedOperationGetsANewIdAboveTheReportedId() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.last().notLeader(1);
+        fixture.last().tooOld(newest);
+        fixture.last().assertIs(1, false, false);
+        assertTrue(fixture.last().id().isAbove(newest));
+        fixture.last().done(CREATED);
+        assertEquals(fixture.last().id(), result.result().id());
     }
 
     @Test
-    void laterOperationsAreNotBehindTheIdNamed() {
-        stage.gateway.submit(PUT);
-        stage.last().tooOld(newest);
-        stage.gateway.submit(PUT);
-        assertTrue(stage.last().id().isAbove(newest));
+    void laterIdsAreAboveTheReportedId() {
+        fixture.gateway.submit(PUT);
+        fixture.last().tooOld(newest);
+        fixture.gateway.submit(PUT);
+        assertTrue(fixture.last().id().isAbove(newest));
     }
 
     @Test
-    void withAnotherSendOpenTheOutcomeIsUnknownAfterOneMoreAttemptTime() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(1).tooOld(newest);
-        assertPending(end);
-        stage.pass(LONGEST_ATTEMPT);
-        assertUnknown(end);
-        stage.assertSends(2);
+    void anOpenAttemptMakesTheOutcomeUnknownAfterOneMoreTimeout() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(1).tooOld(newest);
+        assertPending(result);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        assertUnknown(result);
+        fixture.assertSends(2);
     }
 
     @Test
-    void meanwhileTheOtherSendMayStillBeAnswered() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(1).tooOld(newest);
-        stage.send(0).done(CREATED);
-        assertEndsWith(CREATED, end);
+    void anOpenAttemptCanStillSucceed() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(1).tooOld(newest);
+        fixture.send(0).done(CREATED);
+        assertEndsWith(CREATED, result);
     }
 
     @Test
-    void whenTheOtherSendTurnsOutNotTakenTheOperationGetsANewId() {
-        stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.send(1).tooOld(newest);
-        stage.send(0).tooOld(newest);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.assertSends(3);
-        assertTrue(stage.last().id().isAbove(newest));
-        stage.last().assertIs(1, false, false);
+    void takesANewIdOnceTheOpenAttemptIsRejected() {
+        fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.send(1).tooOld(newest);
+        fixture.send(0).tooOld(newest);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.assertSends(3);
+        assertTrue(fixture.last().id().isAbove(newest));
+        fixture.last().assertIs(1, false, false);
     }
 
     @Test
     void afterAnUnknownOutcomeTheIdIsKeptAndTheOutcomeIsUnknown() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.last().answer(new OperationOutcome.Unknown());
-        stage.last().tooOld(newest);
-        assertUnknown(end);
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.last().answer(new OperationOutcome.Unknown());
+        fixture.last().tooOld(newest);
+        assertUnknown(result);
     }
 
     @Test
-    void aClientsIdIsNeverReplacedAndNothingWasDoneUnderIt() {
-        Future<OperationResult> end =
-                stage.gateway.submit(PUT.withId(OperationId.of(stage.timing.wallClockMillis(), 1, 2)));
-        stage.last().tooOld(newest);
-        assertNothingHappened(OperationResult.Reason.ID_TOO_OLD, end);
-        stage.assertSends(1);
+    void neverReplacesAClientsId() {
+        Future<OperationResult> result =
+                fixture.gateway.submit(PUT.withId(OperationId.of(fixture.scheduler.wallClockMillis(), 1, 2)));
+        fixture.last().tooOld(newest);
+        assertNotApplied(OperationResult.Reason.ID_TOO_OLD, result);
+        fixture.assertSends(1);
     }
 
     @Test
-    void newIdsInCirclesArePaced() {
-        stage.gateway.submit(PUT);
+    void backsOffIfNewIdsKeepBeingRejected() {
+        fixture.gateway.submit(PUT);
         for (int i = 0; i <= GatewaySettings.Pauses.DEFAULTS.immediateRetries(); i++) {
-            stage.last().tooOld(stage.last().id());
+            fixture.last().tooOld(fixture.last().id());
         }
-        stage.assertSends(GatewaySettings.Pauses.DEFAULTS.immediateRetries() + 1);
-        stage.pass(GatewaySettings.Pauses.DEFAULTS.minMillis());
-        stage.assertSends(GatewaySettings.Pauses.DEFAULTS.immediateRetries() + 2);
+        fixture.assertSends(GatewaySettings.Pauses.DEFAULTS.immediateRetries() + 1);
+        fixture.advance(GatewaySettings.Pauses.DEFAULTS.minMillis());
+        fixture.assertSends(GatewaySettings.Pauses.DEFAULTS.immediateRetries() + 2);
     }
 
     @Test
     void anIdFromTheFutureEndsTheOperation() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.last().notTaken(OperationOutcome.Reason.ID_IN_FUTURE);
-        assertNothingHappened(OperationResult.Reason.ID_FROM_THE_FUTURE, end);
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.last().reject(OperationOutcome.Reason.ID_IN_FUTURE);
+        assertNotApplied(OperationResult.Reason.ID_FROM_THE_FUTURE, result);
     }
 
     @Test
-    void anIdFromTheFutureIsUnknownWhileAnotherSendIsOpen() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.last().notTaken(OperationOutcome.Reason.ID_IN_FUTURE);
-        assertUnknown(end);
+    void anIdFromTheFutureIsUnknownWhileAnotherAttemptIsOpen() {
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.last().reject(OperationOutcome.Reason.ID_IN_FUTURE);
+        assertUnknown(result);
     }
 
     @Test
     void aReadMayAlwaysTakeANewId() {
-        stage.gateway.submit(GatewayFixture.GET);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.last().tooOld(newest);
-        stage.last().assertIs(1, false, false);
-        assertTrue(stage.last().id().isAbove(newest));
+        fixture.gateway.submit(GatewayFixture.GET);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.last().tooOld(newest);
+        fixture.last().assertIs(1, false, false);
+        assertTrue(fixture.last().id().isAbove(newest));
     }
 }

@@ -1,11 +1,11 @@
 package io.trivet.core.routing;
 
+import static io.trivet.core.routing.GatewayFixture.ATTEMPT_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.CREATED;
-import static io.trivet.core.routing.GatewayFixture.LONGEST_ATTEMPT;
+import static io.trivet.core.routing.GatewayFixture.FAILOVER_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.PUT;
-import static io.trivet.core.routing.GatewayFixture.TAKEOVER_ATTEMPT;
 import static io.trivet.core.routing.GatewayFixture.assertEndsWith;
-import static io.trivet.core.routing.GatewayFixture.assertNothingHappened;
+import static io.trivet.core.routing.GatewayFixture.assertNotApplied;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,168 +19,168 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeaderRoutingTest {
-    private final GatewayFixture stage = new GatewayFixture();
+    private final GatewayFixture fixture = new GatewayFixture();
 
     @Test
     void aHintIsFollowedAtOnce() {
-        Future<OperationResult> end = stage.gateway.submit(PUT);
-        stage.last().notLeader(2);
-        stage.last().assertIs(2, false, false);
-        stage.last().done(CREATED);
-        assertEndsWith(CREATED, end);
-        assertEquals(2, stage.workerAskedFirst());
+        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        fixture.last().notLeader(2);
+        fixture.last().assertIs(2, false, false);
+        fixture.last().done(CREATED);
+        assertEndsWith(CREATED, result);
+        assertEquals(2, fixture.workerAskedFirst());
     }
 
     @Test
-    void aHeartbeatGivesWayOnlyToAHigherBallot() {
-        stage.heardThatLeads(1, 5);
-        assertEquals(1, stage.workerAskedFirst());
-        stage.heardThatLeads(2, 4);
-        assertEquals(1, stage.workerAskedFirst());
-        stage.heardThatLeads(2, 6);
-        assertEquals(2, stage.workerAskedFirst());
+    void ignoresHeartbeatsWithLowerBallots() {
+        fixture.announceLeader(1, 5);
+        assertEquals(1, fixture.workerAskedFirst());
+        fixture.announceLeader(2, 4);
+        assertEquals(1, fixture.workerAskedFirst());
+        fixture.announceLeader(2, 6);
+        assertEquals(2, fixture.workerAskedFirst());
     }
 
     @Test
-    void withoutAHintThePrimaryIsAskedAndThenTheNextVoterIsToTakeOver() {
-        stage.heardThatLeads(2, 1);
-        stage.gateway.submit(PUT);
-        stage.last().notLeader(Rejected.NO_HINT);
-        stage.last().assertIs(0, false, false);
-        stage.last().notLeader(Rejected.NO_HINT);
-        stage.last().assertIs(1, false, true);
+    void withoutAHintTriesThePreferredLeaderAndThenAFailover() {
+        fixture.announceLeader(2, 1);
+        fixture.gateway.submit(PUT);
+        fixture.last().notLeader(Rejected.NO_HINT);
+        fixture.last().assertIs(0, false, false);
+        fixture.last().notLeader(Rejected.NO_HINT);
+        fixture.last().assertIs(1, false, true);
     }
 
     @Test
     void aWorkerThatPointsAtItselfGivesNoHint() {
-        stage.gateway.submit(PUT);
-        stage.last().notLeader(0);
-        stage.last().assertIs(1, false, true);
+        fixture.gateway.submit(PUT);
+        fixture.last().notLeader(0);
+        fixture.last().assertIs(1, false, true);
     }
 
     @Test
     void votersAreAskedInTurn() {
-        stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT + 2 * TAKEOVER_ATTEMPT);
+        fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT + 2 * FAILOVER_TIMEOUT);
         assertEquals(
                 List.of(0, 1, 2, 0),
-                stage.sends.stream().map(GatewayFixture.Send::worker).toList());
-        stage.send(1).assertIs(1, true, true);
-        stage.send(2).assertIs(2, true, true);
-        stage.send(3).assertIs(0, true, false);
+                fixture.sends.stream().map(GatewayFixture.Send::worker).toList());
+        fixture.send(1).assertIs(1, true, true);
+        fixture.send(2).assertIs(2, true, true);
+        fixture.send(3).assertIs(0, true, false);
     }
 
     @Test
-    void aLeaderHeardOfMeanwhileIsAskedInsteadOfTheNextVoter() {
-        stage.gateway.submit(PUT);
-        stage.heardThatLeads(2, 1);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.last().assertIs(2, true, false);
+    void prefersANewlyAnnouncedLeaderToTheNextVoter() {
+        fixture.gateway.submit(PUT);
+        fixture.announceLeader(2, 1);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.last().assertIs(2, true, false);
     }
 
     @Test
-    void whoHasServedIsAskedFirstNextTime() {
-        stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.last().done(CREATED);
-        assertEquals(1, stage.workerAskedFirst());
+    void remembersTheWorkerThatServed() {
+        fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.last().done(CREATED);
+        assertEquals(1, fixture.workerAskedFirst());
     }
 
     @Test
     void aStaleMapIsFetchedAndTheOperationSentAgain() {
-        stage.gateway.submit(PUT);
-        stage.last().notTaken(OperationOutcome.Reason.STALE_MAP);
-        stage.assertSends(1);
-        stage.mapQuestions.get(0).complete(newer(1));
-        stage.last().assertIs(1, false, false);
-        assertEquals(2, stage.last().message().mapVersion());
+        fixture.gateway.submit(PUT);
+        fixture.last().reject(OperationOutcome.Reason.STALE_MAP);
+        fixture.assertSends(1);
+        fixture.mapFetches.get(0).complete(newer(1));
+        fixture.last().assertIs(1, false, false);
+        assertEquals(2, fixture.last().message().mapVersion());
     }
 
     @Test
-    void aMapThatCannotBeHadDelaysAnOperationOnly() {
-        stage.gateway.submit(PUT);
-        stage.last().notTaken(OperationOutcome.Reason.STALE_MAP);
-        stage.pass(GatewaySettings.DEFAULTS.mapFetchTimeoutMillis());
-        stage.assertSends(2);
+    void retriesAfterAMapFetchTimesOut() {
+        fixture.gateway.submit(PUT);
+        fixture.last().reject(OperationOutcome.Reason.STALE_MAP);
+        fixture.advance(GatewaySettings.DEFAULTS.mapFetchTimeoutMillis());
+        fixture.assertSends(2);
     }
 
     @Test
-    void oneQuestionForTheMapServesAllWhoWait() {
-        stage.gateway.submit(PUT);
-        stage.gateway.submit(PUT);
-        stage.send(0).notTaken(OperationOutcome.Reason.STALE_MAP);
-        stage.send(1).notTaken(OperationOutcome.Reason.STALE_MAP);
-        assertEquals(1, stage.mapQuestions.size());
-        stage.gateway.updateMap(newer(1));
-        stage.assertSends(4);
+    void operationsShareOneMapFetch() {
+        fixture.gateway.submit(PUT);
+        fixture.gateway.submit(PUT);
+        fixture.send(0).reject(OperationOutcome.Reason.STALE_MAP);
+        fixture.send(1).reject(OperationOutcome.Reason.STALE_MAP);
+        assertEquals(1, fixture.mapFetches.size());
+        fixture.gateway.updateMap(newer(1));
+        fixture.assertSends(4);
     }
 
     @Test
-    void aHintThatIsNoMemberMeansThatTheMapIsStale() {
-        stage.gateway.submit(PUT);
-        stage.last().notLeader(3);
-        stage.assertSends(1);
-        assertEquals(1, stage.mapQuestions.size());
+    void aHintAtAnUnknownReplicaTriggersAMapFetch() {
+        fixture.gateway.submit(PUT);
+        fixture.last().notLeader(3);
+        fixture.assertSends(1);
+        assertEquals(1, fixture.mapFetches.size());
         PartitionConfig joint = PartitionConfig.of(1, WorkerSet.of(0, 1, 2)).beginChange(WorkerSet.of(1, 2, 3));
-        stage.mapQuestions.get(0).complete(GatewayFixture.MAP.withPartition(0, joint, 0));
-        stage.last().assertIs(3, false, false);
+        fixture.mapFetches.get(0).complete(GatewayFixture.MAP.withPartition(0, joint, 0));
+        fixture.last().assertIs(3, false, false);
     }
 
     @Test
-    void onlyVotersAreAskedToTakeOver() {
+    void asksOnlyVotersForAFailover() {
         PartitionConfig joint = PartitionConfig.of(1, WorkerSet.of(0, 1, 2)).beginChange(WorkerSet.of(1, 2, 3));
-        stage.gateway.updateMap(GatewayFixture.MAP.withPartition(0, joint, 2));
-        stage.gateway.submit(PUT);
-        stage.pass(LONGEST_ATTEMPT);
-        stage.last().assertIs(0, true, true);
+        fixture.gateway.updateMap(GatewayFixture.MAP.withPartition(0, joint, 2));
+        fixture.gateway.submit(PUT);
+        fixture.advance(ATTEMPT_TIMEOUT);
+        fixture.last().assertIs(0, true, true);
     }
 
     @Test
     void anOperationWaitsForTheFirstMap() {
         GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS);
-        Future<OperationResult> end = empty.gateway.submit(PUT);
-        empty.pass(1_000);
+        Future<OperationResult> result = empty.gateway.submit(PUT);
+        empty.advance(1_000);
         empty.gateway.updateMap(GatewayFixture.MAP);
-        empty.pass(GatewaySettings.Pauses.DEFAULTS.maxMillis());
+        empty.advance(GatewaySettings.Pauses.DEFAULTS.maxMillis());
         empty.last().done(CREATED);
-        assertEndsWith(CREATED, end);
-        assertEquals(0, empty.timing.timers());
+        assertEndsWith(CREATED, result);
+        assertEquals(0, empty.scheduler.timers());
     }
 
     @Test
-    void withoutAMapNothingHappened() {
+    void withoutAMapNothingIsApplied() {
         GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS);
-        Future<OperationResult> end = empty.gateway.submit(PUT);
-        empty.pass(GatewayFixture.TIMEOUT);
-        assertNothingHappened(OperationResult.Reason.DEADLINE, end);
-        assertTrue(empty.mapQuestions.size() < 20);
+        Future<OperationResult> result = empty.gateway.submit(PUT);
+        empty.advance(GatewayFixture.TIMEOUT);
+        assertNotApplied(OperationResult.Reason.DEADLINE, result);
+        assertTrue(empty.mapFetches.size() < 20);
     }
 
     @Test
     void anOlderMapChangesNothing() {
-        stage.gateway.updateMap(newer(1));
-        stage.gateway.updateMap(GatewayFixture.MAP);
-        assertEquals(1, stage.workerAskedFirst());
+        fixture.gateway.updateMap(newer(1));
+        fixture.gateway.updateMap(GatewayFixture.MAP);
+        assertEquals(1, fixture.workerAskedFirst());
     }
 
     @Test
-    void aHintThatIsNoMemberAnyMoreIsIgnored() {
-        stage.heardThatLeads(2, 1);
-        stage.gateway.updateMap(GatewayFixture.MAP.withPartition(0, PartitionConfig.of(2, WorkerSet.of(0, 1, 3)), 1));
-        assertEquals(1, stage.workerAskedFirst());
+    void ignoresACachedLeaderThatIsNoLongerAReplica() {
+        fixture.announceLeader(2, 1);
+        fixture.gateway.updateMap(GatewayFixture.MAP.withPartition(0, PartitionConfig.of(2, WorkerSet.of(0, 1, 3)), 1));
+        assertEquals(1, fixture.workerAskedFirst());
     }
 
     @Test
-    void theSameBallotAgainPutsRightWhatALateDenialHasPutWrong() {
-        stage.heardThatLeads(1, 5);
-        stage.gateway.submit(PUT);
-        stage.last().notLeader(2);
-        stage.heardThatLeads(1, 5);
-        assertEquals(1, stage.workerAskedFirst());
+    void aRepeatedHeartbeatCorrectsALateRedirect() {
+        fixture.announceLeader(1, 5);
+        fixture.gateway.submit(PUT);
+        fixture.last().notLeader(2);
+        fixture.announceLeader(1, 5);
+        assertEquals(1, fixture.workerAskedFirst());
     }
 
-    private static ClusterMap newer(int primary) {
+    private static ClusterMap newer(int preferredLeader) {
         PartitionConfig config = GatewayFixture.MAP.assignment(0).config();
-        return GatewayFixture.MAP.withPartition(0, config, primary);
+        return GatewayFixture.MAP.withPartition(0, config, preferredLeader);
     }
 }

@@ -1,45 +1,45 @@
 package io.trivet.core.routing;
 
+import static io.trivet.core.routing.GatewayFixture.FAILOVER_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.PUT;
-import static io.trivet.core.routing.GatewayFixture.TAKEOVER_ATTEMPT;
 
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Workers 0 and 1 point at one another. */
+/** Tests a redirect loop in which workers 0 and 1 name each other as leader. */
 class RedirectLoopTest {
     private static final GatewaySettings.Pauses PAUSES = GatewaySettings.Pauses.DEFAULTS;
 
-    private final GatewayFixture stage = new GatewayFixture();
+    private final GatewayFixture fixture = new GatewayFixture();
 
     @BeforeEach
-    void sendInCircles() {
-        stage.gateway.submit(PUT);
+    void enterLoop() {
+        fixture.gateway.submit(PUT);
         for (int i = 0; i <= PAUSES.immediateRetries(); i++) {
-            stage.last().notLeader(stage.last().worker() == 0 ? 1 : 0);
+            fixture.last().notLeader(fixture.last().worker() == 0 ? 1 : 0);
         }
     }
 
     @Test
-    void theyAreAskedAgainAfterAPauseAndToTakeOver() {
-        stage.assertSends(PAUSES.immediateRetries() + 1);
-        stage.pass(PAUSES.minMillis());
-        stage.last().assertIs(1, false, true);
+    void pausesAndThenAsksForAFailover() {
+        fixture.assertSends(PAUSES.immediateRetries() + 1);
+        fixture.advance(PAUSES.minMillis());
+        fixture.last().assertIs(1, false, true);
     }
 
     @Test
-    void aDenialWithoutAHintThenLeadsToTheNextVoter() {
-        stage.pass(PAUSES.minMillis());
-        stage.last().notLeader(Rejected.NO_HINT);
-        stage.pass(PAUSES.maxMillis());
-        stage.last().assertIs(2, false, true);
+    void aRejectionWithoutAHintLeadsToTheNextVoter() {
+        fixture.advance(PAUSES.minMillis());
+        fixture.last().notLeader(Rejected.NO_HINT);
+        fixture.advance(PAUSES.maxMillis());
+        fixture.last().assertIs(2, false, true);
     }
 
     @Test
-    void anAttemptTimeIsPauseEnough() {
-        stage.pass(PAUSES.minMillis() + TAKEOVER_ATTEMPT);
-        stage.last().notLeader(1);
-        stage.last().assertIs(1, true, false);
+    void aTimeoutResetsTheBackoff() {
+        fixture.advance(PAUSES.minMillis() + FAILOVER_TIMEOUT);
+        fixture.last().notLeader(1);
+        fixture.last().assertIs(1, true, false);
     }
 }
