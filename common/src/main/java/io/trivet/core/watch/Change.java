@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a key after a change, which has been chosen.
+ * The chosen state of a key after a change, as watchers see it.
  *
- * @param value if it is wanted, and not too large
+ * @param value present if values were requested and this one is small enough
  */
 public record Change(Bytes key, Stamp stamp, Kind kind, Metadata metadata, Optional<Bytes> value) {
-    /** What the key has come to. */
     public enum Kind {
         PUT,
         DELETE,
@@ -23,14 +22,16 @@ public record Change(Bytes key, Stamp stamp, Kind kind, Metadata metadata, Optio
     }
 
     /**
-     * What is said of a key beside its value.
+     * Everything about the key except its value.
      *
-     * @param contentType empty when the key is gone
-     * @param size of the value in bytes, also where the value is left out
+     * @param contentType empty if the key was deleted or has expired
+     * @param size the length of the value in bytes, even if the value is omitted
      */
     public record Metadata(Stamp etag, long version, long expiresAt, long writtenAt, String contentType, int size) {}
 
-    /** @param maxValueBytes a larger value is left out */
+    /**
+     * @param maxValueBytes larger values are omitted
+     */
     public static Change of(Bytes key, Row row, int maxValueBytes) {
         KeyState state = row.state();
         Optional<KeyState.Content.Value> content =
@@ -55,7 +56,7 @@ public record Change(Bytes key, Stamp stamp, Kind kind, Metadata metadata, Optio
         return unchangedSince && !wasDeleted(row.state().recent().operations()) ? Kind.EXPIRE : Kind.DELETE;
     }
 
-    /** A tombstone that no operation made was made by the clock. Declines changed nothing. */
+    /** Whether the last applied operation was a delete. If not, the tombstone comes from expiry. */
     private static boolean wasDeleted(List<RecentOperations.Entry> operations) {
         for (int i = operations.size() - 1; i >= 0; i--) {
             WriteReply reply = operations.get(i).reply();
@@ -70,7 +71,6 @@ public record Change(Bytes key, Stamp stamp, Kind kind, Metadata metadata, Optio
         return value.isEmpty() ? this : new Change(key, stamp, kind, metadata, Optional.empty());
     }
 
-    /** About how many bytes it takes. */
     public int estimatedBytes() {
         return 64
                 + key.length()

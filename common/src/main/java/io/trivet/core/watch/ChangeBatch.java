@@ -3,19 +3,19 @@ package io.trivet.core.watch;
 import java.util.List;
 
 /**
- * What a lane tells a gateway: of some of the partitions that it was asked about, or of none.
+ * A lane's response to a {@link ChangePoll}. It need not cover all requested partitions.
  *
- * @param notLeading partitions that this lane does not lead, or not any more
+ * @param notLeading the requested partitions that this lane does not lead
  */
 public record ChangeBatch(List<PartitionChanges> partitions, List<Integer> notLeading) {
     public static final ChangeBatch EMPTY = new ChangeBatch(List.of(), List.of());
 
     /**
-     * What has changed in one partition between two positions: of each key that changed the newest state, one at least,
-     * in the order in which these were chosen.
+     * The changes of one partition between two positions, in the order in which they were chosen. Intermediate states
+     * of a key may be skipped, but its newest state is always included.
      *
-     * @param from as it was asked; by that whoever asked knows an answer that it has had already
-     * @param hasGap whether changes are missing, because they cannot be told any more
+     * @param from the position in the poll, which lets the gateway recognize a stale or repeated response
+     * @param hasGap whether some changes are no longer available
      */
     public record PartitionChanges(
             int partition, WatchPosition from, WatchPosition to, boolean hasGap, List<Change> changes) {}

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The changes of one partition that its leader keeps in mind, the oldest first: of each key the newest one only, so a
- * key that changes all the time takes one place. Bounded: the oldest go.
+ * A leader's bounded buffer of the latest changes in one partition, oldest first. It keeps only the newest change per
+ * key, so a hot key cannot evict the others.
  *
- * <p>A leadership that prepares again and keeps what it knows goes on with the same ring; nobody led in between.
+ * <p>The buffer survives a ballot renewal if no other worker has led in between.
  */
 final class ChangeBuffer {
-    /** The number of what was found among the stored rows: before all that was noted. */
+    /** The sequence number of changes found by a scan. It sorts before all live changes. */
     private static final long SCANNED_SEQUENCE = 0;
 
     private final ChangeFeed.Limits limits;
@@ -26,27 +26,31 @@ final class ChangeBuffer {
     private long evictedSequence;
     private long newestSequence;
     private long totalBytes;
+    /** If present, the buffer holds every key that was written under this or a later ballot. */
     private Optional<Ballot> scannedSince = Optional.empty();
+
     private Optional<Ballot> gapUpTo = Optional.empty();
 
     private record NumberedChange(long sequence, Change change) {}
 
-    /** What a ring has for a position. */
+    /** The result of looking up the changes after a position. */
     sealed interface Lookup {
-        /** @param changes all since, or the first of them */
+        /** The changes up to {@code to}. More may follow if the size limit was reached. */
         record Available(List<Change> changes, WatchPosition to) implements Lookup {}
 
-        /** There may be more among the stored rows, and those have to be looked through first. */
+        /** The buffer does not reach back far enough, so a {@link MissedChangeScan} must run first. */
         record NeedsScan() implements Lookup {}
 
-        /** It cannot be told. */
+        /** Some changes are no longer available. */
         record Gap(WatchPosition to) implements Lookup {}
 
-        /** Whoever asks has heard of a later leader. */
+        /** The position comes from a newer leader than this one. */
         record NewerLeader() implements Lookup {}
     }
 
-    /** @param sequence above all of the lane so far: no position of a former ring reaches it */
+    /**
+     * @param sequence must exceed all earlier numbers of the lane, so that no position of an older buffer matches
+     */
     ChangeBuffer(ChangeFeed.Limits limits, Ballot ballot, long sequence) {
         this.limits = limits;
         this.firstBallot = ballot;
@@ -87,10 +91,11 @@ final class ChangeBuffer {
     }
 
     /**
-     * All that is stored, of this ballot or a later one: it goes before what was noted, unless that is newer. Does not
-     * fit, or something was forgotten that may not have been found: then nobody who asks from there can be told.
+     * Inserts the result of a scan before the buffered changes, which win if both contain a key. Marks a gap if the
+     * result does not fit, or if a change made during the scan was evicted. The scan may have missed that change.
      *
-     * @param startSequence number of the newest change when the search began
+     * @param stored the stored rows whose ballot is {@code since} or later
+     * @param startSequence the newest sequence number when the scan began
      */
     void addScanned(Ballot since, long startSequence, List<Change> stored) {
         if (evictedSequence > startSequence) {
@@ -109,12 +114,10 @@ final class ChangeBuffer {
         }
     }
 
-    /** What is stored is too much, or does not hold all that there was. */
+    /** Notes that a scan cannot provide all changes for positions at or before this ballot. */
     void markGap(Ballot since) {
         gapUpTo = Optional.of(since);
     }
-
-    // ---------------------------------------------------------------- asking
 
     WatchPosition position() {
         return new WatchPosition(lastBallot, newestSequence);
@@ -132,7 +135,7 @@ final class ChangeBuffer {
             return changesAfter(from.sequence(), maxBytes);
         }
         if (scannedSince.filter(since -> !from.ballot().isBelow(since)).isPresent()) {
-            return new Lookup.Available(addScanned(from.ballot()), position());
+            return new Lookup.Available(changesFromBallot(from.ballot()), position());
         }
         return gapUpTo.filter(since -> !from.ballot().isAbove(since)).isPresent()
                 ? new Lookup.Gap(position())
@@ -156,7 +159,7 @@ final class ChangeBuffer {
         return new Lookup.Available(result, position());
     }
 
-    private List<Change> addScanned(Ballot since) {
+    private List<Change> changesFromBallot(Ballot since) {
         return changes.values().stream()
                 .map(NumberedChange::change)
                 .filter(change -> MissedChangeScan.mayBeMissed(change.stamp(), since))

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * One lane's changes: notes what its leaders choose while somebody watches, and tells gateways. A partition that nobody
- * has asked about lately is not noted, and costs nothing.
+ * Buffers the changes that the leaders of one lane choose, and answers the gateways that poll for them. Partitions that
+ * no gateway has polled recently are not buffered and cost nothing.
  */
 public final class ChangeFeed {
-    /** What is chosen meanwhile travels together. */
+    /** Changes within this delay share one response. */
     private static final long BATCH_DELAY_MILLIS = 5;
-    /** So long after the last question changes are noted: gateways come back. */
+    /** A partition stays buffered for this long after its last poll, so that gateways can resume. */
     private static final long KEEP_MILLIS = 60_000;
 
     private static final int MAX_WAITING_POLLS = 1_024;
@@ -42,7 +42,6 @@ public final class ChangeFeed {
         this.limits = limits;
     }
 
-    /** A partition that somebody watches. */
     private static final class WatchedPartition {
         private final ChangeBuffer buffer;
         private long polledAt;
@@ -53,15 +52,12 @@ public final class ChangeFeed {
         }
     }
 
-    /** A gateway that is told when there is something. */
     private record WaitingPoll(ChangePoll poll, Promise<ChangeBatch> response) {}
 
-    /** Whose leaders these are, while there is one. */
+    /** Connects the feed to the lane's replicas. The supplier returns empty while the lane has none. */
     public void attach(Supplier<Optional<LaneReplicas>> current) {
         replicas = current;
     }
-
-    // ---------------------------------------------------------------- what its leaders do
 
     public void onChosen(int partition, Bytes key, Row row) {
         if (!watched.isEmpty()) {
@@ -104,16 +100,14 @@ public final class ChangeFeed {
         }
     }
 
-    // ---------------------------------------------------------------- who asks
-
-    /** @param caller is told once at a time: when it asks again, its last question is over */
+    /** Returns the changes after the polled positions. A caller's new long poll ends its previous one. */
     public Future<ChangeBatch> poll(String caller, ChangePoll poll) {
         return poll.isLongPoll() ? longPoll(caller, poll) : pollNow(poll);
     }
 
     private Future<ChangeBatch> longPoll(String caller, ChangePoll poll) {
         if (waiting.size() >= MAX_WAITING_POLLS && !waiting.containsKey(caller)) {
-            return Future.failedFuture("too many wait for changes here");
+            return Future.failedFuture("poll rejected: too many gateways are already waiting for changes");
         }
         WaitingPoll entry = new WaitingPoll(poll, Promise.promise());
         Optional.ofNullable(waiting.put(caller, entry))
@@ -121,10 +115,10 @@ public final class ChangeFeed {
         if (!tryRespond(entry)) {
             scheduler.schedule(poll.waitMillis(), () -> entry.response.tryComplete(ChangeBatch.EMPTY));
         }
-        return entry.response.future().onComplete(told -> waiting.remove(caller, entry));
+        return entry.response.future().onComplete(result -> waiting.remove(caller, entry));
     }
 
-    /** Of each partition, after what has to be looked through first. */
+    /** Responds without waiting for new changes, but first runs any scans that are needed. */
     private Future<ChangeBatch> pollNow(ChangePoll poll) {
         List<Future<Void>> scans = new ArrayList<>();
         collect(poll, scans);
@@ -149,7 +143,9 @@ public final class ChangeFeed {
         return hasContent && entry.response.tryComplete(batch);
     }
 
-    /** @param scans what was begun because something cannot be told before */
+    /**
+     * @param scans receives the scans that this call starts
+     */
     private ChangeBatch collect(ChangePoll poll, List<Future<Void>> scans) {
         BatchBuilder response = new BatchBuilder(poll);
         for (ChangePoll.PartitionPosition from : poll.positions()) {
@@ -167,17 +163,18 @@ public final class ChangeFeed {
             ChangePoll.PartitionPosition from, Leader leader, BatchBuilder response, List<Future<Void>> scans) {
         int partition = from.partition();
         if (leader.isPaused() && !watched.containsKey(partition)) {
-            // A place under a ballot that nobody may ever promise would be no place. It is asked again soon.
+            // A paused leader's ballot may never be promised, so it must not appear in a position. The gateway will
+            // poll again soon.
             response.addNotLeading(from);
             return;
         }
-        // With a number of its own: what was chosen since a former ring went was not counted.
+        // A new buffer takes a new sequence number, because changes since the previous buffer were not counted.
         WatchedPartition entry = watched.computeIfAbsent(
                 partition, first -> new WatchedPartition(new ChangeBuffer(limits, leader.ballot(), ++sequence)));
         entry.polledAt = scheduler.nowMillis();
         ChangeBuffer.Lookup lookup = entry.buffer.changesSince(from.position(), response.remainingBytes());
-        if (lookup instanceof ChangeBuffer.Lookup.Available told) {
-            response.addChanges(from, told);
+        if (lookup instanceof ChangeBuffer.Lookup.Available available) {
+            response.addChanges(from, available);
         } else if (lookup instanceof ChangeBuffer.Lookup.Gap gap) {
             response.addGap(from, gap);
         } else if (lookup instanceof ChangeBuffer.Lookup.NewerLeader) {
@@ -188,7 +185,7 @@ public final class ChangeFeed {
         }
     }
 
-    /** One at a time; whoever asks from further back looks again afterwards. */
+    /** Only one scan runs per partition. A poll from an older ballot starts its own scan afterwards. */
     private Future<Void> scan(int partition, WatchedPartition entry, Leader leader, Ballot since) {
         entry.scanning = true;
         long startSequence = entry.buffer.position().sequence();
@@ -208,13 +205,12 @@ public final class ChangeFeed {
                 .mapEmpty();
     }
 
-    /** How many partitions are noted now. */
     public int watchedPartitions() {
         return watched.size();
     }
 
-    /** An answer in the making, which has room for so much; the rest is asked for again. */
-    static final class BatchBuilder {
+    /** Builds a response of limited size. The gateway polls again for the rest. */
+    private static final class BatchBuilder {
         private static final int MAX_BYTES = 512 << 10;
 
         private final ChangePoll poll;
@@ -234,7 +230,7 @@ public final class ChangeFeed {
             return bytes >= MAX_BYTES;
         }
 
-        /** Whoever waits for changes is not told that there are none. */
+        /** A long poll omits partitions whose position has not advanced. */
         void addChanges(ChangePoll.PartitionPosition from, ChangeBuffer.Lookup.Available available) {
             if (!poll.isLongPoll() || !available.to().equals(from.position())) {
                 List<Change> changes = poll.includeValues()
@@ -259,11 +255,11 @@ public final class ChangeFeed {
     }
 
     /**
-     * How much is kept in mind for those who watch.
+     * The memory limits of a feed.
      *
-     * @param maxKeys that have changed, for each partition
-     * @param maxBytes of these with their values, for each partition
-     * @param maxValueBytes the largest value in bytes that is told along
+     * @param maxKeys the number of buffered keys per partition
+     * @param maxBytes the size of the buffered changes per partition
+     * @param maxValueBytes the largest value that a change includes
      */
     public record Limits(int maxKeys, int maxBytes, int maxValueBytes) {
         public static final Limits DEFAULTS = new Limits(1_000, 256 << 10, 4 << 10);

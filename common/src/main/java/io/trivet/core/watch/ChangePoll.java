@@ -3,14 +3,14 @@ package io.trivet.core.watch;
 import java.util.List;
 
 /**
- * A gateway asks a lane what has changed in partitions that it leads.
+ * A gateway's request to a lane for the changes in partitions that the lane leads.
  *
- * @param positions each partition once
- * @param includeValues whether values are wanted, too
- * @param waitMillis how long the answer is held back while nothing has changed; at 0 every partition is told of at once
+ * @param positions at most one per partition
+ * @param waitMillis how long the lane waits for a change. With 0 it does not wait, and also reports unchanged
+ *     partitions.
  */
 public record ChangePoll(List<PartitionPosition> positions, boolean includeValues, long waitMillis) {
-    /** How far a partition's changes are known. */
+    /** The position up to which the gateway knows a partition's changes. */
     public record PartitionPosition(int partition, WatchPosition position) {}
 
     public boolean isLongPoll() {

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What is told to all who watch here: asks each lane that leads something, again and again, one question at a time,
- * and follows the leaderships as they move. It holds no changes, only how far each partition has been told.
+ * Produces the live stream that all watchers of a gateway share. It keeps one long poll open to every lane that leads a
+ * partition, and follows leader changes. It stores only positions, not changes.
  */
 final class ChangePoller {
     static final long REFRESH_INTERVAL_MILLIS = 100;
@@ -26,7 +26,6 @@ final class ChangePoller {
     private final Map<String, OpenPoll> openPolls = new HashMap<>();
     private boolean includeValues;
 
-    /** A question that waits for its answer. */
     private record OpenPoll(List<Integer> partitions, boolean includeValues) {}
 
     ChangePoller(ChangeSource source, Consumer<PartitionChanges> listener) {
@@ -46,13 +45,13 @@ final class ChangePoller {
         includeValues = wanted;
     }
 
-    /** Nobody watches any more: what comes now is of no interest, and next time it begins anew. */
+    /** Forgets all positions and ignores outstanding responses. The next refresh starts from the present. */
     void stop() {
         openPolls.clear();
         positions.clear();
     }
 
-    /** Now and then: sees to it that everybody who leads is asked, and nobody else. */
+    /** Adjusts the open polls to the current leaders. The hub calls this on every tick. */
     void refresh() {
         Map<String, List<Integer>> byLane = new TreeMap<>();
         int partitions = source.map().map(map -> map.partitions().size()).orElse(0);
@@ -83,7 +82,7 @@ final class ChangePoller {
 
     private void onResponse(String address, OpenPoll poll, AsyncResult<ChangeBatch> response) {
         boolean current = openPolls.get(address) == poll;
-        // Who has come since wants values, too: the next question brings the same changes with them.
+        // If a new watcher needs values, drop this response. The next poll returns the same changes with values.
         boolean lacksValues = includeValues && !poll.includeValues;
         if (response.succeeded() && !lacksValues && (current || !openPolls.isEmpty())) {
             response.result().partitions().forEach(this::deliver);
@@ -91,7 +90,7 @@ final class ChangePoller {
         if (!current) {
             return;
         }
-        // Who does not lead what he should, or does not answer, is asked again at the next look.
+        // A lane that failed, or leads none of its partitions, is not polled again before the next refresh.
         List<Integer> led = new ArrayList<>(poll.partitions);
         boolean gone = response.failed() || led.removeAll(response.result().notLeading()) && led.isEmpty();
         if (gone) {
@@ -101,7 +100,7 @@ final class ChangePoller {
         }
     }
 
-    /** An answer counts only where it goes on from what is known. */
+    /** Passes changes on only if they continue exactly from the known position. */
     private void deliver(PartitionChanges changes) {
         WatchPosition known = positions.getOrDefault(changes.partition(), WatchPosition.NONE);
         if (changes.from().equals(known)

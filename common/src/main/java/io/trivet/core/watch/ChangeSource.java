@@ -4,13 +4,13 @@ import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** The way from a gateway to those who lead. */
+/** Lets a gateway find and poll the lanes that lead partitions. */
 public interface ChangeSource {
     Optional<ClusterMap> map();
 
-    /** Where the lane is that is thought to lead a partition. */
+    /** Returns the address of the lane that was last known to lead the partition. */
     Optional<String> leaderAddress(int partition);
 
-    /** Fails when no answer comes within the limit. */
+    /** Fails if no response arrives within the timeout. */
     Future<ChangeBatch> poll(String leaderAddress, ChangePoll poll, long timeoutMillis);
 }

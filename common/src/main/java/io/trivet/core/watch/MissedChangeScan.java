@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Looks through all that the leader of a verified partition stores for rows that may be news to those who know what was
- * chosen before a ballot. What lies there only nominates a key: the row is what the leader knows of it in the key's
- * turn, and so was chosen.
+ * Scans a verified leader's store for the changes that a watcher may have missed since a given ballot.
+ *
+ * <p>The store supplies only the keys. Each row is then read through the key's queue, so only chosen rows are reported.
  */
 final class MissedChangeScan {
     private static final int PAGE_SIZE = 256;
-    /** Keys that are read at a time: each may have a large value. */
+    /** Bounds memory, because each key may have a large value. */
     private static final int MAX_PARALLEL_READS = 32;
 
     private final LaneReplicas replicas;
@@ -42,11 +42,11 @@ final class MissedChangeScan {
         this.limits = limits;
     }
 
-    /** Nothing when there is too much, or something was purged; fails when the leadership did not last. */
+    /** Returns empty if there are too many changes or a missed delete may be purged. Fails if the leadership ends. */
     Future<Optional<List<Change>>> run() {
-        // Noted before anything is read: what is written meanwhile would be found in neither.
-        List<Bytes> unwritten = leader.cache().dirtyKeys();
-        return readAll(unwritten)
+        // List the dirty keys first. Otherwise a key stored during the scan could be missed in both places.
+        List<Bytes> dirtyKeys = leader.cache().dirtyKeys();
+        return readAll(dirtyKeys)
                 .compose(done -> scanFrom(Bytes.EMPTY))
                 .compose(read -> leader.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
                 .map(watermark -> exceedsLimit() || mayHaveMissedPurge(PurgeWatermark.of(watermark))
@@ -63,7 +63,7 @@ final class MissedChangeScan {
                 .compose(response -> response instanceof ReplicaResponse.KeyPage page
                         ? readAll(page)
                                 .compose(done -> page.hasMore() ? scanFrom(lastKey(page)) : Future.succeededFuture())
-                        : Future.failedFuture("the leadership is over"));
+                        : Future.failedFuture("the leadership ended during the scan for missed changes"));
     }
 
     private static Bytes lastKey(ReplicaResponse.KeyPage page) {
@@ -90,7 +90,7 @@ final class MissedChangeScan {
         for (Bytes key : keys) {
             if (!key.equals(PurgeWatermark.KEY)) {
                 reads.add(leader.rewrite(key, row -> Optional.empty())
-                        .onSuccess(row -> row.ifPresent(present -> keepIfNew(key, present)))
+                        .onSuccess(row -> row.ifPresent(chosen -> keepIfNew(key, chosen)))
                         .mapEmpty());
             }
         }

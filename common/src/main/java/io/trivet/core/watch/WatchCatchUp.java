@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks the leaders what those have missed who came with an id: a few questions at a time, for all may come at once, and
- * for each only while it has room.
+ * Fetches the changes that resuming watchers have missed. Only a few polls run at a time, because all watchers may
+ * reconnect at once.
  */
 final class WatchCatchUp {
     private static final int MAX_OPEN_POLLS = 16;
-    /** Partitions in a question. Some have 256 KiB to tell, and what finds no room was fetched in vain. */
+    /** A partition can return 256 KiB, and changes that the watcher cannot take are fetched in vain. */
     private static final int MAX_PARTITIONS_PER_POLL = 16;
 
     private static final long TIMEOUT_MILLIS = 3_000;
@@ -27,7 +27,7 @@ final class WatchCatchUp {
     private final ChangePoller poller;
     private final Scheduler scheduler;
     private final Set<WatchSession> waiting = new LinkedHashSet<>();
-    /** Partitions of which nothing could be told. Nobody asks for them again before the hub goes on. */
+    /** Partitions whose last poll returned nothing. They are not polled again before the next tick. */
     private final Set<Integer> deferredPartitions = new HashSet<>();
 
     private int openPolls;
@@ -38,14 +38,14 @@ final class WatchCatchUp {
         this.scheduler = scheduler;
     }
 
-    /** In turns: who cannot catch up for a while must keep nobody else from it. */
+    /** Queues the sessions that are behind. They take turns, so that a stuck session cannot block the others. */
     void onTick(List<WatchSession> sessions) {
         deferredPartitions.clear();
         sessions.stream().filter(WatchSession::mustCatchUp).forEach(waiting::add);
         startPolls();
     }
 
-    /** Who has no room is looked at again when the hub goes on. */
+    /** Skips sessions that are not writable. The next tick queues them again. */
     private void startPolls() {
         while (openPolls < MAX_OPEN_POLLS && !waiting.isEmpty()) {
             WatchSession session = waiting.iterator().next();
@@ -57,13 +57,14 @@ final class WatchCatchUp {
     }
 
     /**
-     * One lane at a time, or the nearest would always answer first and take the room. One that does not answer holds up
-     * no other for longer than until the hub goes on. Only of partitions that all are told of already: what comes after
-     * the answer comes that way.
+     * Polls one lane for the session. With parallel polls, the nearest lane would always fill the watcher's buffer. An
+     * unresponsive lane delays the others by one tick at most.
+     *
+     * <p>A partition is polled only once the live stream covers it, because the live stream delivers all later changes.
      */
     private void poll(WatchSession session) {
         Map<String, List<PartitionPosition>> byLane = new LinkedHashMap<>();
-        for (PartitionPosition from : session.behind().toAsk()) {
+        for (PartitionPosition from : session.positionsToPoll()) {
             Optional<WatchPosition> live = poller.position(from.partition());
             if (live.filter(from.position()::equals).isPresent()) {
                 session.markCaughtUp(from.partition(), from.position());
@@ -80,7 +81,7 @@ final class WatchCatchUp {
         List<PartitionPosition> positions =
                 all.stream().limit(MAX_PARTITIONS_PER_POLL).toList();
         openPolls++;
-        session.behind().asks(positions);
+        session.startPoll(positions);
         source.poll(address, new ChangePoll(positions, session.filter().includeValues(), 0), TIMEOUT_MILLIS)
                 .onSuccess(batch -> deliver(session, positions, batch.partitions()))
                 .onComplete(response -> onPollFinished(session, positions));
@@ -94,13 +95,13 @@ final class WatchCatchUp {
                 poller.position(changes.partition()).ifPresent(live -> session.onMissedChanges(changes, live)));
     }
 
-    /** Who was told nothing would be told nothing now either, and waits until the hub goes on. */
+    /** A session that made no progress waits for the next tick. */
     private void onPollFinished(WatchSession session, List<PartitionPosition> positions) {
         openPolls--;
-        if (session.behind().wasAnswered(positions)) {
+        if (session.finishPoll(positions)) {
             waiting.add(session);
         }
-        // Not from here: an answer may be there as soon as it is asked for, and the next one within it.
+        // A poll can complete synchronously, so a direct call could recurse deeply.
         scheduler.runAtEndOfTurn(this::startPolls);
     }
 }

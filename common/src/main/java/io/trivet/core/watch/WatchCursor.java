@@ -1,22 +1,128 @@
 package io.trivet.core.watch;
 
+import io.trivet.core.data.Ballot;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
+import java.util.zip.Inflater;
 
 /**
- * How far all partitions have been told.
+ * A watcher's position in all partitions. Clients see it as an opaque event id, with which they can resume at any
+ * gateway. Gateways store no cursors.
  *
- * @param cluster tells clusters apart, and what a cluster was before an operator gave up some of its data
- * @param partitions how many there are
- * @param each of all partitions, or of none
+ * @param clusterTag differs between clusters, and changes with each recovery from quorum loss
+ * @param partitions the number of partitions in the cluster
+ * @param positions by partition; either complete or empty
  */
 public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosition> positions) {
+    /** A longer id would not fit into a request header. Such streams have no ids and cannot be resumed. */
+    private static final int MAX_ID_LENGTH = 8_000;
+
+    private static final byte FORMAT = 1;
+    private static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
+    private static final int POSITION_BYTES = 2 * Long.BYTES;
+    private static final int MAX_PARTITIONS = 1 << 16;
+
     public WatchCursor {
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
     boolean isComplete() {
         return positions.size() == partitions;
+    }
+
+    /** Returns the event id, or an empty string if it would be too long or a partition has no position. */
+    String encode() {
+        if (!isComplete() || partitions > MAX_PARTITIONS) {
+            return "";
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + POSITION_BYTES * partitions)
+                .put(FORMAT)
+                .putInt(clusterTag)
+                .putInt(partitions);
+        // Grouping the ballots and the sequence numbers compresses better.
+        positions.values().forEach(position -> bytes.putLong(position.ballot().bits()));
+        positions.values().forEach(position -> bytes.putLong(position.sequence()));
+        String text = Base64.getUrlEncoder().withoutPadding().encodeToString(deflate(bytes.array()));
+        return text.length() > MAX_ID_LENGTH ? "" : text;
+    }
+
+    private static byte[] deflate(byte[] bytes) {
+        Deflater deflater = new Deflater();
+        try {
+            deflater.setInput(bytes);
+            deflater.finish();
+            byte[] out = new byte[bytes.length + HEADER_BYTES + POSITION_BYTES];
+            return Arrays.copyOf(out, deflater.deflate(out));
+        } finally {
+            deflater.end();
+        }
+    }
+
+    /**
+     * Decodes an event id, or returns empty if it is malformed. An id with the wrong partition count yields a cursor
+     * without positions. Its body is not inflated, because a forged id of 2 KB can claim 65,536 partitions.
+     *
+     * @param partitions the number of partitions in the cluster map
+     */
+    public static Optional<WatchCursor> decode(String text, int partitions) {
+        if (text.length() > MAX_ID_LENGTH) {
+            return Optional.empty();
+        }
+        Inflater inflater = new Inflater();
+        try {
+            inflater.setInput(Base64.getUrlDecoder().decode(text));
+            return Optional.of(read(inflater, partitions));
+        } catch (IllegalArgumentException | DataFormatException | BufferUnderflowException malformed) {
+            return Optional.empty();
+        } finally {
+            inflater.end();
+        }
+    }
+
+    private static ByteBuffer inflate(Inflater inflater, int maxBytes) throws DataFormatException {
+        byte[] out = new byte[maxBytes];
+        return ByteBuffer.wrap(out, 0, inflater.inflate(out));
+    }
+
+    private static WatchCursor read(Inflater inflater, int partitions) throws DataFormatException {
+        ByteBuffer header = inflate(inflater, HEADER_BYTES);
+        byte format = header.get();
+        int clusterTag = header.getInt();
+        int claimed = header.getInt();
+        if (format != FORMAT || claimed < 1 || claimed > MAX_PARTITIONS) {
+            throw new DataFormatException("malformed header");
+        }
+        if (claimed != partitions) {
+            return new WatchCursor(clusterTag, claimed, Map.of());
+        }
+        // The spare byte lets the inflater reach the end of its input and verify the checksum.
+        ByteBuffer in = inflate(inflater, POSITION_BYTES * partitions + 1);
+        if (!inflater.finished() || in.remaining() != POSITION_BYTES * partitions) {
+            throw new DataFormatException("wrong length");
+        }
+        long[] ballots = new long[partitions];
+        for (int partition = 0; partition < partitions; partition++) {
+            ballots[partition] = in.getLong();
+        }
+        Map<Integer, WatchPosition> positions = new TreeMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            positions.put(partition, position(ballots[partition], in.getLong()));
+        }
+        return new WatchCursor(clusterTag, partitions, positions);
+    }
+
+    private static WatchPosition position(long ballot, long sequence) {
+        if (ballot <= 0 || sequence < 0) {
+            throw new IllegalArgumentException("invalid position");
+        }
+        return new WatchPosition(new Ballot(ballot), sequence);
     }
 }

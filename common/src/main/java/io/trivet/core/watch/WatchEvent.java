@@ -2,32 +2,29 @@ package io.trivet.core.watch;
 
 import java.util.List;
 
-/**
- * What a watcher is told. All who want the same are told by the same object, so that it is turned into text once.
- */
+/** An event for a watcher. Watchers with the same filter receive the same instance, so it is serialized only once. */
 public sealed interface WatchEvent {
     /**
-     * From here on every change is told.
+     * Every later change will be delivered.
      *
-     * @param resumed whether also those since the id that the watcher came with
-     * @param id stands for all that was told before; empty where there is none
+     * @param resumed whether all changes since the watcher's cursor were delivered too
+     * @param id the event id from which to resume, or an empty string if there is none
      */
     record Ready(boolean resumed, String id) implements WatchEvent {}
 
     record Changed(List<Change> changes) implements WatchEvent {}
 
-    /** Changes are missing. */
+    /** Some changes were missed, so the watcher must list its keys again. */
     record Reset(String id) implements WatchEvent {}
 
-    /** Changes are missing, and there is no id yet to tell clients so: {@link Reset} follows when there is one. */
+    /** Some changes were missed, but no event id exists yet. A {@link Reset} follows once there is an id. */
     record Gap() implements WatchEvent {}
 
-    /** All before this has been told. */
+    /** All changes up to this event id were delivered. */
     record Checkpoint(String id) implements WatchEvent {}
 
-    /** A sign of life. */
     record KeepAlive() implements WatchEvent {}
 
-    /** Nothing more will be told here. */
+    /** The hub has closed, and no more events follow. */
     record End() implements WatchEvent {}
 }

@@ -4,11 +4,7 @@ import io.trivet.core.data.Bytes;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * What somebody wants to be told of.
- *
- * @param prefix of the keys
- */
+/** Selects the changes for a watcher by key prefix, with or without their values. */
 public record WatchFilter(Bytes prefix, boolean includeValues) {
     List<Change> apply(List<Change> changes) {
         return changes.stream()

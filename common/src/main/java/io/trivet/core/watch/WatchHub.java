@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All who watch at one gateway. They share what the leaders tell; who wants the same is told by the same object. While
- * nobody watches, and for a while after the last one, nothing is asked.
+ * Manages all watchers of one gateway and passes the shared live stream on to them. Polling starts with the first
+ * watcher and stops a while after the last one has left.
  */
 public final class WatchHub {
     private static final long CHECKPOINT_INTERVAL_MILLIS = 1_000;
@@ -29,20 +29,17 @@ public final class WatchHub {
     private final WatchCatchUp catchUp;
     private final Map<WatchFilter, Set<WatchSession>> sessions = new LinkedHashMap<>();
     private final List<CoverageWait> coverageWaits = new ArrayList<>();
-    private volatile int count;
+    private volatile int watcherCount;
     private boolean running;
     private boolean closed;
-    private boolean advanced;
+    private boolean advancedSinceCheckpoint;
     private boolean hasGap;
     private long recoveredInVersion;
     private long nextCheckpointAt;
     private long nextKeepAliveAt;
     private long idleSince;
 
-    /**
-     * @param maxWatchers how many may watch at a time
-     * @param keepAliveMillis milliseconds between two signs of life
-     */
+    /** The watcher limit of a hub, and the interval between its keep-alive events. */
     public record Settings(int maxWatchers, long keepAliveMillis) {}
 
     public WatchHub(ChangeSource source, Scheduler scheduler, Settings settings) {
@@ -53,34 +50,34 @@ public final class WatchHub {
         this.catchUp = new WatchCatchUp(source, poller, scheduler);
     }
 
-    /** Somebody who waits until a partition is told of. */
+    /** A pending call of {@link Subscription#whenCovered}. */
     private record CoverageWait(WatchSession session, int partition, Promise<Void> covered) {}
 
     /**
-     * Begins to watch; nothing is told before this returns. Nothing when there are too many already, or there is no map
-     * yet.
+     * Adds a watcher, which receives no event before this method returns. Returns empty if the hub is full or closed,
+     * or has no cluster map yet.
      */
     public Optional<Subscription> watch(WatchFilter filter, Optional<WatchCursor> since, WatchListener listener) {
         Optional<ClusterMap> map = source.map();
-        if (closed || map.isEmpty() || count >= settings.maxWatchers()) {
+        if (closed || map.isEmpty() || watcherCount >= settings.maxWatchers()) {
             return Optional.empty();
         }
-        Optional<WatchCursor> usable = since.filter(positions -> belongsTo(map.get(), positions));
+        Optional<WatchCursor> usable = since.filter(cursor -> belongsTo(map.get(), cursor));
         WatchSession session = new WatchSession(filter, listener, usable, since.isPresent() && usable.isEmpty());
         sessions.computeIfAbsent(filter, first -> new LinkedHashSet<>()).add(session);
-        count++;
+        watcherCount++;
         updateIncludeValues();
         start(map.get());
         return Optional.of(new SessionSubscription(session, map.get()));
     }
 
-    private static boolean belongsTo(ClusterMap map, WatchCursor positions) {
-        return positions.isComplete()
-                && positions.clusterTag() == clusterTag(map)
-                && positions.partitions() == map.partitions().size();
+    private static boolean belongsTo(ClusterMap map, WatchCursor cursor) {
+        return cursor.isComplete()
+                && cursor.clusterTag() == clusterTag(map)
+                && cursor.partitions() == map.partitions().size();
     }
 
-    /** After an operator gave something up it is another: ids from before may stand for what is no more. */
+    /** A recovery changes the tag, because older cursors may cover changes that were lost. */
     private static int clusterTag(ClusterMap map) {
         return map.clusterId().hashCode() ^ Long.hashCode(map.recoveredInVersion());
     }
@@ -89,8 +86,7 @@ public final class WatchHub {
         poller.setIncludeValues(sessions.keySet().stream().anyMatch(WatchFilter::includeValues));
     }
 
-    /** A place at the hub. */
-    private final class SessionSubscription implements WatchHub.Subscription {
+    private final class SessionSubscription implements Subscription {
         private final WatchSession session;
         private final ClusterMap map;
 
@@ -126,12 +122,10 @@ public final class WatchHub {
             sessions.remove(session.filter());
             updateIncludeValues();
         }
-        count--;
+        watcherCount--;
         idleSince = scheduler.nowMillis();
         coverageWaits.removeIf(wait -> wait.session == session);
     }
-
-    // ---------------------------------------------------------------- what goes on while somebody watches
 
     private void start(ClusterMap map) {
         if (!running) {
@@ -139,13 +133,13 @@ public final class WatchHub {
             recoveredInVersion = map.recoveredInVersion();
             nextCheckpointAt = scheduler.nowMillis() + CHECKPOINT_INTERVAL_MILLIS;
             nextKeepAliveAt = scheduler.nowMillis() + settings.keepAliveMillis();
-            // In a turn of its own: nobody is told anything before he knows that he watches.
+            // Defer the first tick, so that the caller has its subscription before any event arrives.
             scheduler.schedule(1, this::tick);
         }
     }
 
     private void tick() {
-        if (closed || count == 0 && scheduler.nowMillis() - idleSince > LINGER_MILLIS) {
+        if (closed || watcherCount == 0 && scheduler.nowMillis() - idleSince > LINGER_MILLIS) {
             running = false;
             poller.stop();
             return;
@@ -166,12 +160,14 @@ public final class WatchHub {
         }
     }
 
-    /** What an operator gave up has been told, and is no more; no leader knows of it, so none can say so. */
+    /**
+     * A recovery can lose changes that were already delivered. No leader knows of them, so the hub resets all watchers.
+     */
     private void checkForRecovery() {
         long current = source.map().map(ClusterMap::recoveredInVersion).orElse(recoveredInVersion);
         if (current != recoveredInVersion) {
             recoveredInVersion = current;
-            advanced = true;
+            advancedSinceCheckpoint = true;
             hasGap = true;
             allSessions().forEach(WatchSession::requireReset);
         }
@@ -186,7 +182,7 @@ public final class WatchHub {
     }
 
     private void onChanges(PartitionChanges changes) {
-        advanced = true;
+        advancedSinceCheckpoint = true;
         hasGap |= changes.hasGap();
         for (Map.Entry<WatchFilter, Set<WatchSession>> group : List.copyOf(sessions.entrySet())) {
             WatchEvent.Changed event = new WatchEvent.Changed(group.getKey().apply(changes.changes()));
@@ -221,19 +217,20 @@ public final class WatchHub {
         allSessions().stream().filter(session -> !session.isReady()).forEach(WatchSession::onTickWhileNotReady);
     }
 
-    /** The same id for all: it stands for what those who are ready have been told. */
+    /** Sends the position of the live stream to all ready watchers: as a checkpoint, or as a reset after a gap. */
     private void sendCheckpoint() {
         if (hasGap && !hasAllPositions()) {
-            // Nobody is ready yet, and all are told then. But who waits for a key may have waited for what is missing.
+            // Streams get their reset when they become ready. A client that waits for one key must know now, because
+            // the gap may contain its change.
             hasGap = false;
             sendToAll(new WatchEvent.Gap());
         }
-        if (!hasAllPositions() || !advanced) {
+        if (!hasAllPositions() || !advancedSinceCheckpoint) {
             return;
         }
         String id = currentEventId();
         WatchEvent event = hasGap ? new WatchEvent.Reset(id) : new WatchEvent.Checkpoint(id);
-        advanced = false;
+        advancedSinceCheckpoint = false;
         hasGap = false;
         if (event instanceof WatchEvent.Reset || !id.isEmpty()) {
             allSessions().stream().filter(WatchSession::isReady).forEach(session -> session.send(event));
@@ -242,30 +239,26 @@ public final class WatchHub {
 
     private String currentEventId() {
         ClusterMap map = source.map().orElseThrow();
-        Map<Integer, WatchPosition> positions = poller.positions();
-        return WatchCursorCodec.encode(
-                new WatchCursor(clusterTag(map), map.partitions().size(), positions));
+
+        return new WatchCursor(clusterTag(map), map.partitions().size(), poller.positions()).encode();
     }
 
-    // ---------------------------------------------------------------- from outside
-
-    /** Tells everybody that it is over. */
+    /** Ends all watches and accepts no new ones. */
     public void close() {
         closed = true;
         sendToAll(new WatchEvent.End());
     }
 
-    /** How many watch now. From any thread. */
+    /** Returns the number of watchers. Safe to call from any thread. */
     public int watchers() {
-        return count;
+        return watcherCount;
     }
 
-    /** Somebody who watches, until it is ended. */
+    /** A watcher's handle on the hub. */
     public interface Subscription {
-        /** Completes when every change of this key from then on is told. */
+        /** Completes once every later change of the key is certain to be delivered. */
         Future<Void> whenCovered(Bytes key);
 
-        /** Nothing is told any more. */
         void cancel();
     }
 }

@@ -1,11 +1,13 @@
 package io.trivet.core.watch;
 
-/** Whoever watches. Called on the hub's event loop, and has to be quick: others wait behind it. */
+/** Receives the events of one watcher. It runs on the hub's event loop and must return quickly. */
 @FunctionalInterface
 public interface WatchListener {
     void onEvent(WatchEvent event);
 
-    /** Whether what it was told is on its way. Until it is ready, it is told of changes only then. */
+    /**
+     * Whether the client keeps up with its events. Before it is ready, a watcher receives changes only while writable.
+     */
     default boolean isWritable() {
         return true;
     }

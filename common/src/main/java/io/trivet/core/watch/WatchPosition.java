@@ -3,13 +3,13 @@ package io.trivet.core.watch;
 import io.trivet.core.data.Ballot;
 
 /**
- * How far a partition's changes have been told: all that was chosen under ballots below this one, and of what was
- * chosen under it as much as this number says.
+ * A position in one partition's changes. It covers everything chosen under lower ballots, and the changes up to {@code
+ * sequence} under this ballot.
  *
- * @param sequence counts the changes of one lane; it means nothing under another leader's ballot
+ * @param sequence counts the changes of one lane, so it is meaningless to other leaders
  */
 public record WatchPosition(Ballot ballot, long sequence) implements Comparable<WatchPosition> {
-    /** Nothing was told yet, and what was before is not wanted. */
+    /** Starts at the present, without any earlier changes. */
     public static final WatchPosition NONE = new WatchPosition(Ballot.NONE, 0);
 
     public boolean isAbove(WatchPosition other) {

@@ -1,28 +1,38 @@
 package io.trivet.core.watch;
 
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
+import io.trivet.core.watch.ChangePoll.PartitionPosition;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One who watches. Who came with an id is first told what is missing, partition by partition, by answers of its own.
- * Until it is ready it has no later id to come back with, so it must not be cut off for reading slowly: what it has no
- * room for is not told, nor kept, but asked for later. That has an end, for changes may come faster than it reads.
+ * Tracks one watcher. A watcher that resumes from a cursor first catches up on each partition, then joins the live
+ * stream and becomes <em>ready</em>.
+ *
+ * <p>Before that it has no newer cursor to resume from, so it must not be disconnected for reading slowly. Changes that
+ * it cannot take are dropped and fetched again later.
  */
 final class WatchSession {
     /**
-     * Turns of the hub within which it has to be ready, a minute of them: in half of that a client that reads 1 MiB a
-     * second has read all that the leaders of 128 partitions remember. Who takes longer may never be done. Turns, since
-     * a node that stood still must not blame its clients.
+     * A watcher that is not ready after a minute gets a reset, because it may never catch up. At 1 MiB/s, reading the
+     * buffers of 128 partitions takes half that time. The limit counts ticks, so a frozen node does not use it up.
      */
     private static final long MAX_TICKS_UNTIL_READY = 60_000 / ChangePoller.REFRESH_INTERVAL_MILLIS;
 
     private final WatchFilter filter;
     private final WatchListener listener;
-    private final WatchBacklog behind = new WatchBacklog();
+    /** The partitions in which the watcher is behind the live stream, in polling order. */
+    private final Map<Integer, WatchPosition> behind = new LinkedHashMap<>();
+    /** The partitions with an open catch-up poll. */
+    private final Set<Integer> polling = new HashSet<>();
+    /** The positions reached by catching up, kept until the live stream has passed them. */
     private final Map<Integer, WatchPosition> ahead = new TreeMap<>();
+
     private final boolean resumes;
     private boolean resetRequired;
     private boolean ready;
@@ -35,20 +45,15 @@ final class WatchSession {
         this.listener = listener;
         this.resumes = since.isPresent();
         this.resetRequired = foreignCursor;
-        since.ifPresent(cursor -> cursor.positions().forEach(behind::put));
+        since.ifPresent(cursor -> cursor.positions().forEach(this::markBehind));
     }
 
     WatchFilter filter() {
         return filter;
     }
 
-    /** Where it is behind those who are told as changes come. */
-    WatchBacklog behind() {
-        return behind;
-    }
-
     boolean isBehind(int partition) {
-        return behind.positions().containsKey(partition);
+        return behind.containsKey(partition);
     }
 
     boolean isReady() {
@@ -73,7 +78,7 @@ final class WatchSession {
         }
     }
 
-    /** What all are told. Where it is behind, or has no room, it is told by a later answer of its own. */
+    /** Handles changes from the live stream. If the watcher is behind or cannot take them, it catches up later. */
     void onLiveChanges(PartitionChanges changes, WatchEvent.Changed event) {
         int partition = changes.partition();
         WatchPosition known = ahead.getOrDefault(partition, changes.from());
@@ -81,7 +86,7 @@ final class WatchSession {
             if (ready || !muted && isWritable()) {
                 send(event);
             } else if (!mustList()) {
-                behind.put(partition, known);
+                markBehind(partition, known);
             }
         }
         if (changes.hasGap()) {
@@ -89,7 +94,7 @@ final class WatchSession {
         }
     }
 
-    /** Whether it was not told as much, or more, while it caught up: it must not be told anything older now. */
+    /** Whether the changes go beyond those delivered while catching up. The watcher must not see older states again. */
     private boolean isNew(PartitionChanges changes) {
         Optional<WatchPosition> known = Optional.ofNullable(ahead.get(changes.partition()));
         if (known.isPresent() && changes.to().isAbove(known.get())) {
@@ -98,28 +103,56 @@ final class WatchSession {
         return !ahead.containsKey(changes.partition());
     }
 
-    // ---------------------------------------------------------------- catching up
-
-    /** Whether it has missed something that nobody is being asked for. */
+    /** Whether the watcher is behind in a partition that is not being polled. */
     boolean mustCatchUp() {
-        return !closed && behind.mustAsk();
+        return !closed && !polling.containsAll(behind.keySet());
+    }
+
+    List<PartitionPosition> positionsToPoll() {
+        return behind.entrySet().stream()
+                .filter(entry -> !polling.contains(entry.getKey()))
+                .map(entry -> new PartitionPosition(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    void startPoll(List<PartitionPosition> polled) {
+        for (PartitionPosition from : polled) {
+            polling.add(from.partition());
+            markBehind(from.partition(), from.position());
+        }
+    }
+
+    /** Returns whether any of the polled partitions has made progress. */
+    boolean finishPoll(List<PartitionPosition> polled) {
+        polled.forEach(from -> polling.remove(from.partition()));
+        return !polled.stream().allMatch(from -> isBehindAt(from.partition(), from.position()));
+    }
+
+    /** Also moves the partition to the end of the polling order, so that it cannot starve the others. */
+    private void markBehind(int partition, WatchPosition position) {
+        behind.remove(partition);
+        behind.put(partition, position);
+    }
+
+    private boolean isBehindAt(int partition, WatchPosition position) {
+        return position.equals(behind.get(partition));
     }
 
     /**
-     * What it has missed, or some of it.
+     * Handles the response to a catch-up poll.
      *
-     * @param live how far all others have been told: only who knows as much can go on with them
+     * @param live the partition's position in the live stream
      */
     void onMissedChanges(PartitionChanges changes, WatchPosition live) {
         List<Change> matching = filter.apply(changes.changes());
-        boolean expected = behind.isAt(changes.partition(), changes.from());
+        boolean expected = isBehindAt(changes.partition(), changes.from());
         if (!expected || !matching.isEmpty() && !isWritable()) {
             return;
         }
         if (!matching.isEmpty()) {
             send(new WatchEvent.Changed(matching));
         }
-        behind.put(changes.partition(), changes.to());
+        markBehind(changes.partition(), changes.to());
         if (changes.hasGap()) {
             requireReset();
         } else if (!live.isAbove(changes.to())) {
@@ -128,40 +161,38 @@ final class WatchSession {
         }
     }
 
-    /** It knows all of this partition up to here; all others may not be told as much yet. */
+    /** Joins the live stream for a partition. The position may be ahead of that stream. */
     void markCaughtUp(int partition, WatchPosition position) {
-        behind.positions().remove(partition);
+        behind.remove(partition);
         ahead.put(partition, position);
     }
 
-    /** Something cannot be told any more. Then it has to list anyway, and need not be told the rest that it missed. */
+    /** Stops catching up. After the reset the watcher must list its keys anyway. */
     void requireReset() {
         resetRequired = true;
-        ahead.putAll(behind.positions());
-        behind.positions().clear();
+        ahead.putAll(behind);
+        behind.clear();
     }
 
-    /** When it is ready. So whatever it is not told before is in its list. */
+    /** Whether the watcher must list its keys once it is ready. If so, earlier changes can be skipped. */
     private boolean mustList() {
         return resetRequired || !resumes;
     }
 
-    /** With room, or it might be cut off before it has read the id. */
+    /** The watcher must be writable. Otherwise it could be disconnected before it reads its event id. */
     boolean canBeReady() {
-        return !ready && behind.positions().isEmpty() && isWritable();
+        return !ready && behind.isEmpty() && isWritable();
     }
 
-    /** One more turn in which others could be ready, and it could not. */
     void onTickWhileNotReady() {
         ticks++;
         if (ticks == MAX_TICKS_UNTIL_READY) {
             requireReset();
         }
-        // Else changes that come faster than it reads would take the room that it needs to be ready.
+        // Otherwise a fast live stream could keep the watcher from ever being writable, and thus ready.
         muted = mustList();
     }
 
-    /** Nothing is missing any more, or it is told so. */
     void markReady(String id) {
         ready = true;
         if (resetRequired) {

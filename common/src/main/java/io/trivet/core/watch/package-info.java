@@ -1,2 +1,7 @@
-/** Watching at a gateway: one question to each lane for all that watch here, and what each of them is told. */
+/**
+ * Delivers change notifications from partition leaders to watching clients.
+ *
+ * <p>On a worker, each lane's {@link ChangeFeed} buffers the changes. On a gateway, {@link WatchHub} polls the feeds
+ * and passes the changes to its watchers. Start with these two classes.
+ */
 package io.trivet.core.watch;

@@ -3,7 +3,6 @@ package io.trivet.http.endpoint;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchCursor;
-import io.trivet.core.watch.WatchCursorCodec;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.WatchService;
@@ -51,7 +50,7 @@ public final class WatchEndpoint implements Endpoint {
         return request.header(LAST_EVENT_ID)
                 .or(() -> request.query().get("since"))
                 .filter(id -> !id.isEmpty())
-                .map(id -> WatchCursorCodec.decode(id, partitions).orElseThrow(WatchEndpoint::invalidEventId));
+                .map(id -> WatchCursor.decode(id, partitions).orElseThrow(WatchEndpoint::invalidEventId));
     }
 
     private static ProblemException invalidEventId() {

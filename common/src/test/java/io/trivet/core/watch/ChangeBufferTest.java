@@ -20,7 +20,7 @@ class ChangeBufferTest {
     private static final int PLENTY = 1 << 20;
     private static final ChangeFeed.Limits THREE = new ChangeFeed.Limits(3, PLENTY, 0);
 
-    private final ChangeBuffer ring = new ChangeBuffer(THREE, OWN, 10);
+    private final ChangeBuffer buffer = new ChangeBuffer(THREE, OWN, 10);
 
     private static Change change(String key, Ballot ballot, long step) {
         Stamp stamp = new Stamp(ballot, step);
@@ -28,85 +28,85 @@ class ChangeBufferTest {
                 Bytes.utf8(key), stamp, Change.Kind.PUT, new Metadata(stamp, 1, 0, 0, "", 0), Optional.empty());
     }
 
-    private static WatchPosition at(long number) {
-        return new WatchPosition(OWN, number);
+    private static WatchPosition at(long sequence) {
+        return new WatchPosition(OWN, sequence);
     }
 
-    private void note(long number, String key) {
-        ring.add(number, change(key, OWN, number));
+    private void add(long sequence, String key) {
+        buffer.add(sequence, change(key, OWN, sequence));
     }
 
     private Lookup since(WatchPosition position) {
-        return ring.changesSince(position, PLENTY);
+        return buffer.changesSince(position, PLENTY);
     }
 
-    private void assertTold(WatchPosition since, WatchPosition to, String... keys) {
-        Lookup.Available told = assertInstanceOf(Lookup.Available.class, since(since));
+    private void assertChanges(WatchPosition since, WatchPosition to, String... keys) {
+        Lookup.Available available = assertInstanceOf(Lookup.Available.class, since(since));
         assertEquals(
                 List.of(keys),
-                told.changes().stream().map(each -> each.key().text()).toList());
-        assertEquals(to, told.to());
+                available.changes().stream().map(each -> each.key().text()).toList());
+        assertEquals(to, available.to());
     }
 
     @Test
-    void whoeverAsksFirstBeginsHere() {
-        note(11, "a");
-        assertTold(WatchPosition.NONE, at(11));
+    void aFirstPollStartsAtThePresent() {
+        add(11, "a");
+        assertChanges(WatchPosition.NONE, at(11));
     }
 
     @Test
-    void itTellsWhatWasNotedSinceInItsOrder() {
-        note(11, "a");
-        note(12, "b");
-        note(13, "c");
-        assertTold(at(10), at(13), "a", "b", "c");
-        assertTold(at(12), at(13), "c");
-        assertTold(at(13), at(13));
+    void returnsLaterChangesInOrder() {
+        add(11, "a");
+        add(12, "b");
+        add(13, "c");
+        assertChanges(at(10), at(13), "a", "b", "c");
+        assertChanges(at(12), at(13), "c");
+        assertChanges(at(13), at(13));
     }
 
     @Test
-    void aKeyThatChangesAgainTakesOnePlace() {
-        for (int number = 11; number < 100; number++) {
-            note(number, "a");
+    void keepsOneChangePerKey() {
+        for (int sequence = 11; sequence < 100; sequence++) {
+            add(sequence, "a");
         }
-        assertTold(at(10), at(99), "a");
+        assertChanges(at(10), at(99), "a");
     }
 
     @Test
-    void whatWasForgottenHasToBeSearchedFor() {
-        note(11, "a");
-        note(12, "b");
-        note(13, "c");
-        note(14, "d");
+    void evictedChangesNeedAScan() {
+        add(11, "a");
+        add(12, "b");
+        add(13, "c");
+        add(14, "d");
         assertInstanceOf(Lookup.NeedsScan.class, since(at(10)));
-        assertTold(at(11), at(14), "b", "c", "d");
-        assertInstanceOf(Lookup.NeedsScan.class, since(at(9)), "it was not there yet");
-        assertInstanceOf(Lookup.NeedsScan.class, since(at(15)), "it has told nobody that");
+        assertChanges(at(11), at(14), "b", "c", "d");
+        assertInstanceOf(Lookup.NeedsScan.class, since(at(9)), "before the buffer was created");
+        assertInstanceOf(Lookup.NeedsScan.class, since(at(15)), "a position that was never issued");
     }
 
     @Test
-    void whatIsFoundStandsBeforeWhatWasNoted() {
-        note(11, "a");
+    void scannedChangesPrecedeBufferedChanges() {
+        add(11, "a");
         WatchPosition earlier = new WatchPosition(EARLIER, 77);
         assertInstanceOf(Lookup.NeedsScan.class, since(earlier));
-        ring.addScanned(EARLIER, 11, List.of(change("a", EARLIER, 3), change("b", EARLIER, 4)));
-        assertTold(earlier, at(11), "b", "a");
-        assertTold(at(10), at(11), "a");
+        buffer.addScanned(EARLIER, 11, List.of(change("a", EARLIER, 3), change("b", EARLIER, 4)));
+        assertChanges(earlier, at(11), "b", "a");
+        assertChanges(at(10), at(11), "a");
         assertInstanceOf(
-                Lookup.NeedsScan.class, since(new WatchPosition(Ballot.of(1, 0, 9), 1)), "that is further back");
+                Lookup.NeedsScan.class, since(new WatchPosition(Ballot.of(1, 0, 9), 1)), "older than the scan");
     }
 
     @Test
-    void whatIsFoundIsToldByItsBallot() {
+    void filtersScannedChangesByBallot() {
         Ballot between = Ballot.of(1, 3, 1);
-        ring.addScanned(EARLIER, 10, List.of(change("a", EARLIER, 3), change("b", between, 4)));
-        assertTold(new WatchPosition(between, 1), at(10), "b");
+        buffer.addScanned(EARLIER, 10, List.of(change("a", EARLIER, 3), change("b", between, 4)));
+        assertChanges(new WatchPosition(between, 1), at(10), "b");
     }
 
     @Test
-    void tooMuchCannotBeTold() {
+    void anOversizedScanIsAGap() {
         WatchPosition earlier = new WatchPosition(EARLIER, 77);
-        ring.addScanned(
+        buffer.addScanned(
                 EARLIER,
                 10,
                 List.of(
@@ -115,50 +115,50 @@ class ChangeBufferTest {
                         change("c", EARLIER, 1),
                         change("d", EARLIER, 1)));
         assertEquals(new Lookup.Gap(at(10)), since(earlier));
-        note(11, "e");
-        assertTold(at(10), at(11), "e");
+        add(11, "e");
+        assertChanges(at(10), at(11), "e");
     }
 
-    /** One of them may have been written after its place was looked at. */
+    /** The evicted key may have been written after the scan had passed it. */
     @Test
-    void whatIsForgottenDuringASearchCannotBeTold() {
+    void anEvictionDuringAScanIsAGap() {
         WatchPosition earlier = new WatchPosition(EARLIER, 77);
-        List.of(11, 12, 13, 14).forEach(number -> note(number, "key" + number));
-        ring.addScanned(EARLIER, 10, List.of());
+        List.of(11, 12, 13, 14).forEach(sequence -> add(sequence, "key" + sequence));
+        buffer.addScanned(EARLIER, 10, List.of());
         assertEquals(new Lookup.Gap(at(14)), since(earlier));
-        note(15, "key15");
-        ring.addScanned(EARLIER, 15, List.of());
-        assertTold(earlier, at(15), "key13", "key14", "key15");
+        add(15, "key15");
+        buffer.addScanned(EARLIER, 15, List.of());
+        assertChanges(earlier, at(15), "key13", "key14", "key15");
     }
 
     @Test
-    void itGoesOnUnderAnotherBallot() {
-        note(11, "a");
-        ring.onBallotRenewed(NEXT);
-        ring.add(12, change("b", NEXT, 1));
-        assertTold(at(10), new WatchPosition(NEXT, 12), "a", "b");
-        assertTold(new WatchPosition(NEXT, 11), new WatchPosition(NEXT, 12), "b");
+    void survivesABallotRenewal() {
+        add(11, "a");
+        buffer.onBallotRenewed(NEXT);
+        buffer.add(12, change("b", NEXT, 1));
+        assertChanges(at(10), new WatchPosition(NEXT, 12), "a", "b");
+        assertChanges(new WatchPosition(NEXT, 11), new WatchPosition(NEXT, 12), "b");
     }
 
     @Test
-    void whoHasHeardOfALaterLeaderIsWrongHere() {
+    void recognizesAPositionFromANewerLeader() {
         assertEquals(new Lookup.NewerLeader(), since(new WatchPosition(LATER, 1)));
     }
 
     @Test
-    void anAnswerHasItsBounds() {
-        note(11, "a");
-        note(12, "b");
-        Lookup.Available first = assertInstanceOf(Lookup.Available.class, ring.changesSince(at(10), 1));
+    void limitsTheResponseSize() {
+        add(11, "a");
+        add(12, "b");
+        Lookup.Available first = assertInstanceOf(Lookup.Available.class, buffer.changesSince(at(10), 1));
         assertEquals(1, first.changes().size());
-        assertTold(first.to(), at(12), "b");
+        assertChanges(first.to(), at(12), "b");
     }
 
     @Test
-    void itsBytesAreBounded() {
+    void evictsBySize() {
         ChangeBuffer small = new ChangeBuffer(new ChangeFeed.Limits(100, 200, 0), OWN, 10);
-        for (int number = 11; number < 50; number++) {
-            small.add(number, change("key" + number, OWN, number));
+        for (int sequence = 11; sequence < 50; sequence++) {
+            small.add(sequence, change("key" + sequence, OWN, sequence));
         }
         assertInstanceOf(Lookup.NeedsScan.class, small.changesSince(at(10), PLENTY));
         assertInstanceOf(Lookup.Available.class, small.changesSince(at(48), PLENTY));

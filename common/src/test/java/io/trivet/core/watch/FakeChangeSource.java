@@ -19,34 +19,34 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
-/** One lane that leads all partitions, and answers a millisecond after it was asked, or when something changes. */
+/** A fake lane that leads all partitions. It responds after a millisecond, or when a key changes. */
 final class FakeChangeSource implements ChangeSource {
     static final int NO_PARTITION = -1;
     static final int PARTITIONS = 20;
 
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
 
-    private final Scheduler timing;
-    private final List<Noted> changes = new ArrayList<>();
-    private final List<Waiting> waiting = new ArrayList<>();
-    private long number = 1;
-    private long forgotten;
+    private final Scheduler scheduler;
+    private final List<RecordedChange> changes = new ArrayList<>();
+    private final List<PendingPoll> waiting = new ArrayList<>();
+    private long sequence = 1;
+    private long evictedSequence;
 
     ClusterMap map = firstMap();
     int withoutLeader = NO_PARTITION;
-    /** Nobody is told what it has missed of this one. */
+    /** Catch-up polls return nothing for this partition. */
     int unverified = NO_PARTITION;
-    /** This one is led by another lane, which does not answer. */
+    /** This partition is led by another lane, which never responds. */
     int frozen = NO_PARTITION;
-    /** How many partitions each question named that somebody had who came back. */
-    final List<Integer> asked = new ArrayList<>();
+    /** The number of partitions in each catch-up poll. */
+    final List<Integer> catchUpPollSizes = new ArrayList<>();
 
-    private record Noted(int partition, long number, Change change) {}
+    private record RecordedChange(int partition, long sequence, Change change) {}
 
-    private record Waiting(ChangePoll poll, Promise<ChangeBatch> answer) {}
+    private record PendingPoll(ChangePoll poll, Promise<ChangeBatch> response) {}
 
-    FakeChangeSource(Scheduler timing) {
-        this.timing = timing;
+    FakeChangeSource(Scheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     private static ClusterMap firstMap() {
@@ -59,17 +59,17 @@ final class FakeChangeSource implements ChangeSource {
     /** The value is the key in capitals. */
     void change(int partition, String key) {
         Bytes value = Bytes.utf8(key.toUpperCase(Locale.ROOT));
-        Stamp stamp = new Stamp(BALLOT, ++number);
-        Change.Metadata facts = new Change.Metadata(stamp, 1, 0, 0, "", value.length());
-        Change change = new Change(Bytes.utf8(key), stamp, Change.Kind.PUT, facts, Optional.of(value));
-        changes.add(new Noted(partition, number, change));
-        tell();
+        Stamp stamp = new Stamp(BALLOT, ++sequence);
+        Change.Metadata metadata = new Change.Metadata(stamp, 1, 0, 0, "", value.length());
+        Change change = new Change(Bytes.utf8(key), stamp, Change.Kind.PUT, metadata, Optional.of(value));
+        changes.add(new RecordedChange(partition, sequence, change));
+        respond();
     }
 
-    /** What has changed so far cannot be told any more. */
+    /** Makes all earlier changes unavailable, which causes a gap. */
     void forget() {
-        forgotten = ++number;
-        tell();
+        evictedSequence = ++sequence;
+        respond();
     }
 
     @Override
@@ -85,58 +85,57 @@ final class FakeChangeSource implements ChangeSource {
     }
 
     @Override
-    public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
-        Waiting mine = new Waiting(poll, Promise.promise());
+    public Future<ChangeBatch> poll(String address, ChangePoll poll, long timeoutMillis) {
+        PendingPoll pending = new PendingPoll(poll, Promise.promise());
         if (!poll.isLongPoll()) {
-            asked.add(poll.positions().size());
+            catchUpPollSizes.add(poll.positions().size());
         }
         if (address.equals("lane")) {
-            waiting.add(mine);
-            timing.schedule(1, this::tell);
+            waiting.add(pending);
+            scheduler.schedule(1, this::respond);
         }
-        return mine.answer.future();
+        return pending.response.future();
     }
 
-    private void tell() {
-        for (Waiting one : List.copyOf(waiting)) {
-            List<PartitionChanges> parts = parts(one.poll);
-            if (!one.poll.isLongPoll() || !parts.isEmpty()) {
-                waiting.remove(one);
-                one.answer.tryComplete(new ChangeBatch(parts, List.of()));
+    private void respond() {
+        for (PendingPoll pending : List.copyOf(waiting)) {
+            List<PartitionChanges> partitions = partitions(pending.poll);
+            if (!pending.poll.isLongPoll() || !partitions.isEmpty()) {
+                waiting.remove(pending);
+                pending.response.tryComplete(new ChangeBatch(partitions, List.of()));
             }
         }
     }
 
-    private List<PartitionChanges> parts(ChangePoll poll) {
+    private List<PartitionChanges> partitions(ChangePoll poll) {
         return poll.positions().stream()
-                .filter(place -> poll.isLongPoll() ? isNews(place) : place.partition() != unverified)
-                .map(place -> part(place, poll.includeValues()))
+                .filter(from -> poll.isLongPoll() ? hasUpdate(from) : from.partition() != unverified)
+                .map(from -> changesOf(from, poll.includeValues()))
                 .toList();
     }
 
-    private boolean isNews(PartitionPosition place) {
-        return place.position().equals(WatchPosition.NONE)
-                || isMissing(place)
-                || !since(place, false).isEmpty();
+    private boolean hasUpdate(PartitionPosition from) {
+        return from.position().equals(WatchPosition.NONE)
+                || hasGap(from)
+                || !since(from, false).isEmpty();
     }
 
-    private boolean isMissing(PartitionPosition place) {
-        return !place.position().equals(WatchPosition.NONE) && place.position().sequence() < forgotten;
+    private boolean hasGap(PartitionPosition from) {
+        return !from.position().equals(WatchPosition.NONE) && from.position().sequence() < evictedSequence;
     }
 
-    private PartitionChanges part(PartitionPosition place, boolean values) {
-        List<Change> told = isMissing(place) ? List.of() : since(place, values);
+    private PartitionChanges changesOf(PartitionPosition from, boolean values) {
+        List<Change> result = hasGap(from) ? List.of() : since(from, values);
         return new PartitionChanges(
-                place.partition(), place.position(), new WatchPosition(BALLOT, number), isMissing(place), told);
+                from.partition(), from.position(), new WatchPosition(BALLOT, sequence), hasGap(from), result);
     }
 
-    /** Since nothing there is nothing. */
-    private List<Change> since(PartitionPosition place, boolean values) {
+    private List<Change> since(PartitionPosition from, boolean values) {
         return changes.stream()
-                .filter(noted -> !place.position().equals(WatchPosition.NONE))
-                .filter(noted -> noted.partition == place.partition())
-                .filter(noted -> noted.number > place.position().sequence())
-                .map(noted -> values ? noted.change : noted.change.withoutValue())
+                .filter(recorded -> !from.position().equals(WatchPosition.NONE))
+                .filter(recorded -> recorded.partition == from.partition())
+                .filter(recorded -> recorded.sequence > from.position().sequence())
+                .map(recorded -> values ? recorded.change : recorded.change.withoutValue())
                 .toList();
     }
 }

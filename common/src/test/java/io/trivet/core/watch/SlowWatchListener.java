@@ -4,11 +4,11 @@ import io.trivet.core.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Somebody who watches, and has room for so many events. */
+/** A watcher that records its events and is writable for a limited number of them. */
 final class SlowWatchListener implements WatchListener {
-    final List<String> told = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
     int room = 1_000;
-    /** That it was ready with. */
+    /** The id of the ready event. */
     String id = "";
 
     @Override
@@ -26,7 +26,7 @@ final class SlowWatchListener implements WatchListener {
     }
 
     private void add(String text) {
-        told.add(text);
+        events.add(text);
         room--;
     }
 

@@ -25,41 +25,41 @@ class WatchCursorTest {
     }
 
     @Test
-    void anIdComesBackAsItWas() {
+    void roundTrips() {
         WatchCursor some = positions(128);
-        String text = WatchCursorCodec.encode(some);
-        assertEquals(Optional.of(some), WatchCursorCodec.decode(text, 128));
+        String text = some.encode();
+        assertEquals(Optional.of(some), WatchCursor.decode(text, 128));
         assertTrue(text.length() < 1_500, () -> text.length() + " characters");
     }
 
     @Test
-    void withoutAPositionOfEachPartitionThereIsNone() {
+    void anIncompleteCursorHasNoId() {
         WatchCursor all = positions(3);
         Map<Integer, WatchPosition> some = new TreeMap<>(all.positions());
         some.remove(1);
-        assertEquals("", WatchCursorCodec.encode(new WatchCursor(1, 3, some)));
+        assertEquals("", new WatchCursor(1, 3, some).encode());
     }
 
     @Test
-    void oneThatFitsIntoNoHeaderIsNotMade() {
-        assertEquals("", WatchCursorCodec.encode(positions(8_000)));
-        assertEquals("", WatchCursorCodec.encode(positions(70_000)));
+    void aCursorTooLargeForAHeaderHasNoId() {
+        assertEquals("", positions(8_000).encode());
+        assertEquals("", positions(70_000).encode());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "17", "AAAA", "not base64!", "eJwDAAAAAAE", "eJxjYGBgAAAABAAB"})
-    void whatNobodyMadeIsNone(String text) {
-        assertEquals(Optional.empty(), WatchCursorCodec.decode(text, 128));
+    void rejectsMalformedIds(String text) {
+        assertEquals(Optional.empty(), WatchCursor.decode(text, 128));
     }
 
     @Test
-    void noDamageDoesHarm() {
-        String text = WatchCursorCodec.encode(positions(16));
+    void neverThrowsOnDamagedIds() {
+        String text = positions(16).encode();
         Random random = new Random(2);
         for (int i = 0; i < 2_000; i++) {
             StringBuilder damaged = new StringBuilder(text);
             damaged.setCharAt(random.nextInt(text.length()), (char) ('A' + random.nextInt(26)));
-            WatchCursorCodec.decode(damaged.substring(0, 1 + random.nextInt(text.length())), 16);
+            WatchCursor.decode(damaged.substring(0, 1 + random.nextInt(text.length())), 16);
         }
     }
 
@@ -69,9 +69,9 @@ class WatchCursorTest {
         for (int partition = 0; partition < 65_536; partition++) {
             each.put(partition, new WatchPosition(new Ballot(1), 1));
         }
-        String forged = WatchCursorCodec.encode(new WatchCursor(1, each.size(), each));
+        String forged = new WatchCursor(1, each.size(), each).encode();
 
-        Allocation.assertAtMost(32 << 10, () -> WatchCursorCodec.decode(forged, 128));
-        assertEquals(Optional.of(new WatchCursor(1, each.size(), Map.of())), WatchCursorCodec.decode(forged, 128));
+        Allocation.assertAtMost(32 << 10, () -> WatchCursor.decode(forged, 128));
+        assertEquals(Optional.of(new WatchCursor(1, each.size(), Map.of())), WatchCursor.decode(forged, 128));
     }
 }

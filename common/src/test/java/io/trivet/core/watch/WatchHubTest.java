@@ -17,55 +17,55 @@ class WatchHubTest {
     private static final WatchFilter KEYS = new WatchFilter(Bytes.EMPTY, false);
     private static final WatchFilter VALUES = new WatchFilter(Bytes.EMPTY, true);
 
-    private final ManualScheduler timing = new ManualScheduler();
-    private final FakeChangeSource lane = new FakeChangeSource(timing);
-    private final WatchHub hub = new WatchHub(lane, timing, new WatchHub.Settings(1_000, 10_000));
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final FakeChangeSource lane = new FakeChangeSource(scheduler);
+    private final WatchHub hub = new WatchHub(lane, scheduler, new WatchHub.Settings(1_000, 10_000));
 
-    /** Some time after it has begun to watch. */
-    private SlowWatchListener watching(WatchFilter wanted) {
+    /** Adds a watcher and gives it time to become ready. */
+    private SlowWatchListener watching(WatchFilter filter) {
         SlowWatchListener client = new SlowWatchListener();
-        hub.watch(wanted, Optional.empty(), client).orElseThrow();
-        timing.advance(500);
+        hub.watch(filter, Optional.empty(), client).orElseThrow();
+        scheduler.advance(500);
         return client;
     }
 
-    private SlowWatchListener backWith(String id) {
+    private SlowWatchListener resumeFrom(String id) {
         SlowWatchListener client = new SlowWatchListener();
-        hub.watch(KEYS, WatchCursorCodec.decode(id, FakeChangeSource.PARTITIONS), client)
+        hub.watch(KEYS, WatchCursor.decode(id, FakeChangeSource.PARTITIONS), client)
                 .orElseThrow();
         return client;
     }
 
-    /** Each second four partitions change, and it reads of one. */
+    /** Changes four partitions per second, while the client reads only one change per second. */
     private void overwhelm(SlowWatchListener client, int seconds) {
         for (int second = 0; second < seconds; second++) {
             for (int partition = 0; partition < 4; partition++) {
                 lane.change(partition, "k" + partition);
             }
             client.room = 1;
-            timing.advance(1_000);
+            scheduler.advance(1_000);
         }
     }
 
     @Test
-    void whoComesBackIsToldNoFasterThanItReads() {
+    void catchUpIsNoFasterThanTheClientReads() {
         String id = watching(KEYS).id;
         for (int partition = 0; partition < 4; partition++) {
             lane.change(partition, "k" + partition);
         }
-        SlowWatchListener back = backWith(id);
-        back.room = 0;
+        SlowWatchListener resumed = resumeFrom(id);
+        resumed.room = 0;
         for (int read = 0; read < 5; read++) {
-            timing.advance(300);
-            assertEquals(read, back.told.size());
-            back.room = 1;
+            scheduler.advance(300);
+            assertEquals(read, resumed.events.size());
+            resumed.room = 1;
         }
-        timing.advance(300);
-        assertEquals(List.of("k0", "k1", "k2", "k3", "ready true"), back.told);
+        scheduler.advance(300);
+        assertEquals(List.of("k0", "k1", "k2", "k3", "ready true"), resumed.events);
     }
 
     @Test
-    void whoHasLeftWaitsForNothingMore() {
+    void aCancelledSubscriptionIsNeverCovered() {
         WatchHub.Subscription gone =
                 hub.watch(KEYS, Optional.empty(), new SlowWatchListener()).orElseThrow();
         gone.cancel();
@@ -75,116 +75,116 @@ class WatchHubTest {
     }
 
     @Test
-    void whoCannotCatchUpKeepsNobodyElseFromIt() {
+    void stuckWatchersDoNotBlockOthers() {
         String id = watching(KEYS).id;
         lane.unverified = 0;
         lane.change(0, "a");
         lane.change(1, "b");
         for (int i = 0; i < 40; i++) {
-            backWith(id);
+            resumeFrom(id);
         }
-        SlowWatchListener last = backWith(id);
-        timing.advance(1_000);
-        assertEquals(List.of("b"), last.told);
+        SlowWatchListener last = resumeFrom(id);
+        scheduler.advance(1_000);
+        assertEquals(List.of("b"), last.events);
     }
 
     @Test
-    void whoReadsTooSlowlyIsToldOfEachPartitionInItsTurn() {
-        SlowWatchListener back = backWith(watching(KEYS).id);
-        overwhelm(back, 4);
-        assertEquals(Set.of("k0", "k1", "k2", "k3"), Set.copyOf(back.told));
+    void aSlowWatcherReceivesEachPartitionInTurn() {
+        SlowWatchListener resumed = resumeFrom(watching(KEYS).id);
+        overwhelm(resumed, 4);
+        assertEquals(Set.of("k0", "k1", "k2", "k3"), Set.copyOf(resumed.events));
     }
 
-    /** Then it has an id, and may be cut off like others. */
+    /** The watcher then has an event id, and may be disconnected like any other. */
     @Test
-    void whoReadsTooSlowlyIsReadyAfterAMinute() {
-        SlowWatchListener back = backWith(watching(KEYS).id);
-        overwhelm(back, 59);
-        assertFalse(back.told.contains("reset"));
-        overwhelm(back, 2);
-        assertTrue(back.told.containsAll(List.of("reset", "ready false")));
+    void aSlowWatcherIsResetAfterAMinute() {
+        SlowWatchListener resumed = resumeFrom(watching(KEYS).id);
+        overwhelm(resumed, 59);
+        assertFalse(resumed.events.contains("reset"));
+        overwhelm(resumed, 2);
+        assertTrue(resumed.events.containsAll(List.of("reset", "ready false")));
     }
 
     @Test
-    void aQuestionNamesFewPartitions() {
+    void limitsThePartitionsPerCatchUpPoll() {
         String id = watching(KEYS).id;
         for (int partition = 0; partition < FakeChangeSource.PARTITIONS; partition++) {
             lane.change(partition, "k" + partition);
         }
-        SlowWatchListener back = backWith(id);
-        timing.advance(300);
-        assertEquals(List.of(16, 4), lane.asked);
-        assertEquals(FakeChangeSource.PARTITIONS + 1, back.told.size(), "all changes, and that it is ready");
+        SlowWatchListener resumed = resumeFrom(id);
+        scheduler.advance(300);
+        assertEquals(List.of(16, 4), lane.catchUpPollSizes);
+        assertEquals(FakeChangeSource.PARTITIONS + 1, resumed.events.size(), "all changes and the ready event");
     }
 
     @Test
-    void allMayComeBackAtOnce() {
+    void manyWatchersCanResumeAtOnce() {
         String id = watching(KEYS).id;
         lane.change(0, "a");
         List<SlowWatchListener> all =
-                Stream.generate(() -> backWith(id)).limit(500).toList();
-        timing.advance(300);
-        assertTrue(all.stream().allMatch(back -> back.told.equals(List.of("a", "ready true"))));
+                Stream.generate(() -> resumeFrom(id)).limit(500).toList();
+        scheduler.advance(300);
+        assertTrue(all.stream().allMatch(resumed -> resumed.events.equals(List.of("a", "ready true"))));
     }
 
     @Test
-    void whatCannotBeToldYetIsAskedForOnceInATurn() {
+    void pollsAnUnverifiedPartitionOncePerTick() {
         String id = watching(KEYS).id;
         lane.unverified = 0;
         lane.change(0, "a");
-        backWith(id);
-        timing.advance(1_000);
-        assertEquals(10, lane.asked.size());
+        resumeFrom(id);
+        scheduler.advance(1_000);
+        assertEquals(10, lane.catchUpPollSizes.size());
         for (int i = 0; i < 100; i++) {
-            backWith(id);
+            resumeFrom(id);
         }
-        timing.advance(1_000);
-        assertTrue(lane.asked.size() <= 10 + 10 * 16, "however many would know: " + lane.asked.size());
+        scheduler.advance(1_000);
+        assertTrue(lane.catchUpPollSizes.size() <= 10 + 10 * 16, "catch-up polls: " + lane.catchUpPollSizes.size());
     }
 
     @Test
-    void aLaneThatDoesNotAnswerHoldsUpNoOther() {
+    void anUnresponsiveLaneDoesNotBlockOthers() {
         String id = watching(KEYS).id;
         lane.change(0, "a");
         lane.change(1, "b");
         lane.frozen = 0;
-        SlowWatchListener back = backWith(id);
-        timing.advance(300);
-        assertEquals(List.of("b"), back.told);
+        SlowWatchListener resumed = resumeFrom(id);
+        scheduler.advance(300);
+        assertEquals(List.of("b"), resumed.events);
     }
 
     @Test
-    void whatAnOperatorGaveUpIsMissing() {
+    void aRecoveryResetsWatchersAndInvalidatesCursors() {
         SlowWatchListener client = watching(KEYS);
         lane.map = lane.map.nextVersion().markRecovered().build();
-        timing.advance(1_500);
-        assertEquals(List.of("ready false", "reset"), client.told);
-        SlowWatchListener back = backWith(client.id);
-        timing.advance(500);
-        assertEquals(List.of("reset", "ready false"), back.told, "its id is from before");
+        scheduler.advance(1_500);
+        assertEquals(List.of("ready false", "reset"), client.events);
+        SlowWatchListener resumed = resumeFrom(client.id);
+        scheduler.advance(500);
+        assertEquals(List.of("reset", "ready false"), resumed.events, "the id predates the recovery");
     }
 
-    /** A long poll does: its key may be one of those that have changed, and whoever is ready is told by a reset. */
+    /** A client that waits for one key needs this event, because the gap may contain its change. */
     @Test
-    void whoIsNotReadyIsToldThatChangesAreMissing() {
+    void reportsAGapToWatchersThatAreNotReady() {
         lane.withoutLeader = 3;
         SlowWatchListener client = watching(KEYS);
         lane.forget();
-        timing.advance(1_500);
-        assertEquals(List.of("missing"), client.told);
+        scheduler.advance(1_500);
+        assertEquals(List.of("missing"), client.events);
         lane.withoutLeader = FakeChangeSource.NO_PARTITION;
-        timing.advance(500);
-        assertEquals(List.of("missing", "reset", "ready false"), client.told);
+        scheduler.advance(500);
+        assertEquals(List.of("missing", "reset", "ready false"), client.events);
     }
 
-    /** The question that was asked for others, who want none, is still under way. */
+    /** A poll without values is still open when the second watcher arrives. */
     @Test
-    void theFirstWhoWantsValuesGetsAllOfThem() {
+    void theFirstWatcherOfValuesMissesNoValue() {
         SlowWatchListener other = watching(KEYS);
         SlowWatchListener client = watching(VALUES);
         lane.change(0, "a");
-        timing.advance(100);
-        assertEquals(List.of("ready false", "a=A"), client.told);
-        assertEquals(List.of("ready false", "a"), other.told);
+        scheduler.advance(100);
+        assertEquals(List.of("ready false", "a=A"), client.events);
+        assertEquals(List.of("ready false", "a"), other.events);
     }
 }

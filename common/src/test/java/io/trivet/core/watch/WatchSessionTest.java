@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** One who comes back with an id, while others are told as changes come. */
+/** Tests a watcher that resumes from a cursor while the live stream continues. */
 class WatchSessionTest {
     private static final Ballot OLD = Ballot.of(1, 1, 1);
     private static final Ballot NEW = Ballot.of(1, 2, 2);
 
     private final SlowWatchListener client = new SlowWatchListener();
-    private final List<String> told = client.told;
-    private final WatchSession member = new WatchSession(
+    private final List<String> events = client.events;
+    private final WatchSession session = new WatchSession(
             new WatchFilter(Bytes.EMPTY, false),
             client,
             Optional.of(new WatchCursor(1, 1, Map.of(0, at(OLD, 5)))),
@@ -31,120 +31,119 @@ class WatchSessionTest {
         return new WatchPosition(ballot, number);
     }
 
-    private static PartitionChanges part(WatchPosition from, WatchPosition to, String... keys) {
+    private static PartitionChanges changes(WatchPosition from, WatchPosition to, String... keys) {
         List<Change> changes = new ArrayList<>();
         for (String key : keys) {
-            Change.Metadata facts = new Change.Metadata(Stamp.NONE, 1, 0, 0, "", 0);
-            changes.add(
-                    new Change(Bytes.utf8(key), new Stamp(to.ballot(), 1), Change.Kind.PUT, facts, Optional.empty()));
+            Change.Metadata metadata = new Change.Metadata(Stamp.NONE, 1, 0, 0, "", 0);
+            changes.add(new Change(
+                    Bytes.utf8(key), new Stamp(to.ballot(), 1), Change.Kind.PUT, metadata, Optional.empty()));
         }
         return new PartitionChanges(0, from, to, false, changes);
     }
 
-    /** What all are told. */
-    private void follow(PartitionChanges part) {
-        member.onLiveChanges(part, new WatchEvent.Changed(part.changes()));
+    private void deliverLive(PartitionChanges live) {
+        session.onLiveChanges(live, new WatchEvent.Changed(live.changes()));
     }
 
     @Test
-    void whatAllAreToldMeanwhileComesWithWhatItMissed() {
-        follow(part(at(OLD, 7), at(OLD, 9), "c"));
-        assertEquals(List.of(), told);
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a", "b"), at(OLD, 9));
-        assertTrue(member.isBehind(0), "the others know more");
-        member.onMissedChanges(part(at(OLD, 8), at(OLD, 9), "c"), at(OLD, 9));
-        assertFalse(member.isBehind(0));
-        assertEquals(List.of("a", "b", "c"), told);
+    void liveChangesArriveByCatchUpWhileBehind() {
+        deliverLive(changes(at(OLD, 7), at(OLD, 9), "c"));
+        assertEquals(List.of(), events);
+        session.onMissedChanges(changes(at(OLD, 5), at(OLD, 8), "a", "b"), at(OLD, 9));
+        assertTrue(session.isBehind(0), "the live stream is further ahead");
+        session.onMissedChanges(changes(at(OLD, 8), at(OLD, 9), "c"), at(OLD, 9));
+        assertFalse(session.isBehind(0));
+        assertEquals(List.of("a", "b", "c"), events);
     }
 
     @Test
-    void whatItWasToldAlreadyIsNotToldAfterwards() {
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
-        follow(part(at(OLD, 7), at(OLD, 8), "a"));
-        assertEquals(List.of("a"), told, "all others are told this later");
-        follow(part(at(OLD, 8), at(OLD, 9), "b"));
-        assertEquals(List.of("a", "b"), told);
+    void skipsLiveChangesThatCatchUpHasDelivered() {
+        session.onMissedChanges(changes(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
+        deliverLive(changes(at(OLD, 7), at(OLD, 8), "a"));
+        assertEquals(List.of("a"), events, "the live stream repeats this change");
+        deliverLive(changes(at(OLD, 8), at(OLD, 9), "b"));
+        assertEquals(List.of("a", "b"), events);
     }
 
     @Test
-    void whatItMissedIsAskedForAgainWhenThereWasNoRoom() {
+    void pollsAgainIfTheClientWasNotWritable() {
         client.room = 0;
-        PartitionChanges missed = part(at(OLD, 5), at(OLD, 8), "a");
-        member.onMissedChanges(missed, at(OLD, 8));
-        assertEquals(Map.of(0, at(OLD, 5)), member.behind().positions());
+        PartitionChanges missed = changes(at(OLD, 5), at(OLD, 8), "a");
+        session.onMissedChanges(missed, at(OLD, 8));
+        assertEquals(List.of(new ChangePoll.PartitionPosition(0, at(OLD, 5))), session.positionsToPoll());
         client.room = 1;
-        member.onMissedChanges(missed, at(OLD, 8));
-        assertEquals(List.of("a"), told);
-        assertFalse(member.isBehind(0));
+        session.onMissedChanges(missed, at(OLD, 8));
+        assertEquals(List.of("a"), events);
+        assertFalse(session.isBehind(0));
     }
 
-    /** Else it would be cut off, without an id to show for what it was told. */
+    /** Otherwise it would be disconnected without an event id for the changes that it has received. */
     @Test
-    void withoutRoomItFallsBehindUntilItIsReady() {
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
+    void anUnwritableWatcherFallsBehindOnlyUntilItIsReady() {
+        session.onMissedChanges(changes(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
         client.room = 0;
-        follow(part(at(OLD, 7), at(OLD, 9), "b"));
-        assertEquals(Map.of(0, at(OLD, 8)), member.behind().positions());
+        deliverLive(changes(at(OLD, 7), at(OLD, 9), "b"));
+        assertEquals(List.of(new ChangePoll.PartitionPosition(0, at(OLD, 8))), session.positionsToPoll());
         client.room = 1;
-        member.onMissedChanges(part(at(OLD, 8), at(OLD, 9), "b"), at(OLD, 9));
-        assertFalse(member.canBeReady(), "there is no room for the id");
-        member.markReady("id");
-        follow(part(at(OLD, 9), at(OLD, 10), "c"));
-        assertEquals(List.of("a", "b", "ready true", "c"), told);
+        session.onMissedChanges(changes(at(OLD, 8), at(OLD, 9), "b"), at(OLD, 9));
+        assertFalse(session.canBeReady(), "there is no room for the id");
+        session.markReady("id");
+        deliverLive(changes(at(OLD, 9), at(OLD, 10), "c"));
+        assertEquals(List.of("a", "b", "ready true", "c"), events);
     }
 
-    /** The answer is that of a leader that was replaced and does not know: what came in between would be missing. */
+    /** The response comes from a replaced leader. Joining the live stream now would leave a gap. */
     @Test
-    void anAnswerBehindTheOthersIsNotEnough() {
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(NEW, 3));
-        assertTrue(member.isBehind(0));
-        member.onMissedChanges(part(at(OLD, 8), at(NEW, 4), "b"), at(NEW, 3));
-        assertFalse(member.isBehind(0));
-        assertEquals(List.of("a", "b"), told);
-    }
-
-    @Test
-    void anAnswerToAnotherQuestionIsNone() {
-        member.onMissedChanges(part(at(OLD, 4), at(OLD, 9), "a"), at(OLD, 5));
-        assertTrue(member.isBehind(0));
-        assertEquals(List.of(), told);
+    void staysBehindUntilItReachesTheLiveStream() {
+        session.onMissedChanges(changes(at(OLD, 5), at(OLD, 8), "a"), at(NEW, 3));
+        assertTrue(session.isBehind(0));
+        session.onMissedChanges(changes(at(OLD, 8), at(NEW, 4), "b"), at(NEW, 3));
+        assertFalse(session.isBehind(0));
+        assertEquals(List.of("a", "b"), events);
     }
 
     @Test
-    void whatIsMissingIsSaidBeforeItIsReady() {
-        member.onMissedChanges(new PartitionChanges(0, at(OLD, 5), at(NEW, 1), true, List.of()), at(OLD, 6));
-        member.markReady("id");
-        assertEquals(List.of("reset", "ready false"), told);
+    void ignoresAResponseForAnotherPosition() {
+        session.onMissedChanges(changes(at(OLD, 4), at(OLD, 9), "a"), at(OLD, 5));
+        assertTrue(session.isBehind(0));
+        assertEquals(List.of(), events);
     }
 
     @Test
-    void whoHasToListNeedNotCatchUp() {
-        member.requireReset();
-        assertTrue(member.canBeReady());
-        member.onMissedChanges(part(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
-        assertEquals(List.of(), told);
-        follow(part(at(OLD, 7), at(OLD, 9), "b"));
-        assertEquals(List.of("b"), told);
+    void sendsAResetBeforeReadyAfterAGap() {
+        session.onMissedChanges(new PartitionChanges(0, at(OLD, 5), at(NEW, 1), true, List.of()), at(OLD, 6));
+        session.markReady("id");
+        assertEquals(List.of("reset", "ready false"), events);
     }
 
-    /** It would be told from its old id on after all. */
     @Test
-    void whoHasToListFallsBehindNoMore() {
-        member.requireReset();
+    void aPendingResetEndsCatchUp() {
+        session.requireReset();
+        assertTrue(session.canBeReady());
+        session.onMissedChanges(changes(at(OLD, 5), at(OLD, 8), "a"), at(OLD, 7));
+        assertEquals(List.of(), events);
+        deliverLive(changes(at(OLD, 7), at(OLD, 9), "b"));
+        assertEquals(List.of("b"), events);
+    }
+
+    /** Otherwise it would start catching up again. */
+    @Test
+    void aWatcherWithAPendingResetDoesNotFallBehind() {
+        session.requireReset();
         client.room = 0;
-        follow(part(at(OLD, 7), at(OLD, 9), "b"));
+        deliverLive(changes(at(OLD, 7), at(OLD, 9), "b"));
         client.room = 1;
-        assertTrue(member.canBeReady());
+        assertTrue(session.canBeReady());
     }
 
-    /** Changes that come faster than it reads must not take the room for the reset. */
+    /** A fast live stream must not keep the reset from being sent. */
     @Test
-    void whoCouldNotBeReadyAndHasToListIsToldNothingBefore() {
-        member.requireReset();
-        member.onTickWhileNotReady();
-        follow(part(at(OLD, 7), at(OLD, 9), "b"));
-        member.markReady("id");
-        follow(part(at(OLD, 9), at(OLD, 10), "c"));
-        assertEquals(List.of("reset", "ready false", "c"), told);
+    void aSlowWatcherWithAPendingResetIsMutedUntilReady() {
+        session.requireReset();
+        session.onTickWhileNotReady();
+        deliverLive(changes(at(OLD, 7), at(OLD, 9), "b"));
+        session.markReady("id");
+        deliverLive(changes(at(OLD, 9), at(OLD, 10), "c"));
+        assertEquals(List.of("reset", "ready false", "c"), events);
     }
 }

@@ -9,7 +9,6 @@ import io.trivet.core.routing.ClientOperation;
 import io.trivet.core.routing.OperationResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.WatchCursor;
-import io.trivet.core.watch.WatchCursorCodec;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
@@ -121,8 +120,7 @@ final class SimWatchClient {
     }
 
     private WatchCursor parseCursor(String text) {
-        return WatchCursorCodec.decode(text, cluster.profile().shape().partitions())
-                .orElseThrow();
+        return WatchCursor.decode(text, cluster.profile().shape().partitions()).orElseThrow();
     }
 
     private void onCursor(String newId, boolean mustList) {
