@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -49,8 +48,7 @@ final class InMemoryMapVoter {
                 () -> 0,
                 ConsensusSettings.DEFAULT,
                 ConsensusListener.NONE);
-        this.replica = LaneReplicas.open(
-                        environment, new InMemoryStorage(new InMemoryRows(0)), RowCodec.PACKING, partition -> true)
+        this.replica = LaneReplicas.open(environment, new InMemoryStorage(new InMemoryRows(0)), partition -> true)
                 .result();
         node.openEndpoint("lane0", this::handle);
         maps.onNewer(replica::applyMap);

@@ -1,7 +1,6 @@
 package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.MonitoredStorage;
@@ -107,7 +106,7 @@ final class Lane {
                 () -> Math.max(environment.tuning().stallMillis(), replicaClient.adaptiveTimeoutMillis()),
                 current);
         current.monitor = Optional.of(monitor);
-        LaneReplicas.open(replicaEnvironment(worker), monitor, RowCodec.PACKING, environment::owns)
+        LaneReplicas.open(replicaEnvironment(worker), monitor, environment::owns)
                 .onSuccess(replicas -> {
                     if (isCurrent(current)) {
                         current.replicas = Optional.of(replicas);

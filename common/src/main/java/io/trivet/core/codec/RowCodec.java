@@ -57,18 +57,6 @@ public final class RowCodec {
             Kind.NOT_A_NUMBER,
             Kind.ANOTHER_REQUEST);
 
-    public static final RowPacking PACKING = new RowPacking() {
-        @Override
-        public byte[] pack(Row row) {
-            return RowCodec.pack(row);
-        }
-
-        @Override
-        public Row unpack(byte[] packed) {
-            return RowCodec.unpack(packed);
-        }
-    };
-
     private RowCodec() {}
 
     // ---------------------------------------------------------------- rows

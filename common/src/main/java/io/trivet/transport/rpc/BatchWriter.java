@@ -53,8 +53,8 @@ interface BatchWriter {
     }
 
     /**
-     * Encodes messages for another node. Small messages share batches that need no chunking, and each larger message gets
-     * its own batch. So a small message never queues behind large values.
+     * Encodes messages for another node. Small messages share batches that need no chunking, and each larger
+     * message gets its own batch. So a small message never queues behind large values.
      */
     final class Remote implements BatchWriter {
         /** Leaves room for the batch header. */

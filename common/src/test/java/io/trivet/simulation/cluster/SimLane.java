@@ -1,6 +1,5 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -80,7 +79,7 @@ final class SimLane implements MonitoredStorage.Listener {
                 cluster.profile().settings(),
                 newListener());
         stalled = false;
-        LaneReplicas.open(environment, watched, RowCodec.PACKING, this::isOwn).onSuccess(opened -> {
+        LaneReplicas.open(environment, watched, this::isOwn).onSuccess(opened -> {
             replicas = Optional.of(opened);
             applyMap();
         });

@@ -1,6 +1,5 @@
 package io.trivet.simulation.scenario;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -57,7 +56,6 @@ final class ScriptedWorker {
                         rows.connect(
                                 checksFence,
                                 (write, done) -> cluster.invariants().onCommit(number, write, done)),
-                        RowCodec.PACKING,
                         p -> p >= 0)
                 .result();
     }

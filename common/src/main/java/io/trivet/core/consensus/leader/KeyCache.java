@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
@@ -170,7 +171,7 @@ public final class KeyCache {
 
         /** The own acceptor holds exactly this; so it may be dropped, as the longest unused are when there is no room. */
         void put(Bytes key, Optional<Row> known) {
-            byte[] row = known.map(room.packing()::pack).orElse(ABSENT);
+            byte[] row = known.map(RowCodec::pack).orElse(ABSENT);
             if (rows.isEmpty()) {
                 room.enter();
             }
@@ -193,9 +194,7 @@ public final class KeyCache {
             byte[] row = rows.remove(queue.key());
             if (row != null) {
                 onRemoved(queue.key(), row);
-                Optional<Row> known = row == ABSENT
-                        ? Optional.empty()
-                        : Optional.of(room.packing().unpack(row));
+                Optional<Row> known = row == ABSENT ? Optional.empty() : Optional.of(RowCodec.unpack(row));
                 queue.chosenRow().restore(known, true);
                 report(queue.key(), known);
             }

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.core.codec.RowPacking;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 
 /** What the leaders of a lane have together. */
@@ -12,13 +11,13 @@ public final class LaneContext {
     private final PackedBudget room;
     private final KeyCacheBudget cacheBudget;
 
-    public LaneContext(ReplicaEnvironment env, RowPacking packing) {
+    public LaneContext(ReplicaEnvironment env) {
         this.env = env;
         this.confirmationBatcher = new ConfirmationBatcher(env);
         this.syncThrottle = new JoiningReplicaSync.Throttle(env);
         this.scanThrottle = new ScanThrottle(env.scheduler());
         this.cacheBudget = new KeyCacheBudget(env.settings().limits().laneCachedBytes());
-        this.room = new PackedBudget(packing, env.settings().limits().packedBytes());
+        this.room = new PackedBudget(env.settings().limits().packedBytes());
     }
 
     ReplicaEnvironment env() {

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.core.codec.RowPacking;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -34,7 +33,7 @@ public final class ReplicatedClusterMap {
     public static ReplicatedClusterMap prepare(
             ReplicaEnvironment env, PartitionConfig mapVoters, BallotGenerator ballots) {
         Optional<Ballot> ballot = ballots.next(mapVoters);
-        LaneContext lane = new LaneContext(env, RowPacking.NONE);
+        LaneContext lane = new LaneContext(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
         leader.prepare();
         return new ReplicatedClusterMap(leader);

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.core.codec.RowPacking;
 import io.trivet.core.consensus.leader.LaneContext;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
@@ -41,20 +40,19 @@ public final class LaneReplicas {
     private LaneReplicas(
             ReplicaEnvironment env,
             ReplicaStorage storage,
-            RowPacking packing,
             IntPredicate belongsToLane,
             Map<Integer, AcceptorState> recovered) {
         this.env = env;
         this.storage = storage;
         this.belongsToLane = belongsToLane;
-        this.lane = new LaneContext(env, packing);
+        this.lane = new LaneContext(env);
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 
     /** Reads what is durable; nothing is answered before that. */
     public static Future<LaneReplicas> open(
-            ReplicaEnvironment env, ReplicaStorage storage, RowPacking packing, IntPredicate belongsToLane) {
-        return storage.recover().map(recovered -> new LaneReplicas(env, storage, packing, belongsToLane, recovered));
+            ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
+        return storage.recover().map(recovered -> new LaneReplicas(env, storage, belongsToLane, recovered));
     }
 
     private PartitionReplica replica(int partition) {

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 class KeyCachePackingTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final int OVERHEAD_BYTES = 121;
-    private static final int ROW_BYTES = OVERHEAD_BYTES + RowCodec.PACKING.pack(row(1)).length;
+    private static final int ROW_BYTES = OVERHEAD_BYTES + RowCodec.pack(row(1)).length;
     private static final ConsensusSettings SETTINGS = new ConsensusSettings(
             ConsensusSettings.Times.DEFAULT,
             new ConsensusSettings.Limits(8, 1, 1 << 20, 1 << 20, 4 * ROW_BYTES, 100, 100, 10));
 
     private final LaneContext lane =
-            new LaneContext(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS), RowCodec.PACKING);
+            new LaneContext(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS));
     private final KeyCache cache = cache(0);
 
     private KeyCache cache(int partition) {

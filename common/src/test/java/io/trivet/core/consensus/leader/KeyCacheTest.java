@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.ConsensusFixtures;
@@ -27,7 +26,7 @@ class KeyCacheTest {
             ConsensusSettings.Times.DEFAULT, new ConsensusSettings.Limits(8, 4, 30, 50, 0, 100, 100, 10));
 
     private final ReplicaEnvironment env = ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS);
-    private final LaneContext lane = new LaneContext(env, RowCodec.PACKING);
+    private final LaneContext lane = new LaneContext(env);
     private KeyCache cache = cacheOf(0);
 
     private KeyCache cacheOf(int partition) {

@@ -3,7 +3,6 @@ package io.trivet.core.consensus.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -74,7 +73,7 @@ final class StoreVerificationTest {
                 listener);
         replicas.put(
                 worker,
-                LaneReplicas.open(env, new LargePartitions(worker, digestMillis), RowCodec.PACKING, partition -> true)
+                LaneReplicas.open(env, new LargePartitions(worker, digestMillis), partition -> true)
                         .result());
     }
 

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
@@ -50,15 +49,12 @@ final class ThreeReplicas {
                     public void onRecovered() {}
                 });
         replicas.put(
-                SELF,
-                LaneReplicas.open(environment(SELF), monitored, RowCodec.PACKING, p -> true)
-                        .result());
+                SELF, LaneReplicas.open(environment(SELF), monitored, p -> true).result());
         for (int other = OTHER; other <= 3; other++) {
             InMemoryStorage memory = new InMemoryStorage(new InMemoryRows(0));
             replicas.put(
                     other,
-                    LaneReplicas.open(environment(other), memory, RowCodec.PACKING, p -> true)
-                            .result());
+                    LaneReplicas.open(environment(other), memory, p -> true).result());
         }
         replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
     }
