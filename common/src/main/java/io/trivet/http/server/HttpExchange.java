@@ -126,7 +126,7 @@ final class HttpExchange {
         if (failure instanceof ProblemException problem) {
             return problem.toResponse();
         }
-        LOG.atError().setCause(failure).addKeyValue("route", route).log("a request failed with an internal error");
+        LOG.atError().setCause(failure).addKeyValue("route", route).log("A request failed with an internal error");
         return new ProblemException(
                         ProblemType.INTERNAL_ERROR,
                         "The request failed with an internal error; see this node's log."

@@ -40,10 +40,10 @@ final class OutcomeMapper {
         if (result instanceof NotApplied notApplied) {
             LOG.atDebug()
                     .addKeyValue(OPERATION, notApplied.id())
-                    .log("a write was not applied: {}", notApplied.reason());
+                    .log("A write was not applied: {}", notApplied.reason());
             throw withId(notDone(notApplied.reason(), clientChoseId), notApplied.id());
         }
-        LOG.atWarn().addKeyValue(OPERATION, result.id()).log("the outcome of a write is unknown");
+        LOG.atWarn().addKeyValue(OPERATION, result.id()).log("The outcome of a write is unknown");
         throw withId(outcomeUnknown(result.id()), result.id());
     }
 
@@ -152,7 +152,7 @@ final class OutcomeMapper {
     private static ProblemException overloaded() {
         return new ProblemException(
                 ProblemType.OVERLOADED,
-                "The cluster is overloaded. Nothing was changed." + " Retry in a second, or use another node.");
+                "The cluster is overloaded. Nothing was changed. Retry in a second, or use another node.");
     }
 
     private static ProblemException readTimedOut() {
