@@ -88,22 +88,22 @@ public final class ServerMetrics {
 
     private static String describe(Count count) {
         return switch (count) {
-            case PARCELS_SENT -> "Message batches sent to other nodes; each chunk of a large batch counts";
+            case BATCHES_SENT -> "Message batches sent to other nodes; each chunk of a large batch counts";
             case BYTES_SENT -> "Bytes sent to other nodes";
-            case PARCELS_RECEIVED -> "Message batches received from other nodes";
+            case BATCHES_RECEIVED -> "Message batches received from other nodes";
             case BYTES_RECEIVED -> "Bytes received from other nodes";
-            case FOREIGN -> "Received batches dropped because they use another wire format";
-            case MALFORMED -> "Received batches dropped because they could not be decoded";
-            case ASKED -> "Outgoing requests";
-            case NOT_SENT -> "Outgoing requests that could not be sent";
-            case UNANSWERED -> "Outgoing requests that got no response";
-            case STRAY -> "Responses that arrived too late or did not match their request";
-            case QUESTIONS -> "Incoming requests";
-            case LATE -> "Incoming requests dropped because their deadline had passed";
-            case OVERLOADED -> "Incoming requests rejected because too many were in progress";
-            case FAILED -> "Incoming requests whose handler failed";
-            case DROPPED -> "Responses and large batches dropped for lack of memory, time or a recipient";
-            case BROKEN -> "Unexpected exceptions in request or response handlers; each indicates a bug";
+            case BATCHES_INCOMPATIBLE -> "Received batches dropped because they use another wire format";
+            case BATCHES_MALFORMED -> "Received batches dropped because they could not be decoded";
+            case REQUESTS_STARTED -> "Outgoing requests";
+            case REQUESTS_NOT_SENT -> "Outgoing requests that could not be sent";
+            case REQUESTS_UNANSWERED -> "Outgoing requests that got no response";
+            case RESPONSES_UNEXPECTED -> "Responses that arrived too late or did not match their request";
+            case REQUESTS_RECEIVED -> "Incoming requests";
+            case REQUESTS_EXPIRED -> "Incoming requests dropped because their deadline had passed";
+            case REQUESTS_REJECTED -> "Incoming requests rejected because too many were in progress";
+            case REQUESTS_FAILED -> "Incoming requests whose handler failed";
+            case MESSAGES_DROPPED -> "Responses and large batches dropped for lack of memory, time or a recipient";
+            case INTERNAL_ERRORS -> "Unexpected exceptions in request or response handlers; each indicates a bug";
         };
     }
 }

@@ -44,6 +44,6 @@ public final class InMemoryNetwork {
 
     void send(String address, Buffer batch) {
         virtualTime.schedule(
-                1, () -> inboxes.getOrDefault(address, nobody -> {}).accept(batch));
+                1, () -> inboxes.getOrDefault(address, dropped -> {}).accept(batch));
     }
 }

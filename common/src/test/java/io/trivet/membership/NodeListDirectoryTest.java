@@ -3,6 +3,7 @@ package io.trivet.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.membership.ClusterMembership.LocalLanes;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat.Role;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,9 @@ final class NodeListDirectoryTest {
     @Test
     void aWorkerWithoutANumberIsFoundByItsDatabaseOnly() {
         localNode.nodeList().onHeartbeat(MembershipSamples.newWorker(other, 1, Optional.empty()));
-        assertEquals(Optional.of(other.address("desk")), directory.mainAddress(MembershipSamples.identity(1)));
+        assertEquals(
+                Optional.of(other.address(EventBusAddresses.MAIN_ENDPOINT)),
+                directory.mainAddress(MembershipSamples.identity(1)));
         assertEquals(Optional.empty(), directory.laneAddress(1, 0));
     }
 
@@ -62,6 +65,6 @@ final class NodeListDirectoryTest {
         localNode
                 .nodeList()
                 .onHeartbeat(MembershipSamples.controller(network.addNode("c1", 1), Role.CONTROLLER.name(), 0));
-        assertEquals(Optional.of(third.address("desk")), directory.newestMapAddress());
+        assertEquals(Optional.of(third.address(EventBusAddresses.MAIN_ENDPOINT)), directory.newestMapAddress());
     }
 }

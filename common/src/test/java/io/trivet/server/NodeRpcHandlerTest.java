@@ -23,7 +23,7 @@ final class NodeRpcHandlerTest {
     private final StubLineages lineages = new StubLineages();
     private final NodeRpcHandler handler = new NodeRpcHandler(maps, lineages, AdminCommandHandler::rejectAll);
     private final MessageBatch.Sender sender = new MessageBatch.Sender(
-            "somebody", new MessageBatch.SenderState(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
+            "sender", new MessageBatch.SenderState(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
 
     private Future<RpcResponse> ask(RpcRequest request) {
         return handler.handle(sender, request);

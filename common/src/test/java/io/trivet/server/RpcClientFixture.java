@@ -10,6 +10,7 @@ import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.NodeListDirectory;
 import io.trivet.membership.WorkerAvailability;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
@@ -24,8 +25,8 @@ final class RpcClientFixture {
 
     final InMemoryNetwork network = new InMemoryNetwork();
     final InMemoryNode localNode = network.addNode("c1", 5_000);
-    final RpcEndpoint endpoint =
-            localNode.openEndpoint("desk", (from, request) -> Future.failedFuture("unexpected request"));
+    final RpcEndpoint endpoint = localNode.openEndpoint(
+            EventBusAddresses.MAIN_ENDPOINT, (from, request) -> Future.failedFuture("unexpected request"));
     final ClusterMapTracker maps = new ClusterMapTracker();
     final NodeListDirectory directory = new NodeListDirectory(localNode.nodeList(), () -> LocalLanes.NONE);
     final WorkerAvailability availability = new WorkerAvailability(

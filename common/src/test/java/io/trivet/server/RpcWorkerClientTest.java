@@ -13,6 +13,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
@@ -73,7 +74,7 @@ final class RpcWorkerClientTest {
         fixture.workers
                 .get(2)
                 .openEndpoint(
-                        "desk",
+                        EventBusAddresses.MAIN_ENDPOINT,
                         (from, request) -> Future.succeededFuture(new RpcResponse.NewestMap(Optional.of(fixture.map))));
         fixture.network.advance(2_001);
         fixture.localNode.nodeList().onHeartbeat(MembershipSamples.worker(fixture.workers.get(2), 2, 1, 9, Map.of()));

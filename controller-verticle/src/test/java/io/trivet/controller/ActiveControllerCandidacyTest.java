@@ -8,6 +8,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,9 @@ final class ActiveControllerCandidacyTest {
         Candidate(String name, long clock) {
             node = network.addNode(name, clock);
             candidacy = new ActiveControllerCandidacy(
-                    node.openEndpoint("desk", (from, request) -> Future.failedFuture("unexpected request")),
+                    node.openEndpoint(
+                            EventBusAddresses.MAIN_ENDPOINT,
+                            (from, request) -> Future.failedFuture("unexpected request")),
                     node.scheduler());
             discovery = new WorkerDiscovery(node.nodeList());
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));

@@ -75,7 +75,7 @@ final class BatchFlusher {
         channel.ifPresent(this::scheduleFlush);
         boolean added = channel.isPresent() && channel.get().addResponse(reply);
         if (!added) {
-            endpoint.metrics().add(Count.DROPPED);
+            endpoint.metrics().add(Count.MESSAGES_DROPPED);
         }
         return added;
     }

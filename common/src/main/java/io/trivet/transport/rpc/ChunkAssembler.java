@@ -53,7 +53,7 @@ final class ChunkAssembler {
     private Assembly start(Id id) {
         boolean fits = memory.tryReserve(id.totalBytes, Priority.TRANSFER);
         if (!fits) {
-            metrics.add(Count.DROPPED);
+            metrics.add(Count.MESSAGES_DROPPED);
         }
         return new Assembly(
                 fits ? Optional.of(new byte[id.totalBytes]) : Optional.empty(),

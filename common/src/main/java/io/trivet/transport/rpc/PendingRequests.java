@@ -55,19 +55,19 @@ final class PendingRequests {
             remove(match.get());
             guarded.accept(() -> match.get().promise().tryComplete(response));
         } else {
-            metrics.add(Count.STRAY);
+            metrics.add(Count.RESPONSES_UNEXPECTED);
         }
     }
 
     void failAsNotSent(Collection<Entry> unsent, String reason) {
-        metrics.add(Count.NOT_SENT, unsent.size());
+        metrics.add(Count.REQUESTS_NOT_SENT, unsent.size());
         unsent.forEach(pending -> fail(pending, new RpcException.NotSent(reason)));
     }
 
     void failWithoutResponse(Predicate<Entry> filter, String reason) {
         List<Entry> abandoned = new ArrayList<>();
         byCorrelationId.values().stream().filter(filter).forEach(abandoned::add);
-        metrics.add(Count.UNANSWERED, abandoned.size());
+        metrics.add(Count.REQUESTS_UNANSWERED, abandoned.size());
         abandoned.forEach(pending ->
                 fail(pending, new RpcException.NoResponse(pending.channel().address() + ": " + reason)));
     }

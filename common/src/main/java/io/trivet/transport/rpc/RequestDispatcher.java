@@ -31,12 +31,12 @@ final class RequestDispatcher {
      */
     void dispatch(MessageBatch.Sender from, RequestMessage call, long delayMillis) {
         long bytes = call.request().heapBytes();
-        metrics.add(Count.QUESTIONS);
+        metrics.add(Count.REQUESTS_RECEIVED);
         long remainingMillis = call.remainingMillis() - delayMillis;
         if (call.request().expires() && remainingMillis <= 0) {
-            metrics.add(Count.LATE);
+            metrics.add(Count.REQUESTS_EXPIRED);
         } else if (activeRequests >= endpoint.limits().maxActiveRequests() || !tryReserve(call.request(), bytes)) {
-            metrics.add(Count.OVERLOADED);
+            metrics.add(Count.REQUESTS_REJECTED);
             rejectOverloaded(from, call);
         } else {
             activeRequests++;
@@ -95,7 +95,7 @@ final class RequestDispatcher {
             }
             return;
         }
-        metrics.add(Count.FAILED);
+        metrics.add(Count.REQUESTS_FAILED);
         if (call.request().expires()) {
             fail(from, call, String.valueOf(result.cause().getMessage()));
         }

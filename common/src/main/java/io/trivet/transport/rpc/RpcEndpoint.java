@@ -76,7 +76,7 @@ public final class RpcEndpoint {
      * timeout of several seconds. Otherwise too much data piles up for a frozen node.
      */
     public Future<RpcResponse> send(String address, RpcRequest request, long timeoutMillis) {
-        metrics.add(Count.ASKED);
+        metrics.add(Count.REQUESTS_STARTED);
         long now = scheduler.nowMillis();
         long remainingMillis = request instanceof RpcRequest.Execute execute
                 ? execute.request().deadlineMillis() - now
@@ -90,7 +90,7 @@ public final class RpcEndpoint {
                 return pending.add(entry);
             }
         }
-        metrics.add(Count.NOT_SENT);
+        metrics.add(Count.REQUESTS_NOT_SENT);
         boolean responsive = channel.filter(
                         known -> known.isResponsive(now) || known.pendingCount() == 0 && rejection.isEmpty())
                 .isPresent();
@@ -157,12 +157,12 @@ public final class RpcEndpoint {
 
     /** Handles untrusted bytes from the event bus. Malformed input is counted and dropped. */
     public void receive(Buffer bytes) {
-        metrics.add(Count.PARCELS_RECEIVED);
+        metrics.add(Count.BATCHES_RECEIVED);
         metrics.add(Count.BYTES_RECEIVED, bytes.length());
         if (BatchChunk.isChunk(bytes)) {
             decode(() -> BatchChunk.decode(bytes)).flatMap(chunks::add).ifPresent(this::receiveBatch);
         } else if (MessageBatchCodec.hasUnknownFormat(bytes)) {
-            metrics.add(Count.FOREIGN);
+            metrics.add(Count.BATCHES_INCOMPATIBLE);
         } else {
             receiveBatch(bytes.getBytes());
         }
@@ -187,7 +187,7 @@ public final class RpcEndpoint {
         try {
             return Optional.of(decoder.get());
         } catch (IllegalArgumentException malformed) {
-            metrics.add(Count.MALFORMED);
+            metrics.add(Count.BATCHES_MALFORMED);
             return Optional.empty();
         }
     }
@@ -220,7 +220,7 @@ public final class RpcEndpoint {
 
     /** Rethrows the exception in a separate task, so that the event loop logs it. */
     void reportBug(RuntimeException bug) {
-        metrics.add(Count.BROKEN);
+        metrics.add(Count.INTERNAL_ERRORS);
         loop.execute(() -> {
             throw bug;
         });

@@ -8,22 +8,22 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RpcMetrics {
     /** The constants become public metric names. {@code ServerMetrics} describes each of them. */
     public enum Count {
-        PARCELS_SENT,
+        BATCHES_SENT,
         BYTES_SENT,
-        PARCELS_RECEIVED,
+        BATCHES_RECEIVED,
         BYTES_RECEIVED,
-        FOREIGN,
-        MALFORMED,
-        ASKED,
-        NOT_SENT,
-        UNANSWERED,
-        STRAY,
-        QUESTIONS,
-        LATE,
-        OVERLOADED,
-        FAILED,
-        DROPPED,
-        BROKEN
+        BATCHES_INCOMPATIBLE,
+        BATCHES_MALFORMED,
+        REQUESTS_STARTED,
+        REQUESTS_NOT_SENT,
+        REQUESTS_UNANSWERED,
+        RESPONSES_UNEXPECTED,
+        REQUESTS_RECEIVED,
+        REQUESTS_EXPIRED,
+        REQUESTS_REJECTED,
+        REQUESTS_FAILED,
+        MESSAGES_DROPPED,
+        INTERNAL_ERRORS
     }
 
     private final Map<Count, LongAdder> counters = new EnumMap<>(Count.class);

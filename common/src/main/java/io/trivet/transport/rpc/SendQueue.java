@@ -99,7 +99,7 @@ final class SendQueue {
                         }));
         if (sent) {
             reserve(bytes);
-            endpoint.metrics().add(Count.PARCELS_SENT);
+            endpoint.metrics().add(Count.BATCHES_SENT);
             endpoint.metrics().add(Count.BYTES_SENT, bytes);
         }
         return sent;
@@ -136,7 +136,7 @@ final class SendQueue {
         }
 
         void drop() {
-            endpoint.metrics().add(Count.DROPPED);
+            endpoint.metrics().add(Count.MESSAGES_DROPPED);
             remove();
         }
 

@@ -27,8 +27,8 @@ class BatchFlusherTest {
         handler.responses.get(0).complete(RpcFixtures.found("first"));
         network.advance(LINGER / 2);
 
-        assertEquals(2, caller.count(Count.PARCELS_SENT));
-        assertEquals(4, other.count(Count.QUESTIONS));
+        assertEquals(2, caller.count(Count.BATCHES_SENT));
+        assertEquals(4, other.count(Count.REQUESTS_RECEIVED));
     }
 
     @Test
@@ -39,7 +39,7 @@ class BatchFlusherTest {
         send(other, 3);
         network.advance(LINGER + 1);
 
-        assertEquals(4, other.count(Count.QUESTIONS));
+        assertEquals(4, other.count(Count.REQUESTS_RECEIVED));
     }
 
     /** Sends each request in its own turn of the event loop. */

@@ -88,7 +88,7 @@ class DelayEstimatorTest {
         assertEquals(RpcFixtures.confirm(), handler.requests.get(1));
         RpcRequest.Execute recent = (RpcRequest.Execute) handler.requests.get(2);
         assertTrue(recent.request().deadlineMillis() <= frozen.time.nowMillis() + 2_001, "the delay is deducted");
-        assertEquals(1, frozen.count(Count.LATE));
+        assertEquals(1, frozen.count(Count.REQUESTS_EXPIRED));
     }
 
     private long delay(String address, long sentAt, long arrivedAt) {

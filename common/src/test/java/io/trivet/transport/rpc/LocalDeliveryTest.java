@@ -58,7 +58,7 @@ class LocalDeliveryTest {
     @Test
     void aRequestToItselfIsAnsweredAtTheEndOfTheTurn() {
         Future<RpcResponse> result = caller.send(EventBusAddresses.local("main"), RpcFixtures.stored("key"));
-        assertEquals(0, caller.count(Count.QUESTIONS));
+        assertEquals(0, caller.count(Count.REQUESTS_RECEIVED));
         network.advance(0);
 
         assertEquals(RpcFixtures.found("key"), result.result());
@@ -88,7 +88,7 @@ class LocalDeliveryTest {
         network.advance(600);
 
         assertEquals(1, handler.requests.size());
-        assertEquals(1, lane.count(Count.LATE));
+        assertEquals(1, lane.count(Count.REQUESTS_EXPIRED));
     }
 
     @Test

@@ -41,9 +41,9 @@ class MalformedBatchTest {
             }
             receiver.endpoint().receive(Buffer.buffer(bytes));
         }
-        assertEquals(MANY, receiver.count(Count.PARCELS_RECEIVED));
-        assertEquals(MANY, receiver.count(Count.FOREIGN) + receiver.count(Count.MALFORMED));
-        assertTrue(receiver.count(Count.FOREIGN) > 0 && receiver.count(Count.MALFORMED) > 0);
+        assertEquals(MANY, receiver.count(Count.BATCHES_RECEIVED));
+        assertEquals(MANY, receiver.count(Count.BATCHES_INCOMPATIBLE) + receiver.count(Count.BATCHES_MALFORMED));
+        assertTrue(receiver.count(Count.BATCHES_INCOMPATIBLE) > 0 && receiver.count(Count.BATCHES_MALFORMED) > 0);
     }
 
     @Test
@@ -55,9 +55,13 @@ class MalformedBatchTest {
             byte[] bytes = MessageBatchCodecTest.encode(samples.batch(4)).getBytes();
             receiver.endpoint().receive(Buffer.buffer(CodecFuzzing.mutate(bytes, random)));
         }
-        assertEquals(MANY, receiver.count(Count.PARCELS_RECEIVED));
-        assertTrue(receiver.count(Count.MALFORMED) > MANY / 10, "malformed: " + receiver.count(Count.MALFORMED));
-        assertTrue(receiver.count(Count.STRAY) > 0 && receiver.count(Count.QUESTIONS) > 0, "some were still readable");
+        assertEquals(MANY, receiver.count(Count.BATCHES_RECEIVED));
+        assertTrue(
+                receiver.count(Count.BATCHES_MALFORMED) > MANY / 10,
+                "malformed: " + receiver.count(Count.BATCHES_MALFORMED));
+        assertTrue(
+                receiver.count(Count.RESPONSES_UNEXPECTED) > 0 && receiver.count(Count.REQUESTS_RECEIVED) > 0,
+                "some were still readable");
         assertFalse(pending.isComplete(), "the real receiver has not responded");
 
         Future<RpcResponse> response = other.send(receiver, RpcFixtures.stored("key"));
@@ -75,8 +79,8 @@ class MalformedBatchTest {
         bytes[bytes.length - 2] = (byte) 0xFF;
         receiver.endpoint().receive(Buffer.buffer(bytes));
 
-        assertEquals(1, receiver.count(Count.MALFORMED));
-        assertEquals(0, receiver.count(Count.QUESTIONS));
+        assertEquals(1, receiver.count(Count.BATCHES_MALFORMED));
+        assertEquals(0, receiver.count(Count.REQUESTS_RECEIVED));
     }
 
     @Test

@@ -43,7 +43,7 @@ class RpcEndpointTest {
             assertEquals(RpcFixtures.found("key" + i), responses.get(i).result());
         }
         assertEquals(2, network.batches.size());
-        assertEquals(1, other.count(Count.PARCELS_RECEIVED));
+        assertEquals(1, other.count(Count.BATCHES_RECEIVED));
         assertEquals(network.batches.get(0).length(), other.count(Count.BYTES_RECEIVED));
     }
 
@@ -107,8 +107,8 @@ class RpcEndpointTest {
         handler.responses.get(0).complete(new RpcResponse.Ok());
         network.advance(10);
 
-        assertEquals(1, caller.count(Count.STRAY));
-        assertEquals(1, caller.count(Count.UNANSWERED));
+        assertEquals(1, caller.count(Count.RESPONSES_UNEXPECTED));
+        assertEquals(1, caller.count(Count.REQUESTS_UNANSWERED));
     }
 
     @Test
@@ -138,7 +138,7 @@ class RpcEndpointTest {
         network.advance(10);
 
         assertFalse(response.isComplete());
-        assertEquals(1, other.count(Count.FAILED));
+        assertEquals(1, other.count(Count.REQUESTS_FAILED));
         assertEquals(1, network.batches.size());
     }
 
@@ -153,7 +153,7 @@ class RpcEndpointTest {
         network.advance(10);
 
         assertFalse(map.isComplete() || accepted.isComplete());
-        assertEquals(2, caller.count(Count.STRAY));
+        assertEquals(2, caller.count(Count.RESPONSES_UNEXPECTED));
     }
 
     @Test
@@ -167,7 +167,7 @@ class RpcEndpointTest {
         caller.endpoint().receive(MessageBatchCodecTest.encode(forged));
 
         assertFalse(response.isComplete());
-        assertEquals(1, caller.count(Count.STRAY));
+        assertEquals(1, caller.count(Count.RESPONSES_UNEXPECTED));
     }
 
     // ---------------------------------------------------------------- deadlines
@@ -210,7 +210,7 @@ class RpcEndpointTest {
         assertEquals("a bug", broken.cause().getMessage());
         assertEquals(RpcFixtures.found("key"), fine.result());
         assertEquals(1, network.bugs.size());
-        assertEquals(1, other.count(Count.BROKEN));
+        assertEquals(1, other.count(Count.INTERNAL_ERRORS));
     }
 
     @Test

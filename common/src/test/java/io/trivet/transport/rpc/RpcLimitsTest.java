@@ -149,7 +149,7 @@ class RpcLimitsTest {
         assertEquals(Rejected.because(Reason.OVERLOADED), executed.outcome().outcome());
         assertFalse(toReplica.isComplete());
         assertInstanceOf(RpcException.RemoteFailure.class, other.cause());
-        assertEquals(3, busy.count(Count.OVERLOADED));
+        assertEquals(3, busy.count(Count.REQUESTS_REJECTED));
         assertEquals(4, handler.requests.size());
     }
 

@@ -47,7 +47,7 @@ class RpcRandomTrafficTest {
                 runTraffic(new RpcTestNetwork(seed).withFaults(0.2, 100), 3, new Random(seed));
 
         long unanswered = endpoints.stream()
-                .mapToLong(endpoint -> endpoint.count(Count.UNANSWERED))
+                .mapToLong(endpoint -> endpoint.count(Count.REQUESTS_UNANSWERED))
                 .sum();
         calls.stream().filter(call -> call.response().failed()).forEach(call -> {
             assertInstanceOf(RpcException.NoResponse.class, call.response().cause());
