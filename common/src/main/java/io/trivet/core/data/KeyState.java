@@ -29,7 +29,11 @@ public record KeyState(
     }
 
     public KeyState withoutRecentOperations() {
-        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, RecentOperations.NONE);
+        return withRecentOperations(RecentOperations.NONE);
+    }
+
+    public KeyState withRecentOperations(RecentOperations operations) {
+        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations);
     }
 
     public boolean isPresent() {

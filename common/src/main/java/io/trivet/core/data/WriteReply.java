@@ -30,6 +30,11 @@ public record WriteReply(Kind kind, Stamp etag, long version, long counter) {
         }
     }
 
+    /** Creates a reply that reports the given state of the key. */
+    public static WriteReply of(Kind kind, KeyState state, long counter) {
+        return new WriteReply(kind, state.isPresent() ? state.etag() : Stamp.NONE, state.version(), counter);
+    }
+
     public boolean isDecline() {
         return kind.isDecline();
     }

@@ -13,6 +13,9 @@ final class ExactlyOnceMutants {
             Mutant.of(
                     "F3: ids are looked up only for retries",
                     in("WriteBatch")
+                            .insertAfter("idempotency.check(", "mayBeDuplicate,")
+                            .andIn("IdempotencyCheck")
+                            .insertAfter("check(", "boolean mayBeDuplicate,")
                             .insertBefore("earlier.isPresent()", "mayBeDuplicate &&")
                             .insertBefore("!operation.id().isAbove(", "mayBeDuplicate &&")),
             Mutant.of(
@@ -28,8 +31,9 @@ final class ExactlyOnceMutants {
                     in("WriteBatch")
                             .insertBefore(
                                     "state = state.isPresent() ?",
-                                    "state = with(state.content(), state.etag(), state.version() + 1,"
-                                            + " state.expiresAt());")),
+                                    "state = new KeyState(state.content(), state.etag(), state.version() + 1,"
+                                            + " state.expiresAt(), state.writtenAt(),"
+                                            + " state.clock(), state.recent());")),
             Mutant.of(
                     "F14: the stamp is used as the ETag",
                     in("ChosenRow")
@@ -50,7 +54,7 @@ final class ExactlyOnceMutants {
                             .replace("stepBefore + changes", "stepBefore + 1")),
             Mutant.of(
                     "R1: a new row does not inherit the purge watermark",
-                    in("WriteBatch").insertBefore("end.recent()", "stepBefore == 0 ? RecentOperations.NONE :")),
+                    in("WriteBatch").insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),
             Mutant.of(
                     "F4: a gateway returns the first decline",
                     in("IdempotencyTracker").replace("!reply.isDecline()", "true")),

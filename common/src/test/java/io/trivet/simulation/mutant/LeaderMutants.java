@@ -27,7 +27,9 @@ final class LeaderMutants {
                                 }
                             });
                             return done.future();""")),
-            Mutant.of("S4: lagging replicas are not repaired", in("KeyRepair").replace("held.equals(known)", "true")),
+            Mutant.of(
+                    "S4: lagging replicas are not repaired",
+                    in("KeyRepair").replace("isChosenRow(queue, stored)", "true")),
             Mutant.of(
                     "F6: a repair runs outside the key's queue",
                     6_000,

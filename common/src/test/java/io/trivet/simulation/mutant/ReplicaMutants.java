@@ -54,7 +54,7 @@ final class ReplicaMutants {
                             .replace("storing.containsAll(config.joiningReplicas())", "true")),
             Mutant.of(
                     "F10: a replica drops its rows while it leads",
-                    in("PartitionReplica").replace("if (!member)", "if (false)")),
+                    in("PartitionReplica").replace("if (removed)", "if (false)")),
             Mutant.of(
                     "a removed replica stores delayed rows", in("Acceptor").replace("if (wasRemoved())", "if (false)")),
             Mutant.of("a leader repairs a removed replica", in("Proposer").remove("|| !config.isReplica(worker)")),

@@ -8,7 +8,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 
-/** Sends one row to all members, again and again, until a quorum has it; then waits a little for the others. */
+/**
+ * Paxos phase two: sends a new row to all replicas until a quorum has stored it. Replicas that have not stored the row
+ * by the next timer are recorded in {@link MissedWrites}.
+ *
+ * <p>A round is never abandoned: either the row is chosen or the leadership ends. Otherwise the leader could use the
+ * same stamp for a different row (F6).
+ */
 final class AcceptRound {
     private final Leader leader;
     private final Proposer proposer;
@@ -53,7 +59,7 @@ final class AcceptRound {
         } else if (proposer.hasEnded()) {
             chosen.tryFail(new ConsensusException("the leadership ended before the row was chosen"));
         } else if (leader.nowMillis() >= deadlineMillis) {
-            leader.resign("no quorum for a step in time");
+            leader.resign("no quorum stored a write in time");
         } else {
             sendToMissing(Math.min(2 * delayMillis, leader.settings().times().maxResendMillis()), deadlineMillis);
         }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Anti-entropy: finds the keys in which a member differs from this verified leader, and has each repaired. If that
- * fails it is noted that there may be some, so that it is done again when the member answers.
+ * Compares one replica with the verified leader by digest, and repairs the keys that differ. A failed comparison is
+ * repeated when the replica responds again.
  */
 final class AntiEntropy {
     private final Leader leader;
@@ -24,18 +24,18 @@ final class AntiEntropy {
         this.worker = worker;
     }
 
-    /** One that does not answer is found out before anybody's turn is taken for it. */
+    /** Probes first, so that an unavailable replica does not occupy the {@link ScanThrottle}. */
     Future<Void> run() {
         KeyRepair repair = new KeyRepair(leader, worker);
         Map<Integer, List<Long>> both = new TreeMap<>();
         return repair.probe()
-                .compose(responses -> FutureSequence.forEach(
+                .compose(available -> FutureSequence.forEach(
                         List.of(leader.env().self(), worker),
                         from -> digests(from).map(response -> {
                             both.put(from, response.buckets());
                             return null;
                         })))
-                .compose(done -> Differences.each(leader, both, repair::repair))
+                .compose(done -> new KeyScanner(leader).forEachDifferingKey(both, repair::repair))
                 .onFailure(cause -> leader.missedWrites().requireComparison(worker));
     }
 
@@ -57,7 +57,7 @@ final class AntiEntropy {
         return scan.onComplete(result -> scanMillis += leader.nowMillis() - startMillis);
     }
 
-    /** How long members were asked: what it waited for its turns is nobody's work. */
+    /** Returns the time spent on digests, without the time spent waiting for the throttle. */
     long scanMillis() {
         return scanMillis;
     }

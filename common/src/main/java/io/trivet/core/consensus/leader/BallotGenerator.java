@@ -4,7 +4,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
-/** The highest ballot of one partition that this node has seen anywhere, and the next one that it may take itself. */
+/** Tracks the highest ballot that this node has seen for a partition, and creates higher ballots. */
 public final class BallotGenerator {
     private final int self;
     private Ballot highest;
@@ -18,6 +18,7 @@ public final class BallotGenerator {
         highest = Ballot.max(highest, ballot);
     }
 
+    /** Returns empty if the config's epoch is outdated or has no rounds left. */
     public Optional<Ballot> next(PartitionConfig config) {
         int round = highest.roundAbove(config.epoch());
         if (round > Ballot.MAX_ROUND) {

@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A leader that prepares again, for a new config or to purge. It holds still, prepares, and keeps what it knows if
- * every member of a quorum, itself among them, had promised its former ballot last: a ballot in between would have
- * needed a promise from one of them.
+ * Moves a leader to a higher ballot, for a new config or before a purge, and keeps its cache if that is safe.
+ *
+ * <p>The cache is valid only if no other leader was elected in between (R15). That is certain if a quorum, including
+ * the local replica, last promised our former ballot. Any other leader would have needed a promise from that quorum.
  */
 final class BallotRenewal {
     private final Leader leader;
@@ -20,15 +21,15 @@ final class BallotRenewal {
         this.leader = leader;
     }
 
-    /** Completes when it leads under a new ballot; fails when it goes on under the old one, or not at all. */
+    /** After a failure, the leader either continues under its former ballot or has resigned. */
     Future<Void> renew(PartitionConfig config) {
         if (leader.hasEnded() || leader.isPaused()) {
-            return Future.failedFuture(new ConsensusException("not leading now"));
+            return Future.failedFuture(new ConsensusException("the leader is paused or has resigned"));
         }
         Promise<Void> idle = Promise.promise();
         leader.pause(idle::tryComplete);
         leader.env().scheduler().schedule(leader.settings().times().prepareTimeoutMillis(), () -> {
-            if (idle.tryFail("steps under way did not end in time")) {
+            if (idle.tryFail("running operations did not finish in time")) {
                 leader.resume();
             }
         });
@@ -43,12 +44,12 @@ final class BallotRenewal {
         if (ballot.isEmpty()) {
             leader.env().listener().onRoundsExhausted(leader.proposer().partition());
             leader.resume();
-            return Future.failedFuture(new ConsensusException("the rounds of the epoch have run out"));
+            return Future.failedFuture(new ConsensusException("the epoch has no ballot rounds left"));
         }
         Ballot former = leader.proposer().ballot();
         Proposer proposer = leader.replaceProposer(config, ballot.get());
-        return Preparation.of(proposer)
-                .onFailure(cause -> leader.resign("could not prepare again: " + cause.getMessage()))
+        return proposer.prepare()
+                .onFailure(cause -> leader.resign("the ballot renewal failed: " + cause.getMessage()))
                 .map(promises -> {
                     finish(proposer, former, promises);
                     return null;
@@ -67,8 +68,7 @@ final class BallotRenewal {
                 || uninterrupted.contains(leader.env().self());
         boolean wiped = proposer.config().isJoining(leader.env().self())
                 && proposer.config().epoch() > former.epoch();
-        // The cache is valid only if no other ballot came in between (R15). A leader that joins in this epoch has
-        // also just wiped the rows that its cache relied on.
+        // A leader that joins in this epoch has just wiped the rows that its cache relied on.
         boolean kept = !wiped && own && proposer.isQuorum(uninterrupted);
         if (!kept) {
             leader.invalidateCache();

@@ -8,8 +8,8 @@ import io.trivet.core.data.Row;
 import java.util.Optional;
 
 /**
- * What a leader knows of one key: the row that is chosen, if there is one, and whether its own acceptor holds exactly
- * that. It changes in the key's turn only.
+ * The chosen row of one key, once the leader knows it, and whether the local replica stores exactly that row. Only
+ * tasks in the key's queue change the row.
  */
 final class ChosenRow {
     private final Leader leader;
@@ -23,15 +23,13 @@ final class ChosenRow {
         this.key = key;
     }
 
-    // ---------------------------------------------------------------- coming to know
-
     void learn(Optional<Row> found, boolean isStoredLocally) {
         restore(found, isStoredLocally);
         leader.env().listener().onLearned(leader.proposer().partition(), leader.ballot(), key, found);
         found.ifPresent(r -> leader.intake().observeId(r.state().recent().newestId()));
     }
 
-    /** What this leader has known all the while. */
+    /** Like {@link #learn}, for a row that this leader has already learned and then packed. */
     void restore(Optional<Row> found, boolean isStoredLocally) {
         known = true;
         long before = valueBytes();
@@ -40,28 +38,23 @@ final class ChosenRow {
         storedLocally = isStoredLocally;
     }
 
-    /** The own acceptor holds exactly what is known. */
     void markStoredLocally() {
         storedLocally = true;
     }
 
-    /** Every member has forgotten the row, or will when it hears of it. */
+    /** The key is now absent, although the replicas may not have removed the tombstone yet. */
     void onPurged() {
         learn(Optional.empty(), false);
     }
 
-    /** The own acceptor has forgotten the row. */
     void onPurgedLocally() {
         storedLocally |= known && row.isEmpty();
     }
 
-    /** The own acceptor said what became of a row of this key. */
     void onLocalAccept(Row sent, boolean stored) {
         boolean same = known && row.map(Row::stamp).equals(Optional.of(sent.stamp()));
         storedLocally |= same && stored;
     }
-
-    // ---------------------------------------------------------------- what is known
 
     boolean isKnown() {
         return known;
@@ -79,7 +72,7 @@ final class ChosenRow {
         return row.map(known -> known.state().content().length()).orElse(0);
     }
 
-    /** Absent, it is what remains of purged keys. */
+    /** A key without a row inherits its state from the watermark. */
     KeyState state(PurgeWatermark watermark) {
         return row.map(Row::state).orElseGet(watermark::absentKeyState);
     }
@@ -92,7 +85,6 @@ final class ChosenRow {
         return row.filter(r -> r.state().isExpired(leader.wallClockMillis())).isPresent();
     }
 
-    /** What a read is answered. */
     Found readOutcome() {
         return new Found(row.filter(r -> !r.isTombstone())
                 .map(r -> new Row(r.stamp(), r.state().withoutRecentOperations())));

@@ -17,9 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Confirmations for all leaders of a lane. While a roll call is under way, those who come gather for the next one: so
- * the busier a lane is, the less a confirmation costs. A member that is silent does not keep the next one waiting for
- * long.
+ * Combines the {@link ReadConfirmation}s of all leaders in a lane into shared requests. New confirmations collect while
+ * a round is in flight, so batches grow with the load.
  */
 final class ConfirmationBatcher {
     private final ReplicaEnvironment env;
@@ -33,7 +32,7 @@ final class ConfirmationBatcher {
         this.selector = new QuorumSelector(env);
     }
 
-    /** Has the next roll call, which has not begun yet, take this leader's vote. */
+    /** Includes the leader in the next round. */
     void add(ReadConfirmation leader) {
         waiting.add(leader);
         scheduleRound();
@@ -62,8 +61,8 @@ final class ConfirmationBatcher {
     }
 
     /**
-     * Which members to ask first when a quorum's word is enough: no more than that, those after the leader in the ring of
-     * numbers, so that its questions gather in few parcels. One that was too slow is passed by for a while.
+     * Picks the minimal quorum to ask first: the leader and the replicas that follow it by number. This order
+     * concentrates requests on few workers. Slow replicas are skipped for a while.
      */
     static final class QuorumSelector {
         private static final long SKIP_SLOW_MILLIS = 1_000;
@@ -76,7 +75,7 @@ final class ConfirmationBatcher {
             this.env = env;
         }
 
-        /** A quorum without those who were slow, if there is one; else all members. */
+        /** Returns all replicas if every quorum includes a slow replica. */
         WorkerSet select(Proposer proposer) {
             if (env.scheduler().nowMillis() >= skipUntilMillis) {
                 slow = WorkerSet.empty();
@@ -95,7 +94,6 @@ final class ConfirmationBatcher {
             return proposer.isQuorum(selected) ? selected : replicas;
         }
 
-        /** Others had to be asked, because these did not answer. */
         void markSlow(WorkerSet silent) {
             if (!silent.isEmpty()) {
                 slow = slow.union(silent);
@@ -105,9 +103,8 @@ final class ConfirmationBatcher {
     }
 
     /**
-     * Asks members by which ballots they go, for several leaders at once: each lane of a worker one question about all of
-     * theirs. At first no more than a quorum is asked for each leader; when that is silent for a while, all members, again
-     * and again until each vote is won, or over, or out of time.
+     * One batch of votes, with one request per remote lane. It asks a minimal quorum first, and all replicas after the
+     * hedge delay. It resends until every vote has succeeded or failed.
      */
     static final class Round {
         private final ReplicaEnvironment env;
@@ -131,7 +128,7 @@ final class ConfirmationBatcher {
             this.deadlineMillis = env.scheduler().nowMillis() + times().quorumTimeoutMillis();
         }
 
-        /** Completes when all votes are over, or all who were asked at first have answered or were given time for it. */
+        /** Completes when the next round may start, at the latest after the hedge delay. */
         Future<Void> start() {
             Map<Address, List<Vote>> quorums = byAddress(vote -> selector.select(vote.proposer()));
             unanswered = quorums.size();

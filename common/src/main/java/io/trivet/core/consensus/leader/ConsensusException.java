@@ -1,9 +1,8 @@
 package io.trivet.core.consensus.leader;
 
-/** The leadership ended, or a member gave no answer that helps: whoever waits gets this instead of silence. */
+/** An expected protocol failure, such as a refusal, a timeout or the end of a leadership. It has no stack trace. */
 final class ConsensusException extends RuntimeException {
-    /** That it ended, and nothing else. */
-    static final ConsensusException LEADERSHIP_ENDED = new ConsensusException("the leadership is over");
+    static final ConsensusException LEADERSHIP_ENDED = new ConsensusException("the leadership has ended");
 
     private static final long serialVersionUID = 1L;
 

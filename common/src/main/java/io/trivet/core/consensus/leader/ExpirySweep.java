@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Goes over all stored keys of a verified partition and finds those that have expired and the tombstones that are old
- * enough to be purged. Nothing else finds them: there is no index of either.
+ * Scans a verified partition, deletes expired values and purges old tombstones. The storage has no index for either.
  */
 final class ExpirySweep {
     private static final int MAX_DEFERRED = 1_000;
@@ -57,14 +56,14 @@ final class ExpirySweep {
             }
             return Future.succeededFuture();
         }
-        // One that cannot be purged now, because a member is away or the key came back, is looked at the next time.
+        // If the purge fails, for example because a replica is down, the next sweep tries again.
         return probeAllReplicas()
                 .compose(
                         all -> new TombstonePurge(leader, leader.cache().get(tombstone.key()), tombstone.stamp()).run())
                 .otherwiseEmpty();
     }
 
-    /** Not during a change, which prepares often enough by itself; and not again before there can be much to purge. */
+    /** Renewals pause the leader, so they are rate-limited. A replica change renews the ballot anyway. */
     private boolean shouldRenewBallot() {
         return !awaitingNewBallot.isEmpty()
                 && !leader.config().isJoint()
@@ -72,10 +71,7 @@ final class ExpirySweep {
                 && leader.nowMillis() >= nextRenewalMillis;
     }
 
-    /**
-     * A tombstone can be purged only under a ballot above its own, under which nothing else of its key was sent: so at
-     * once after a new one.
-     */
+    /** A fresh ballot is above every tombstone, and no rows have been sent under it yet. */
     private Future<Void> renewBallotAndPurge() {
         nextRenewalMillis = leader.nowMillis() + graceMillis() / 4;
         List<RowSummary> tombstones = List.copyOf(awaitingNewBallot);
@@ -84,7 +80,7 @@ final class ExpirySweep {
                 .compose(prepared -> FutureSequence.forEach(tombstones, this::purge));
     }
 
-    /** Asked once a sweep and outside of any key's turn: while a member is away nothing is purged. */
+    /** Probes once per sweep and outside the keys' queues, so that an unavailable replica does not block writes. */
     private Future<Void> probeAllReplicas() {
         if (replicaProbe.isEmpty()) {
             Proposer proposer = leader.proposer();

@@ -16,20 +16,18 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The leader's part in a change of replicas: brings every chosen row to each joiner and to a majority of the voters to
- * come, page by page, and then says so once. What it has read from its own store it need not bring there: if it stays a
- * voter, it and the joiner are a majority of three, and nobody else is asked.
+ * Copies a partition's rows to its joining replicas during a replica change, and then reports the partition as synced.
  *
- * <p>Keys need not hold still meanwhile. A key that is written while the pages go by is chosen by the joint quorum, so
- * by a majority of the voters to come; that each row which was there before has been at such a majority at some moment
- * under this ballot is what the pages are for.
+ * <p>Each chosen row must reach every joining replica and a majority of the next voters (R12). Writes continue
+ * meanwhile, because their joint quorum already includes such a majority.
  */
 final class JoiningReplicaSync {
-    /** Bytes of values that travel together, unless one value alone has more. */
+    /** The maximum size of the values in one request. A larger value is sent alone. */
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final Leader leader;
@@ -43,10 +41,9 @@ final class JoiningReplicaSync {
         return leader.config().isJoint() && !syncedBallot.equals(leader.ballot());
     }
 
-    /** Fails while a joiner does not answer: the change is then aborted by whoever plans. */
+    /** Fails if a joining replica does not respond. The controller may then abort or redirect the change. */
     Future<Void> run() {
         Proposer proposer = leader.proposer();
-        // The change may complete only after every chosen row has reached the new voters.
         Future<Void> copied = prepareJoiningReplicas(proposer)
                 .compose(all -> leader.lane().syncThrottle().run(() -> copyAll(proposer)));
         return copied.map(done -> {
@@ -58,7 +55,7 @@ final class JoiningReplicaSync {
         });
     }
 
-    /** Every joiner has promised in this epoch, and thereby started from nothing. */
+    /** A joining replica wipes its old rows with its first promise in this epoch. */
     private Future<Void> prepareJoiningReplicas(Proposer proposer) {
         WorkerSet missing = proposer.config().joiningReplicas().minus(proposer.promised());
         if (missing.isEmpty()) {
@@ -74,8 +71,8 @@ final class JoiningReplicaSync {
     }
 
     /**
-     * All of it under one claim: when the leader has prepared again meanwhile, its store may hold rows that were chosen
-     * under no ballot, and the new ballot would vouch for them.
+     * Runs entirely under the ballot that started the sync. After a renewal, the local storage may contain rows that
+     * were never chosen, and the new ballot must not spread them (S1).
      */
     private Future<Void> copyAll(Proposer proposer) {
         return leader.env().hasAcceptor() ? copyFromStorage(proposer) : copyFromMemory(proposer);
@@ -85,7 +82,7 @@ final class JoiningReplicaSync {
         return storeCachedRowsLocally().compose(stored -> copyPages(proposer));
     }
 
-    /** A proposer without an acceptor has all its rows in memory. */
+    /** A controller has no storage, so all its rows are in the cache. */
     private Future<Void> copyFromMemory(Proposer proposer) {
         return FutureSequence.forEach(
                 leader.cache().all(),
@@ -96,7 +93,7 @@ final class JoiningReplicaSync {
                         .compose(entries -> replicate(proposer, entries, WorkerSet.empty())));
     }
 
-    /** What was learned or written under this ballot but is not in the own store yet would be missing in the pages. */
+    /** The scan of the local storage would miss chosen rows that are only in the cache. */
     private Future<Void> storeCachedRowsLocally() {
         return FutureSequence.forEach(
                 leader.cache().notStoredLocally(), queue -> queue.enqueue(queue::ensureStoredLocally));
@@ -115,13 +112,12 @@ final class JoiningReplicaSync {
         });
     }
 
-    /** Uses the ballot that started the sync. A newer ballot would vouch for unchosen rows stored in between (S1). */
     private Future<Void> copyChunk(Proposer proposer, List<Bytes> keys) {
         WorkerSet self = WorkerSet.of(leader.env().self());
         return readLocalRows(proposer, keys).compose(entries -> replicate(proposer, entries, self));
     }
 
-    /** A page is so many rows, which may be large: what is in memory, and on its way to one worker, has a bound too. */
+    /** A page limits only the number of rows. Chunks also limit their size. */
     static List<List<Bytes>> splitIntoChunks(List<RowSummary> page) {
         List<List<Bytes>> chunks = new ArrayList<>();
         long bytes = 0;
@@ -144,22 +140,20 @@ final class JoiningReplicaSync {
                         read,
                         leader.settings().times().quorumTimeoutMillis())
                 .map(response -> {
+                    List<Optional<Row>> rows = ((ReplicaResponse.Rows) response).rows();
                     List<Row.Entry> entries = new ArrayList<>();
                     for (int i = 0; i < keys.size(); i++) {
                         Bytes key = keys.get(i);
-                        ((ReplicaResponse.Rows) response)
-                                .rows()
-                                .get(i)
-                                .ifPresent(row -> entries.add(new Row.Entry(key, row)));
+                        rows.get(i).ifPresent(row -> entries.add(new Row.Entry(key, row)));
                     }
                     return entries;
                 });
     }
 
     /**
-     * Until each joiner and a majority of the voters to come hold the page.
+     * Sends the rows until every joining replica and a majority of the next voters have them.
      *
-     * @param storing who held it under this ballot when it was read
+     * @param storing the replicas that are already known to store the rows under this ballot
      */
     private Future<Void> replicate(Proposer proposer, List<Row.Entry> entries, WorkerSet storing) {
         PartitionConfig config = proposer.config();
@@ -189,7 +183,7 @@ final class JoiningReplicaSync {
                 && new Quorum.Majority(config.nextVoters()).isReachedBy(storing);
     }
 
-    /** A member that holds something newer has passed a row over: such a key is looked at in its turn. */
+    /** The replica has a newer row for a superseded key. That row is either a concurrent write or an orphan. */
     private Future<Void> repairSuperseded(
             Proposer proposer, int worker, List<Row.Entry> entries, List<Boolean> stored) {
         List<Bytes> keys = new ArrayList<>();
@@ -202,7 +196,7 @@ final class JoiningReplicaSync {
         return FutureSequence.forEach(keys, key -> repairSuperseded(proposer, worker, key, deadlineMillis));
     }
 
-    /** A key's turn is not spent on waiting for a slow member: it gets another, or all would have to begin anew. */
+    /** A repair times out quickly to unblock the key. Retrying it here avoids restarting the whole sync. */
     private Future<Void> repairSuperseded(Proposer proposer, int worker, Bytes key, long deadlineMillis) {
         return new KeyRepair(leader, worker).repair(key).recover(cause -> {
             if (proposer.hasEnded() || leader.nowMillis() >= deadlineMillis) {
@@ -216,14 +210,13 @@ final class JoiningReplicaSync {
     }
 
     /**
-     * The fills of all leaders of a lane. After each portion a fill rests for as long as the others would take to bring one
-     * each, one after the other: so together they are no more work at a time than one alone, however many partitions are on
-     * their way, and clients get the rest of the machine. The busier it is, the longer is the rest.
+     * Limits all syncs of a lane together to the rate of a single sync, which leaves capacity for clients. After each
+     * chunk, a sync pauses long enough for every other sync to copy one chunk.
      */
     static final class Throttle {
         private static final long MAX_PAUSE_MILLIS = 2_000;
 
-        /** Fills that start together have not rested yet. Without this limit each would hold a large value at once. */
+        /** Syncs that start together have not paused yet, and could all load large values at once. */
         private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
 
         private final ReplicaEnvironment env;
@@ -239,7 +232,7 @@ final class JoiningReplicaSync {
             return sync.get().onComplete(result -> activeSyncs--);
         }
 
-        /** Waits for other portions if they hold too many bytes. Each of those has a time limit. */
+        /** Waits while too many bytes are in flight. The wait ends, because every chunk has a timeout. */
         Future<Void> runChunk(long bytes, Supplier<Future<Void>> copy) {
             Promise<Void> capacity = Promise.promise();
             awaitCapacity(capacity);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The keys that a leader keeps in memory, the longest unused first. Beyond a limit, idle ones that may be forgotten are
- * packed, and forgotten when there is no room for that either.
+ * A leader's LRU cache of keys, each with its {@link KeyQueue}. Evicted rows move to a more compact second level,
+ * {@link PackedRows}, before they are dropped.
  */
 public final class KeyCache {
     private static final int EVICTION_CANDIDATES = 16;
@@ -47,15 +47,14 @@ public final class KeyCache {
     }
 
     /**
-     * A key may go only when nothing of it is pending and the leader's own acceptor holds exactly what is known: after
-     * verification the own row is what the next operation on the key will believe.
+     * Evicts only idle keys whose chosen row is stored locally. A verified leader reloads keys from its local replica,
+     * and could otherwise serve a row that was never chosen (F7).
      */
     private void evictWhile(BooleanSupplier overLimit, int maxCandidates) {
         Iterator<KeyQueue> eldest = queues.values().iterator();
         for (int i = 0; i < maxCandidates && overLimit.getAsBoolean() && eldest.hasNext(); i++) {
             KeyQueue queue = eldest.next();
             boolean watermark = queue.key().equals(PurgeWatermark.KEY);
-            // Evict a key only if no write is pending and the local replica stores exactly the chosen row (F7).
             if (!watermark && queue.isIdle() && queue.chosenRow().isStoredLocally()) {
                 eldest.remove();
                 addBytes(-queue.chosenRow().valueBytes());
@@ -86,7 +85,7 @@ public final class KeyCache {
         return queues.size() + newKeys > limits.cachedKeys() || bytes > limits.cachedBytes();
     }
 
-    /** A known value has become so much larger, or smaller. */
+    /** Accounts for a change in the size of a cached value. */
     void addBytes(long delta) {
         if (leader.hasEnded()) {
             return;
@@ -98,7 +97,6 @@ public final class KeyCache {
         leader.lane().cacheBudget().addBytes(this, delta);
     }
 
-    /** Known keys that the own acceptor does not hold yet: they cannot be forgotten. */
     List<KeyQueue> notStoredLocally() {
         return queues.values().stream()
                 .filter(queue -> !queue.chosenRow().isStoredLocally())
@@ -106,8 +104,8 @@ public final class KeyCache {
     }
 
     /**
-     * Of which the own acceptor may hold something else than what is known: whoever lists keys does not find these
-     * stored as they are. A deletion, for instance, may be stored here and never be chosen.
+     * Returns the keys whose local row may differ from the chosen row. A key listing must not trust the storage for
+     * these keys. For example, a stored tombstone may never be chosen.
      */
     public List<Bytes> dirtyKeys() {
         return queues.values().stream()
@@ -120,13 +118,13 @@ public final class KeyCache {
         return List.copyOf(queues.values());
     }
 
-    /** More is kept than should be: because the own acceptor does not hold it yet, or nobody came since it could go. */
+    /** Whether the cache exceeds its limits, usually because rows that are not stored locally cannot be evicted. */
     boolean isFull() {
         return queues.size() > leader.settings().limits().cachedKeys()
                 || bytes > 0 && leader.lane().cacheBudget().isFull();
     }
 
-    /** No room for this key, until others can be forgotten. */
+    /** Whether the cache is so far above its limits that it cannot admit this key. */
     boolean hasNoRoomFor(Bytes key) {
         boolean tooMany = queues.size() > 2 * leader.settings().limits().cachedKeys() + EVICTION_CANDIDATES;
         boolean tooLarge = bytes > leader.settings().limits().cachedBytes()
@@ -148,15 +146,12 @@ public final class KeyCache {
         all.forEach(queue -> queue.end(leaderHint));
     }
 
-    /**
-     * What one leader knows of keys that nobody has used lately, as bytes. Known it is all the same: an entry goes when its
-     * key is used again, and all go with the leadership.
-     */
-    static final class PackedRows {
-        /** Of an entry beside its key and row: the objects of the map and the arrays. */
+    /** The chosen rows of evicted keys, serialized to save memory. */
+    private static final class PackedRows {
+        /** The estimated size of the map entry and the object headers. */
         private static final int ENTRY_OVERHEAD_BYTES = 120;
 
-        /** Stands for a key that is known to be absent. */
+        /** Marks a key that is known to have no row. */
         private static final byte[] ABSENT = {};
 
         private final Leader leader;
@@ -169,7 +164,7 @@ public final class KeyCache {
             this.room = leader.lane().room();
         }
 
-        /** The own acceptor holds exactly this; so it may be dropped, as the longest unused are when there is no room. */
+        /** The row must be stored locally, because the oldest entries are dropped when memory runs out. */
         void put(Bytes key, Optional<Row> known) {
             byte[] row = known.map(RowCodec::pack).orElse(ABSENT);
             if (rows.isEmpty()) {
@@ -189,7 +184,7 @@ public final class KeyCache {
             return rows.containsKey(key);
         }
 
-        /** Takes out what is known of this key, and has the queue know it. */
+        /** Moves the key's row into the queue, if the row is packed. */
         void unpack(KeyQueue queue) {
             byte[] row = rows.remove(queue.key());
             if (row != null) {
@@ -200,7 +195,7 @@ public final class KeyCache {
             }
         }
 
-        /** A leader that holds still has a new ballot already, and finds out later whether it knows anything under it. */
+        /** A paused leader may have a new ballot, and does not know yet whether its cache is valid under it. */
         private void report(Bytes key, Optional<Row> known) {
             if (!leader.isPaused()) {
                 leader.env().listener().onLearned(leader.proposer().partition(), leader.ballot(), key, known);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Limits the values that all leaders of a lane keep in memory together. Above the limit, idle keys are evicted. Keys in
- * use cannot be evicted, so above twice the limit no further key is loaded.
+ * Limits the memory of all {@link KeyCache}s in a lane. When values exceed the limit, idle keys are evicted. Keys in
+ * use cannot be evicted, so loading stops at twice the limit. Packed rows have a separate limit.
  */
 final class KeyCacheBudget {
     private final long maxBytes;
@@ -54,7 +54,7 @@ final class KeyCacheBudget {
         return cachedBytes + reservedBytes > 2 * maxBytes;
     }
 
-    /** Counts a value that waits for more replicas. */
+    /** Reserves memory for a value while its key is being learned. */
     boolean tryReserve(long bytes) {
         boolean fits = !isFull();
         reservedBytes += fits ? bytes : 0;

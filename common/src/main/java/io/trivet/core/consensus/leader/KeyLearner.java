@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** How a leader comes to know a key: from a quorum, or from its own acceptor once the partition is verified. */
+/**
+ * Finds the chosen row of a key that is not cached. It reads from a quorum, or only from the local replica once the
+ * leader is verified.
+ */
 final class KeyLearner {
     /** Smaller values load even when memory is full. The number of keys bounds them. */
     private static final int SMALL_VALUE_BYTES = 1 << 10;
@@ -26,37 +29,29 @@ final class KeyLearner {
         this.key = key;
     }
 
-    /** In the key's turn. */
+    /** Must run as a task in the key's queue. */
     Future<Void> learn(KeyQueue queue) {
         Proposer proposer = leader.proposer();
         boolean local = leader.isVerified();
         WorkerSet targets = local ? WorkerSet.of(leader.env().self()) : proposer.replicas();
         ReplicaRequest read = proposer.readRequest(key);
-        return RetryingRequest.send(
-                        proposer,
-                        targets,
-                        read,
-                        leader.settings().times().quorumTimeoutMillis(),
-                        (worker, response) -> {
-                            addResponse(
-                                    worker,
-                                    ((ReplicaResponse.Rows) response).rows().get(0));
-                            return missingBytes > 0 || local || proposer.isQuorum(WorkerSet.copyOf(responses.keySet()));
-                        })
-                .onFailure(cause -> leader.resign("a key could not be learned in time"))
+        long timeoutMillis = leader.settings().times().quorumTimeoutMillis();
+        return RetryingRequest.send(proposer, targets, read, timeoutMillis, (worker, response) -> {
+                    addResponse(worker, ((ReplicaResponse.Rows) response).first());
+                    return missingBytes > 0 || local || proposer.isQuorum(WorkerSet.copyOf(responses.keySet()));
+                })
+                .onFailure(cause -> leader.resign("a key could not be read from the replicas in time"))
                 .compose(enough -> {
                     if (missingBytes > 0) {
                         responses.clear();
-                        return retryWhenMemoryIsFree(
-                                queue,
-                                leader.nowMillis() + leader.settings().times().quorumTimeoutMillis());
+                        return retryWhenMemoryIsFree(queue, leader.nowMillis() + timeoutMillis);
                     }
                     return local ? useLocalRow(queue) : decide(queue, proposer);
                 })
                 .andThen(done -> release());
     }
 
-    /** Only an answer tells the size of the value. If the value does not fit, it is read again later. */
+    /** The size of a value is unknown until it arrives. A value that does not fit in memory is read again later. */
     private void addResponse(int worker, Optional<Row> row) {
         responses.put(worker, row);
         int size = row.map(found -> found.state().content().length()).orElse(0);

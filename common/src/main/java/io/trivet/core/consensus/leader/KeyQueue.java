@@ -4,30 +4,26 @@ import io.trivet.core.consensus.leader.OperationIntake.Caller;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.data.VectorClock;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One key at its leader: the queue in which everything that happens to it takes its turn.
+ * Runs the reads and writes of one key at its leader.
  *
- * <pre>
- *   unknown --learn--> a quorum has no row ------------------------> known (absent)
- *                      the highest row is on a quorum -------------> known (row)
- *                      the highest row is on fewer: restamp it ----> known (row), once a quorum has it
- *   known   --fold---> changed: one step for all ------------------> known (row), then every caller is answered
- *                      unchanged: a confirmation ------------------> known, then every caller is answered
- *   known   --read---> a confirmation -----------------------------> known, then answered with what is known then
- *   known   --settle-> until the own acceptor holds exactly it ----> known and held: it may be forgotten
- *   known   --repair-> a member has less: push; more: restamp -----> known
- *   known   --purge--> every member has exactly this tombstone ----> known (absent)
- * </pre>
+ * <p>Learning, writing, repairing and purging are tasks that run one at a time (F6). Writes that arrive during a task
+ * form the next {@link WriteBatch}, and are answered when its row is chosen. A read of a known key needs no task, only
+ * a {@link ReadConfirmation}.
  *
- * A step once sent is finished before the next turn begins, whatever became of the operation that asked for it.
+ * <p>Every cached key has an instance, so keep this class small in memory.
  */
 final class KeyQueue {
     private final Leader leader;
@@ -47,19 +43,15 @@ final class KeyQueue {
         this.chosenRow = new ChosenRow(leader, key);
     }
 
-    // ---------------------------------------------------------------- turns
-
-    /** Does this when its turn has come; the key's next turn begins when the future completes. */
+    /** Runs the task after all earlier tasks. The next task starts when this task's future completes. */
     <T> Future<T> enqueue(Supplier<Future<T>> task) {
         return executor.submit(task);
     }
 
-    /** Begins what waits, if the leader lets it. */
     void startWaitingTasks() {
         executor.start();
     }
 
-    /** Something is being done with it, which may write. */
     boolean hasTasks() {
         return !executor.isIdle();
     }
@@ -67,8 +59,6 @@ final class KeyQueue {
     boolean isIdle() {
         return !hasTasks() && waiting.isEmpty() && pendingReads == 0;
     }
-
-    // ---------------------------------------------------------------- operations
 
     void submit(Caller caller) {
         if (caller.isRead()) {
@@ -78,7 +68,7 @@ final class KeyQueue {
         }
     }
 
-    /** A read rests on a confirmation asked for after it came. What it reads may be learned meanwhile. */
+    /** The confirmation must have been requested after the read arrived. The key may be learned in parallel. */
     private void read(Caller caller, Future<Void> confirmed) {
         if (!chosenRow.isKnown() || chosenRow.isExpired()) {
             addToNextBatch(caller.withConfirmation(confirmed));
@@ -117,6 +107,7 @@ final class KeyQueue {
         }
     }
 
+    /** Deletes the value if it has expired. Every batch starts with that check, even an empty batch. */
     Future<Void> expire() {
         return enqueue(this::runBatch);
     }
@@ -126,7 +117,7 @@ final class KeyQueue {
         return ensureKnown()
                 .compose(known -> watermark())
                 .compose(this::applyBatch)
-                .onFailure(cause -> leader.resign("a fold failed: " + cause.getMessage()));
+                .onFailure(cause -> leader.resign("a write batch failed: " + cause.getMessage()));
     }
 
     private Future<Void> applyBatch(PurgeWatermark watermark) {
@@ -150,7 +141,7 @@ final class KeyQueue {
             unchanged.forEach(this::answerWhenConfirmed);
             return Future.succeededFuture();
         }
-        return propose(batch.toRow(leader.intake()::isAnswered), "fold").map(chosen -> {
+        return propose(batch.toRow(leader.intake()::isAnswered), "write").map(chosen -> {
             inFlight.forEach(caller ->
                     leader.intake().respond(caller, caller.isRead() ? chosenRow.readOutcome() : caller.outcome()));
             inFlight = List.of();
@@ -171,32 +162,50 @@ final class KeyQueue {
             return;
         }
         leader.confirmLeadership()
-                .onSuccess(yes -> leader.intake().respond(caller, caller.outcome()))
-                .onFailure(no -> leader.intake().respond(caller, Rejected.notLeader(leader.leaderHint())));
+                .onSuccess(confirmed -> leader.intake().respond(caller, caller.outcome()))
+                .onFailure(cause -> leader.intake().respond(caller, Rejected.notLeader(leader.leaderHint())));
     }
 
-    // ---------------------------------------------------------------- knowing
+    /** See {@link Leader#rewrite}. */
+    Future<Optional<Row>> rewrite(Function<Optional<Row>, Optional<KeyState.Content>> change) {
+        return enqueue(() -> ensureKnown().compose(known -> {
+            Optional<KeyState.Content> content = change.apply(chosenRow.row());
+            return content.isEmpty()
+                    ? Future.succeededFuture(chosenRow.row())
+                    : propose(nextRow(content.get()), "rewrite").map(chosen -> chosenRow.row());
+        }));
+    }
 
-    /** In turn: makes the key known. */
+    private Row nextRow(KeyState.Content content) {
+        KeyState before = chosenRow.state(PurgeWatermark.NONE);
+        Stamp stamp = new Stamp(leader.ballot(), chosenRow.step() + 1);
+        VectorClock clock = before.clock().tick(VectorClock.LOCAL);
+        long version = before.version() + 1;
+        long writtenAt = leader.wallClockMillis();
+        return new Row(stamp, new KeyState(content, stamp, version, KeyState.NEVER, writtenAt, clock, before.recent()));
+    }
+
+    /** Learns the chosen row if necessary. Call this only from a task. */
     Future<Void> ensureKnown() {
         return chosenRow.isKnown() ? Future.succeededFuture() : new KeyLearner(leader, key).learn(this);
     }
 
-    /** In turn: sends a new row until a quorum has it; then it is known. */
+    /** Replicates a new row until it is chosen. Call this only from a task. */
     Future<Void> propose(Row next, String reason) {
         return new AcceptRound(leader, this, next).start(reason);
     }
 
-    // ---------------------------------------------------------------- holding, repairing
-
-    /** In turn: sees to it that the own acceptor holds exactly what is known. */
+    /** Makes the local replica store exactly the chosen row. Call this only from a task. */
     Future<Void> ensureStoredLocally() {
         return ensureKnown()
-                .compose(known ->
-                        chosenRow.isStoredLocally() ? Future.succeededFuture() : new Settling(leader, this).settle());
+                .compose(known -> chosenRow.isStoredLocally()
+                        ? Future.succeededFuture()
+                        : KeyRepair.repairLocalReplica(leader, this));
     }
 
-    /** In turn: answers an orphan, a row of a lower ballot above what is known, so that it can never be chosen. */
+    /**
+     * Supersedes an orphan with the chosen state, so that no later leader can choose it. Call this only from a task.
+     */
     Future<Void> overwriteOrphan(Row orphan) {
         // Never adopt the orphan: clients may already have read the chosen row (F16).
         if (chosenRow.row().isPresent()) {
@@ -210,7 +219,7 @@ final class KeyQueue {
         });
     }
 
-    /** In turn: the key's floor, if the key is absent; a leader knows the floor before it touches an absent key. */
+    /** Only a key without a row needs the purge watermark (R1). */
     private Future<PurgeWatermark> watermark() {
         return chosenRow.row().isPresent() || key.equals(PurgeWatermark.KEY)
                 ? Future.succeededFuture(PurgeWatermark.NONE)
@@ -225,7 +234,7 @@ final class KeyQueue {
         return chosenRow;
     }
 
-    /** The leadership is over: what was begun is unknown, what was not goes to the leader hinted at. */
+    /** Handles the end of the leadership: writes in flight have an unknown outcome, and the rest is redirected. */
     void end(int leaderHint) {
         ended = true;
         executor.end();
@@ -234,8 +243,8 @@ final class KeyQueue {
         waiting.takeAll().forEach(caller -> leader.intake().respond(caller, Rejected.notLeader(leaderHint)));
     }
 
-    /** Operations that came for one key and have not begun. Of the many keys in memory hardly any has one at a time. */
-    static final class Backlog {
+    /** The operations that wait for the next batch. The list is allocated lazily, because most keys have none. */
+    private static final class Backlog {
         private List<Caller> callers = List.of();
 
         void add(Caller caller) {
@@ -249,7 +258,7 @@ final class KeyQueue {
             return callers.isEmpty();
         }
 
-        /** Takes out the first, no more than so many writes among them. */
+        /** Removes the oldest operations, up to {@code maxWrites} writes. */
         List<Caller> take(int maxWrites) {
             int writes = 0;
             int taken = 0;

@@ -8,12 +8,10 @@ import io.trivet.core.data.Stamp;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/**
- * Makes a member hold what is known of a key. Whatever pointed to the key, the member is asked for it again in the
- * key's turn, when no step of the key is under way: so an answer that was overtaken is never acted upon.
- */
+/** Makes one replica store the chosen row of a key, by sending the row or by overwriting an orphan. */
 final class KeyRepair {
-    private static final ConsensusException UNREACHABLE = new ConsensusException("the member is away");
+    private static final ConsensusException UNREACHABLE = new ConsensusException("the replica is unreachable");
+    private static final int MAX_LOCAL_ATTEMPTS = 3;
 
     private final Leader leader;
     private final Proposer proposer;
@@ -25,7 +23,7 @@ final class KeyRepair {
         this.worker = worker;
     }
 
-    /** Whether the member answers at all: a key's turn must not be spent on waiting for one that is frozen. */
+    /** Checks that the replica responds. Call this first, so that a frozen replica does not block the keys' queues. */
     Future<Void> probe() {
         if (proposer.env().client().isUnreachable(worker)) {
             return Future.failedFuture(UNREACHABLE);
@@ -47,19 +45,16 @@ final class KeyRepair {
     private Future<Optional<Row>> read(Bytes key) {
         ReplicaRequest read = proposer.readRequest(key);
         return RetryingRequest.sendToOne(proposer, worker, read, leader.env().probeTimeoutMillis())
-                .map(response -> ((ReplicaResponse.Rows) response).rows().get(0));
+                .map(response -> ((ReplicaResponse.Rows) response).first());
     }
 
     private Future<Void> reconcile(KeyQueue queue, Optional<Row> stored) {
-        Optional<Stamp> held = stored.map(Row::stamp);
-        Optional<Stamp> known = queue.chosenRow().row().map(Row::stamp);
-        if (held.equals(known)) {
+        if (isChosenRow(queue, stored)) {
             return Future.succeededFuture();
         }
-        boolean above = held.isPresent() && (known.isEmpty() || held.get().isAbove(known.get()));
-        if (above) {
-            boolean own = held.get().ballot().equals(proposer.ballot());
-            return own ? Future.succeededFuture() : queue.overwriteOrphan(stored.get());
+        if (isAboveChosenRow(queue, stored)) {
+            boolean ownBallot = stored.get().stamp().ballot().equals(proposer.ballot());
+            return ownBallot ? Future.succeededFuture() : queue.overwriteOrphan(stored.get());
         }
         return push(queue, queue.chosenRow().row().orElseThrow());
     }
@@ -69,5 +64,54 @@ final class KeyRepair {
         ReplicaRequest accept = proposer.acceptRequest(queue.key(), row);
         return RetryingRequest.sendToOne(proposer, worker, accept, leader.env().probeTimeoutMillis())
                 .mapEmpty();
+    }
+
+    /** Repairs the leader's own replica and marks the row as stored locally. Must run as a task in the key's queue. */
+    static Future<Void> repairLocalReplica(Leader leader, KeyQueue queue) {
+        return repairLocalReplica(leader, queue, 1);
+    }
+
+    private static Future<Void> repairLocalReplica(Leader leader, KeyQueue queue, int attempt) {
+        if (queue.chosenRow().isStoredLocally()) {
+            return Future.succeededFuture();
+        }
+        if (attempt > MAX_LOCAL_ATTEMPTS) {
+            return Future.failedFuture(new ConsensusException("the local replica did not store the chosen row"));
+        }
+        return sendLocally(leader, leader.proposer().readRequest(queue.key()))
+                .compose(response -> reconcileLocally(leader, queue, ((ReplicaResponse.Rows) response).first()))
+                .compose(done -> repairLocalReplica(leader, queue, attempt + 1));
+    }
+
+    private static Future<Void> reconcileLocally(Leader leader, KeyQueue queue, Optional<Row> local) {
+        if (isChosenRow(queue, local)) {
+            queue.chosenRow().markStoredLocally();
+            return Future.succeededFuture();
+        }
+        if (isAboveChosenRow(queue, local)) {
+            return queue.overwriteOrphan(local.get());
+        }
+        Row row = queue.chosenRow().row().orElseThrow();
+        leader.sentKeys().add(queue.key());
+        ReplicaRequest accept = leader.proposer().acceptRequest(queue.key(), row);
+        return sendLocally(leader, accept).map(response -> {
+            boolean stored = ((ReplicaResponse.Accepted) response).stored().get(0);
+            queue.chosenRow().onLocalAccept(row, stored);
+            return null;
+        });
+    }
+
+    private static Future<ReplicaResponse> sendLocally(Leader leader, ReplicaRequest request) {
+        long timeoutMillis = leader.settings().times().quorumTimeoutMillis();
+        return RetryingRequest.sendToOne(leader.proposer(), leader.env().self(), request, timeoutMillis);
+    }
+
+    private static boolean isChosenRow(KeyQueue queue, Optional<Row> stored) {
+        return stored.map(Row::stamp).equals(queue.chosenRow().row().map(Row::stamp));
+    }
+
+    private static boolean isAboveChosenRow(KeyQueue queue, Optional<Row> stored) {
+        Optional<Stamp> chosen = queue.chosenRow().row().map(Row::stamp);
+        return stored.isPresent() && (chosen.isEmpty() || stored.get().stamp().isAbove(chosen.get()));
     }
 }

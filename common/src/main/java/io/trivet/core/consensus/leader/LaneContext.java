@@ -2,7 +2,7 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 
-/** What the leaders of a lane have together. */
+/** The batching, throttles and memory budget that all leaders of a lane share. */
 public final class LaneContext {
     private final ReplicaEnvironment env;
     private final ConfirmationBatcher confirmationBatcher;

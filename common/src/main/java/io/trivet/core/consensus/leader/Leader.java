@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The leadership of one partition, from its prepare to its end: takes operations to their keys' queues, and keeps what
- * they share. A new leadership is a new object; nothing is carried over but what a leader that prepares again may keep
- * ({@link BallotRenewal}).
+ * One leadership of a partition, from its election to its end. It passes operations to the {@link KeyQueue}s and owns
+ * the state that they share.
+ *
+ * <p>A leadership can span several ballots ({@link BallotRenewal}), but it never restarts once it has ended.
  */
 public final class Leader {
     private final LaneContext lane;
@@ -39,7 +40,7 @@ public final class Leader {
     private boolean verified;
     private int leaderHint = Rejected.NO_HINT;
 
-    /** One that will prepare this ballot when it is told to: whoever makes it must know it before it does anything. */
+    /** Sends nothing yet. Register the leader before you call {@link #prepare}, which may end it immediately. */
     public Leader(LaneContext lane, int partition, PartitionConfig config, Ballot ballot, BallotGenerator ballots) {
         this.lane = lane;
         this.cache = new KeyCache(this);
@@ -50,9 +51,9 @@ public final class Leader {
     }
 
     public void prepare() {
-        Preparation.of(proposer)
+        proposer.prepare()
                 .onSuccess(promises -> onElected())
-                .onFailure(cause -> end("no quorum promised: " + cause.getMessage(), Rejected.NO_HINT));
+                .onFailure(cause -> end("the election failed: " + cause.getMessage(), Rejected.NO_HINT));
     }
 
     private void onElected() {
@@ -66,41 +67,40 @@ public final class Leader {
         maintenance.runSoon();
     }
 
-    // ---------------------------------------------------------------- operations
-
     public Future<OperationResponse> execute(OperationRequest request) {
         return intake.submit(request);
     }
 
-    /** Replaces a key's content by what this makes of it, if it makes anything: how the cluster map is changed. */
+    /**
+     * Updates a key without an operation id, and returns the row that is chosen afterwards.
+     *
+     * @param change computes the new content from the chosen row, or returns empty to only read the row
+     */
     public Future<Optional<Row>> rewrite(Bytes key, Function<Optional<Row>, Optional<KeyState.Content>> change) {
-        return new Rewriting(this, key).by(change);
+        return cache.get(key).rewrite(change);
     }
 
-    /** Completes when a quorum, asked after this call, has confirmed the leadership. */
+    /** Succeeds when a quorum, asked after this call, has confirmed the ballot. */
     public Future<Void> confirmLeadership() {
         return phase == Phase.ENDED
                 ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED)
                 : readConfirmation.request();
     }
 
-    /** What remains of purged keys: to be known before anything is said or written of an absent key. */
     Future<PurgeWatermark> watermark() {
-        KeyQueue watermark = cache.get(PurgeWatermark.KEY);
-        return watermark.chosenRow().isKnown()
-                ? Future.succeededFuture(PurgeWatermark.of(watermark.chosenRow().row()))
-                : watermark
-                        .enqueue(watermark::ensureKnown)
-                        .map(known -> PurgeWatermark.of(watermark.chosenRow().row()));
+        KeyQueue queue = cache.get(PurgeWatermark.KEY);
+        ChosenRow chosen = queue.chosenRow();
+        return chosen.isKnown()
+                ? Future.succeededFuture(PurgeWatermark.of(chosen.row()))
+                : queue.enqueue(queue::ensureKnown).map(known -> PurgeWatermark.of(chosen.row()));
     }
 
-    // ---------------------------------------------------------------- holding still
-
+    /** The watermark is exempt from a pause, because running tasks of other keys may need it to finish. */
     boolean mayStartTask(Bytes key) {
         return phase == Phase.LEADING || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY);
     }
 
-    /** Begins no step from now on, and runs this when none is under way any more. */
+    /** Stops starting tasks and confirmations, and calls back when the running ones have finished. */
     void pause(Runnable whenIdle) {
         if (phase == Phase.LEADING) {
             phase = Phase.PAUSED;
@@ -118,12 +118,12 @@ public final class Leader {
         }
     }
 
-    /** Begins nothing for now: it prepares again, perhaps, and its ballot is promised by nobody yet. */
+    /** While this is true, {@link #ballot} may be a new ballot that no replica has promised yet. */
     public boolean isPaused() {
         return phase == Phase.PAUSED;
     }
 
-    /** The next turn of the leadership is under this claim; nothing of the former counts any more. */
+    /** Switches to a new ballot. Responses to the former ballot are ignored from now on. */
     Proposer replaceProposer(PartitionConfig config, Ballot ballot) {
         proposer.end();
         proposer = new Proposer(env(), partition, config, ballot, this::onRefused);
@@ -131,20 +131,20 @@ public final class Leader {
         return proposer;
     }
 
-    /** Somebody else may have written: nothing that was known counts. */
+    /** Discards all knowledge of rows, because another leader may have changed them. */
     void invalidateCache() {
         verified = false;
         readConfirmation.failAll();
         cache.clear(Rejected.NO_HINT);
     }
 
-    /** A newer config, of which this worker is still a member: prepares in its epoch and keeps what it knows. */
+    /** Renews the ballot in the epoch of a newer config. */
     public void reconfigure(PartitionConfig config) {
         if (phase == Phase.ENDED || config.epoch() <= proposer.config().epoch()) {
             return;
         }
         if (phase == Phase.PREPARING) {
-            resign("a newer config came while preparing");
+            resign("the replicas changed during the election");
         } else if (phase == Phase.PAUSED) {
             retryLater(() -> reconfigure(config));
         } else {
@@ -156,21 +156,19 @@ public final class Leader {
         env().scheduler().schedule(settings().times().resendMillis(), task);
     }
 
-    // ---------------------------------------------------------------- the end
-
-    /** Hands the partition over: nothing is unknown, and the rest goes to that worker. */
+    /** Finishes the running tasks, resigns, and redirects waiting operations. No write gets an unknown outcome. */
     public Future<Void> transferTo(int to) {
         if (phase != Phase.LEADING) {
-            return Future.failedFuture(new ConsensusException("not leading now"));
+            return Future.failedFuture(new ConsensusException("the leader is not active"));
         }
         Promise<Void> transferred = Promise.promise();
         pause(() -> {
-            end("yielded to " + to, to);
+            end("transferred to worker " + to, to);
             transferred.tryComplete();
         });
         env().scheduler().schedule(settings().times().prepareTimeoutMillis(), () -> {
             resume();
-            transferred.tryFail("steps under way did not end in time");
+            transferred.tryFail("running operations did not finish in time");
         });
         return transferred.future();
     }
@@ -181,7 +179,7 @@ public final class Leader {
 
     private void onRefused(Ballot by) {
         ballots.observe(by);
-        end("refused by " + by, by.worker());
+        end("a replica has promised ballot " + by, by.worker());
     }
 
     private void end(String reason, int to) {
@@ -199,23 +197,28 @@ public final class Leader {
         ended.tryComplete(proposer.ballot());
     }
 
-    /** Completes when a quorum has promised; fails when the attempt has failed. */
+    /** Succeeds when a quorum has promised the first ballot, and fails if the election fails. */
     public Future<Void> elected() {
         return elected.future();
     }
 
-    /** Completes when the leadership is over. */
+    /** Completes with the last ballot when the leadership ends. */
     public Future<Ballot> ended() {
         return ended.future();
     }
 
-    // ---------------------------------------------------------------- what its parts share
+    /** Bugs would otherwise pass for ordinary failures. Only bugs throw the JDK's own runtime exceptions. */
+    void reportIfBug(Throwable cause) {
+        if (cause instanceof RuntimeException && cause.getClass().getName().startsWith("java.")) {
+            env().listener().onInternalError(partition, cause);
+        }
+    }
 
     SentKeyFilter sentKeys() {
         return sentKeys;
     }
 
-    /** Where to go when this leadership is over. */
+    /** Returns the probable next leader, once this leadership has ended. */
     int leaderHint() {
         return leaderHint;
     }
@@ -229,7 +232,7 @@ public final class Leader {
         return verified;
     }
 
-    /** How many keys are noted as missing at some member. */
+    /** Returns how many keys await repair, summed over the replicas. */
     public int missedKeyCount() {
         return missedWrites.size();
     }
@@ -298,16 +301,15 @@ public final class Leader {
         return env().scheduler().wallClockMillis();
     }
 
-    /** How far a leadership has come. From its end there is no way back. */
-    enum Phase {
+    private enum Phase {
         PREPARING,
         LEADING,
-        /** Begins no step; those under way are finished. */
+        /** Running tasks finish, but new tasks wait for a ballot renewal or a transfer. */
         PAUSED,
         ENDED
     }
 
-    /** How a leader holds still: it begins no step, and is told when none is under way any more. */
+    /** Detects when a paused leader has no running tasks or confirmations left. */
     static final class Quiescence {
         private final Leader leader;
         private int runningTasks;
@@ -326,7 +328,6 @@ public final class Leader {
             check();
         }
 
-        /** Something ended that a leader which holds still waits for. */
         void check() {
             if (leader.isPaused() && isIdle()) {
                 whenIdle.run();

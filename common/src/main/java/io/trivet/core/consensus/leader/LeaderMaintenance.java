@@ -1,19 +1,31 @@
 package io.trivet.core.consensus.leader;
 
 import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Stamp;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a leader does besides serving: one thing at a time, and again and again until it leads no more. */
+/**
+ * Schedules a leader's background work, one task at a time. In order of priority: {@link StoreVerification}, {@link
+ * JoiningReplicaSync}, repair of {@link MissedWrites}, and then {@link AntiEntropy} or {@link ExpirySweep}.
+ *
+ * <p>A comparison starts only while the {@link ScanThrottle} is idle. Waiting for the throttle could delay a replica
+ * change.
+ */
 final class LeaderMaintenance {
     private final Leader leader;
     private final JoiningReplicaSync sync;
-    private final Upkeep upkeep;
+    private final ExpirySweep sweep;
     private int passes;
+    private int scans;
+    private int comparisons;
+    private long nextComparisonMillis;
+    private long nextSweepMillis;
     private int latestTimer;
     private boolean running;
     private boolean rerunRequested;
@@ -21,10 +33,10 @@ final class LeaderMaintenance {
     LeaderMaintenance(Leader leader) {
         this.leader = leader;
         this.sync = new JoiningReplicaSync(leader);
-        this.upkeep = new Upkeep(leader);
+        this.sweep = new ExpirySweep(leader);
     }
 
-    /** The next pass comes at once: there is something that others wait for. */
+    /** Starts the next pass without waiting for the interval. */
     void runSoon() {
         if (running) {
             rerunRequested = true;
@@ -33,7 +45,7 @@ final class LeaderMaintenance {
         }
     }
 
-    /** In place of the pass that was to come. */
+    /** Replaces any pass that is already scheduled. */
     private void schedulePass(long millis) {
         int timer = ++latestTimer;
         leader.env().scheduler().schedule(millis, () -> {
@@ -46,16 +58,14 @@ final class LeaderMaintenance {
     private void runPass() {
         running = true;
         rerunRequested = false;
-        long intervalMillis =
-                leader.env().jittered(leader.settings().times().maintenance().intervalMillis());
-        // A pass that fails is tried again: nothing of it is lost, and the leadership has an end of its own.
-        runMostUrgentTask().onFailure(cause -> Mistakes.tell(leader, cause)).onComplete(result -> {
+        long intervalMillis = leader.env().jittered(settings().intervalMillis());
+        // A failure needs no handling, because the next pass repeats the work.
+        runMostUrgentTask().onFailure(leader::reportIfBug).onComplete(result -> {
             running = false;
             schedulePass(rerunRequested || result.succeeded() && isSyncReady() ? 1 : Math.max(1, intervalMillis));
         });
     }
 
-    /** A change of replicas waits for its joiners to be filled, and that for the verification. */
     private boolean isSyncReady() {
         boolean maySync = leader.isVerified() || !leader.env().hasAcceptor();
         return maySync && sync.isDue() && !leader.isPaused();
@@ -71,7 +81,7 @@ final class LeaderMaintenance {
         if (sync.isDue()) {
             return sync.run();
         }
-        // What the own acceptor does not hold cannot be forgotten, and takes the room of what is asked for.
+        // A full cache can evict these keys only after they are stored locally (S4).
         List<KeyQueue> unevictable = leader.cache().isFull() ? leader.cache().notStoredLocally() : List.of();
         return FutureSequence.forEach(unevictable, queue -> queue.enqueue(queue::ensureStoredLocally))
                 .compose(stored -> maintainReplicas());
@@ -79,35 +89,31 @@ final class LeaderMaintenance {
 
     private Future<Void> maintainReplicas() {
         passes++;
-        // A step that began under a former config notes whom it missed when it ends.
+        // A write that started under an earlier config may have recorded a replica that is now removed.
         leader.missedWrites().retainReplicas(leader.proposer().replicas());
-        // One that stays away, and is behind for as long, keeps nobody else from being seen to.
-        return repairMissedWrites().compose(done -> leader.env().hasAcceptor() ? upkeep.run() : repairFromMemory());
+        return repairMissedWrites().compose(done -> leader.env().hasAcceptor() ? scanIfDue() : repairFromMemory());
     }
 
-    /** A proposer without an acceptor keeps its one row in memory, and sees to it that every member has it. */
+    /** A controller has no storage to compare. It repairs its cached row on one map voter per pass. */
     private Future<Void> repairFromMemory() {
-        KeyRepair repair = new KeyRepair(
-                leader,
-                leader.proposer()
-                        .replicas()
-                        .get(passes % leader.proposer().replicas().size()));
+        WorkerSet replicas = leader.proposer().replicas();
+        KeyRepair repair = new KeyRepair(leader, replicas.get(passes % replicas.size()));
         return repair.probe()
                 .compose(
-                        responses -> FutureSequence.forEach(leader.cache().all(), queue -> repair.repair(queue.key())));
+                        available -> FutureSequence.forEach(leader.cache().all(), queue -> repair.repair(queue.key())));
     }
 
     private Future<Void> repairMissedWrites() {
         return FutureSequence.forEach(leader.missedWrites().workers(), this::repairMissedWrites);
     }
 
-    /** What cannot be done now is left for a later pass. */
+    /** Never fails, so that one unavailable replica does not block the maintenance of the others. */
     private Future<Void> repairMissedWrites(int worker) {
         KeyRepair repair = new KeyRepair(leader, worker);
         return repair.probe()
-                .compose(responses -> repairRecordedKeys(repair, worker))
+                .compose(available -> repairRecordedKeys(repair, worker))
                 .compose(done -> compareIfNeeded(worker))
-                .onFailure(cause -> Mistakes.tell(leader, cause))
+                .onFailure(leader::reportIfBug)
                 .otherwiseEmpty();
     }
 
@@ -119,10 +125,48 @@ final class LeaderMaintenance {
                         left.forEach((key, stamp) -> leader.missedWrites().add(worker, key, stamp)));
     }
 
-    /** Nobody waits for a turn to compare, as in {@link Upkeep}. */
     private Future<Void> compareIfNeeded(int worker) {
         return leader.lane().scanThrottle().isIdle() && leader.missedWrites().takeNeedsComparison(worker)
                 ? new AntiEntropy(leader, worker).run()
                 : Future.succeededFuture();
+    }
+
+    /** Alternates between comparing and sweeping. Cooldowns grow with the partition, which bounds the load. */
+    private Future<Void> scanIfDue() {
+        boolean mayCompare = leader.nowMillis() >= nextComparisonMillis
+                && leader.lane().scanThrottle().isIdle();
+        boolean maySweep = leader.nowMillis() >= nextSweepMillis;
+        if (!mayCompare && !maySweep) {
+            return Future.succeededFuture();
+        }
+        scans++;
+        return maySweep && (scans % 2 == 0 || !mayCompare) ? runSweep() : compareNextReplica();
+    }
+
+    private Future<Void> runSweep() {
+        long startMillis = leader.nowMillis();
+        return sweep.run().onSuccess(done -> {
+            long endMillis = leader.nowMillis();
+            nextSweepMillis = endMillis + settings().sweeps().millisAfter(endMillis - startMillis);
+        });
+    }
+
+    private Future<Void> compareNextReplica() {
+        WorkerSet others = leader.proposer().replicas().without(leader.env().self());
+        if (others.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        AntiEntropy comparison = new AntiEntropy(leader, others.get(comparisons++ % others.size()));
+        return comparison.run().onComplete(done -> {
+            // A new leader does not know which writes the replicas missed, so its first comparisons follow quickly.
+            ConsensusSettings.Cooldown cooldown = comparisons <= others.size()
+                    ? settings().firstComparisons()
+                    : settings().comparisons();
+            nextComparisonMillis = leader.nowMillis() + cooldown.millisAfter(comparison.scanMillis());
+        });
+    }
+
+    private ConsensusSettings.Maintenance settings() {
+        return leader.settings().times().maintenance();
     }
 }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which members missed which keys, and of each key the newest row that was missed. Bounded: what is too much to note is
- * found by comparing digests.
+ * Records the keys that each replica has missed, with the newest missed stamp. A replica that misses too many keys is
+ * marked for {@link AntiEntropy}.
  */
 final class MissedWrites {
     private final int maxKeysPerReplica;
@@ -32,12 +32,11 @@ final class MissedWrites {
         }
     }
 
-    /** It missed what is not noted. */
     void requireComparison(int worker) {
         needComparison.add(worker);
     }
 
-    /** With this row it was only late. What it has missed since stays noted. */
+    /** Handles a late acknowledgement. The key stays recorded if the replica has also missed a newer row. */
     void remove(int worker, Bytes key, Stamp stamp) {
         missed.computeIfPresent(worker, (same, keys) -> {
             keys.computeIfPresent(key, (sameKey, newest) -> newest.isAbove(stamp) ? newest : null);
@@ -45,7 +44,6 @@ final class MissedWrites {
         });
     }
 
-    /** The others are members no more: nobody is to bring them what they missed. */
     void retainReplicas(WorkerSet replicas) {
         missed.keySet().removeIf(worker -> !replicas.contains(worker));
         needComparison.removeIf(worker -> !replicas.contains(worker));
@@ -55,7 +53,6 @@ final class MissedWrites {
         return missed.isEmpty() && needComparison.isEmpty();
     }
 
-    /** How many keys are noted, of each member that missed them. */
     int size() {
         return missed.values().stream().mapToInt(Map::size).sum();
     }
@@ -66,13 +63,13 @@ final class MissedWrites {
         return List.copyOf(workers);
     }
 
-    /** What this worker missed; it is not noted any more. */
+    /** Removes and returns the keys that the worker has missed. */
     Map<Bytes, Stamp> take(int worker) {
         Map<Bytes, Stamp> keys = missed.remove(worker);
         return keys == null ? Map.of() : keys;
     }
 
-    /** Whether it missed more than is noted; whoever asks sees to that. */
+    /** Clears the worker's mark and returns whether it was set. */
     boolean takeNeedsComparison(int worker) {
         return needComparison.remove(worker);
     }

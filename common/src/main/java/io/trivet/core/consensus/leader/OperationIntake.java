@@ -16,7 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Where operations come in at a leader and their answers go out: bounded, and with what gateways tell along. */
+/**
+ * Admits operations to a leader and sends their responses. It rejects operations that are overdue or exceed the
+ * leader's limits, and tracks the operation ids that leader and gateways report to each other.
+ */
 final class OperationIntake {
     private static final int MAX_GATEWAYS = 1_000;
 
@@ -55,7 +58,7 @@ final class OperationIntake {
         return promise.future();
     }
 
-    /** The leadership has begun: takes those that came before. */
+    /** Dispatches the operations that arrived during the election. */
     void open() {
         List<Caller> callers = List.copyOf(beforeElection);
         beforeElection.clear();
@@ -72,12 +75,12 @@ final class OperationIntake {
             return;
         }
         Operation operation = caller.request().operation();
-        // The latest, not the highest: a clock that is set back takes the ids of its gateway along.
+        // Keep the latest value instead of the highest. A gateway's ids can decrease if its clock is set back.
         answeredBelow.put(operation.gateway(), operation.answeredBelow());
         leader.cache().get(operation.key()).submit(caller);
     }
 
-    /** Those that are; the others are told that they are late. */
+    /** Returns the callers that are still within their deadline. */
     List<Caller> rejectOverdue(List<Caller> callers) {
         List<Caller> inTime = new ArrayList<>(callers.size());
         for (Caller caller : callers) {
@@ -106,31 +109,30 @@ final class OperationIntake {
         return new WriteBatch(leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
     }
 
-    /** An id that the leader holds: no gateway's id clock shall run behind it. */
+    /** Responses carry the newest observed id, so that gateways do not create ids that are too old (R10). */
     void observeId(OperationId id) {
         newestId = OperationId.max(newestId, id);
     }
 
-    /** Nobody will ask for this one again: it may be dropped first. */
+    /** Whether the gateway has finished this operation. A full row drops such operations first. */
     boolean isAnswered(RecentOperations.Entry recorded) {
         OperationId below = answeredBelow.get(recorded.gateway());
         return below != null && below.isAbove(recorded.id());
     }
 
-    /** The leadership is over, or never began. */
     void end(int leaderHint) {
         beforeElection.forEach(caller -> respond(caller, Rejected.notLeader(leaderHint)));
         beforeElection.clear();
     }
 
-    /** An operation at its leader, and whoever waits for its outcome. */
+    /** An operation that waits for its response. */
     static final class Caller {
         private static final Future<Void> NOT_REQUESTED = Future.failedFuture(ConsensusException.LEADERSHIP_ENDED);
 
         private final OperationRequest request;
         private final Promise<OperationResponse> promise;
         private Future<Void> confirmation = NOT_REQUESTED;
-        private OperationOutcome pendingOutcome = OperationOutcome.Rejected.because(OperationOutcome.Reason.NOT_LEADER);
+        private OperationOutcome pendingOutcome = Rejected.because(Reason.NOT_LEADER);
 
         Caller(OperationRequest request, Promise<OperationResponse> promise) {
             this.request = request;
@@ -154,12 +156,12 @@ final class OperationIntake {
             return this;
         }
 
-        /** Of the leadership, asked for after this read came. */
+        /** Returns the confirmation that was requested after this read arrived. */
         Future<Void> confirmation() {
             return confirmation;
         }
 
-        /** What is to be answered when what it rests on is chosen or confirmed. */
+        /** Keeps the outcome until the batch is chosen or the leadership is confirmed. */
         void setOutcome(OperationOutcome outcome) {
             pendingOutcome = outcome;
         }
@@ -168,7 +170,7 @@ final class OperationIntake {
             return pendingOutcome;
         }
 
-        /** Whether this was the first answer. */
+        /** Returns false if the caller already has a response. */
         boolean complete(OperationOutcome outcome, long newestIdMillis) {
             return promise.tryComplete(new OperationResponse(applySizeLimit(outcome), newestIdMillis));
         }

@@ -11,11 +11,15 @@ import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** One ballot's claim on a partition: asks members under it, counts who promised it, and notices when it is refused. */
+/** Acts for one ballot: collects promises (Paxos phase one), sends requests and handles refusals. */
 final class Proposer {
-    private static final ConsensusException REFUSED = new ConsensusException("the member did not go along");
+    private static final ConsensusException REFUSED =
+            new ConsensusException("the replica refused the request, or the ballot is no longer in use");
 
     private final ReplicaEnvironment env;
     private final int partition;
@@ -37,8 +41,32 @@ final class Proposer {
     }
 
     /**
-     * Asks once. Fails when the member refuses, or when the claim is over by the time of the answer. Whoever is no
-     * member must not be asked, for by a prepare it would join in again.
+     * Collects promises from a quorum, and returns the ballot that each of its replicas had promised before. The local
+     * replica promises first, so that a worker never reuses a ballot after a restart.
+     */
+    Future<Map<Integer, Ballot>> prepare() {
+        Map<Integer, Ballot> previous = new TreeMap<>();
+        BooleanSupplier hasQuorum = () -> isQuorum(WorkerSet.copyOf(previous.keySet()));
+        Future<Void> local = env.hasAcceptor()
+                ? collectPromises(WorkerSet.of(env.self()), previous, () -> true)
+                : Future.succeededFuture();
+        return local.compose(done -> hasQuorum.getAsBoolean()
+                        ? Future.succeededFuture()
+                        : collectPromises(replicas().without(env.self()), previous, hasQuorum))
+                .map(done -> previous);
+    }
+
+    private Future<Void> collectPromises(WorkerSet targets, Map<Integer, Ballot> previous, BooleanSupplier isEnough) {
+        long timeoutMillis = env.settings().times().prepareTimeoutMillis();
+        return RetryingRequest.send(this, targets, prepareRequest(), timeoutMillis, (worker, response) -> {
+            previous.put(worker, ((ReplicaResponse.Promised) response).previous());
+            return isEnough.getAsBoolean();
+        });
+    }
+
+    /**
+     * Sends a request once. Fails if the replica refuses it, or if this proposer ends before the response arrives. A
+     * removed replica is never contacted, because a prepare would make it store rows again.
      */
     Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
         if (ended || !config.isReplica(worker)) {
@@ -47,7 +75,7 @@ final class Proposer {
         return env.client().send(worker, request).compose(response -> onResponse(worker, request, response));
     }
 
-    /** What was asked of several claims at once is heard by each of them. */
+    /** Any successful response under this ballot counts as a promise. A confirmation may cover several partitions. */
     Future<ReplicaResponse> onResponse(int worker, ReplicaRequest request, ReplicaResponse combined) {
         ReplicaResponse response =
                 combined instanceof ReplicaResponse.Confirmed confirmed ? confirmed.forPartition(partition) : combined;
@@ -67,8 +95,10 @@ final class Proposer {
     }
 
     /**
-     * A higher ballot ends the claim at any time. The same ballot, refused to a prepare, belongs to another session or
-     * was raised by an accept of ours: it ends an attempt that has no quorum yet. A lower one wants a prepare.
+     * A higher promise ends this proposer. A lower promise means that the replica still needs our prepare.
+     *
+     * <p>An equal promise either belongs to another session, or comes from our own accept overtaking our prepare. It
+     * therefore ends only a proposer that is not elected yet (R6).
      */
     private void onRefusal(int worker, ReplicaRequest request, Ballot by) {
         boolean taken = by.equals(ballot) && request instanceof ReplicaRequest.Prepare && !isElected();
@@ -122,7 +152,7 @@ final class Proposer {
         return new ReplicaRequest.Digest(partition, ballot);
     }
 
-    /** No answer to this claim counts from now on. */
+    /** Ignores all further responses. */
     void end() {
         ended = true;
     }
@@ -131,8 +161,7 @@ final class Proposer {
         return ended;
     }
 
-    /** Whether a quorum has promised the ballot. */
-    boolean isElected() {
+    private boolean isElected() {
         return quorum.isReachedBy(promised);
     }
 

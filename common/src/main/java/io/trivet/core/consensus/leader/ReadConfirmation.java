@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Has a quorum say whether it still goes by this ballot. Whoever wants to know before the next roll call shares it;
- * nobody shares one that was begun before he came.
+ * Makes reads linearizable by checking with a quorum that the leader's ballot is still current, like Raft's ReadIndex.
+ * A newer leader would need a promise from a replica of that quorum. Reads that arrive before the next round starts
+ * share its confirmation.
  */
 final class ReadConfirmation {
     private final Leader leader;
@@ -25,7 +26,7 @@ final class ReadConfirmation {
         this.leader = leader;
     }
 
-    /** Completes when a quorum, asked after this call, has confirmed the ballot. */
+    /** Succeeds when a quorum, asked after this call, has confirmed the ballot. */
     Future<Void> request() {
         // Never join a round that is in flight. Its responses may be older than this read.
         if (!requested) {
@@ -35,14 +36,14 @@ final class ReadConfirmation {
         return next.future();
     }
 
-    /** After a hold: those who came meanwhile were left out. */
+    /** Schedules the confirmation for reads that arrived during a pause. */
     void resume() {
         if (requested) {
             leader.lane().confirmationBatcher().add(this);
         }
     }
 
-    /** The part of this leader in a roll call that begins now; none if it is over, or holds still. */
+    /** Returns this leader's vote for the round that starts now, if it takes part. */
     Optional<Vote> startVote() {
         // During a ballot renewal, replicas confirm the new ballot before we learn whether another leader came between.
         if (!requested || leader.isPaused()) {
@@ -63,19 +64,18 @@ final class ReadConfirmation {
         return inFlight.isEmpty();
     }
 
-    /** Whoever waits gets no confirmation. */
     void failAll() {
-        ConsensusException over = ConsensusException.LEADERSHIP_ENDED;
         List<Promise<Void>> all = new ArrayList<>(inFlight);
         all.add(next);
         requested = false;
         next = Promise.promise();
-        all.forEach(confirmation -> confirmation.tryFail(over));
+        all.forEach(confirmation -> confirmation.tryFail(ConsensusException.LEADERSHIP_ENDED));
     }
 
-    /** One leader's part in a roll call: that a quorum goes by its ballot. */
+    /** Counts the replicas that have confirmed one leader's ballot in one round. */
     static final class Vote {
-        private static final ConsensusException TIMED_OUT = new ConsensusException("too few members confirmed in time");
+        private static final ConsensusException TIMED_OUT =
+                new ConsensusException("too few replicas confirmed in time");
 
         private final Proposer proposer;
         private final Promise<Void> won;
@@ -90,7 +90,6 @@ final class ReadConfirmation {
             return proposer;
         }
 
-        /** The members that have not confirmed it yet. */
         WorkerSet missing() {
             return proposer.replicas().minus(confirmed);
         }
@@ -104,7 +103,6 @@ final class ReadConfirmation {
             }
         }
 
-        /** It lapses with the leadership in any case. */
         void failIfEndedOr(boolean timedOut) {
             if (proposer.hasEnded()) {
                 won.tryFail(ConsensusException.LEADERSHIP_ENDED);

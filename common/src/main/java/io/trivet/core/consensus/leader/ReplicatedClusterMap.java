@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The cluster map as a register: the one key of partition -1. Its leader is a controller, a proposer without an
- * acceptor, which counts the electors' answers only. Two controllers that both believe themselves active can only
- * refuse one another.
+ * Reads and updates the cluster map, which is the only key of {@link ClusterMap#MAP_PARTITION}.
  *
- * <p>A map is given out only after it was chosen; a row that an elector stores is no map.
+ * <p>The active controller leads this partition, and the map voters store it. Two controllers that are active at once
+ * compete like any two leaders. Only chosen maps are returned, because a row on a single voter may never be chosen
+ * (F15).
  */
 public final class ReplicatedClusterMap {
     private static final Bytes KEY = Bytes.utf8("map");
@@ -29,7 +29,7 @@ public final class ReplicatedClusterMap {
         this.leader = leader;
     }
 
-    /** Begins to prepare: by a config that a chosen map holds or, for the first map of all, the settings. */
+    /** Starts an election. The voters must come from a chosen map or, during bootstrap, from the settings. */
     public static ReplicatedClusterMap prepare(
             ReplicaEnvironment env, PartitionConfig mapVoters, BallotGenerator ballots) {
         Optional<Ballot> ballot = ballots.next(mapVoters);
@@ -39,17 +39,17 @@ public final class ReplicatedClusterMap {
         return new ReplicatedClusterMap(leader);
     }
 
-    /** Completes when a quorum of the electors has promised. */
+    /** Succeeds when a quorum of the map voters has promised. */
     public Future<Void> elected() {
         return leader.elected();
     }
 
-    /** The chosen map, or nothing if there has never been one. */
+    /** Returns the chosen map, or empty before bootstrap. */
     public Future<Optional<ClusterMap>> read() {
         return update(map -> Optional.empty());
     }
 
-    /** Proposes what this makes of the chosen map, if it makes anything; completes with what is chosen then. */
+    /** Proposes the result of {@code change} unless it is empty, and returns the map that is chosen afterwards. */
     public Future<Optional<ClusterMap>> update(Function<Optional<ClusterMap>, Optional<ClusterMap>> change) {
         return leader.rewrite(
                         KEY,
@@ -67,7 +67,7 @@ public final class ReplicatedClusterMap {
                 ((KeyState.Content.Value) row.state().content()).bytes().array());
     }
 
-    /** The electors change by the map that was just chosen: prepares in the new epoch and keeps what it knows. */
+    /** Switches to the voters of a newly chosen map. */
     public void reconfigure(PartitionConfig mapVoters) {
         leader.reconfigure(mapVoters);
     }

@@ -11,14 +11,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Asks members the same question, and those that do not answer again, until the listener has enough, the time limit
- * passes or the claim is over. Each answer belongs to this poll by the future that carries it, so none can be taken
- * for the answer to a later question.
+ * Sends a request to replicas and resends it with backoff until enough of them have responded. It fails on a timeout,
+ * or when the proposer ends. Responses arrive through futures, so a late response cannot count for a later request.
  */
 final class RetryingRequest {
-    private static final ConsensusException TIMED_OUT = new ConsensusException("too few members answered in time");
+    private static final ConsensusException TIMED_OUT = new ConsensusException("too few replicas responded in time");
 
-    /** Hears each member's first answer; says whether that is enough. */
+    /** Receives the first successful response of each replica. */
     @FunctionalInterface
     interface Listener {
         boolean isEnough(int worker, ReplicaResponse response);
@@ -59,8 +58,8 @@ final class RetryingRequest {
     }
 
     /**
-     * Asks what takes its time, because many rows belong to the answer: to ask it again soon would keep whoever is slow
-     * from ever being done. Asks the first at first, and when it is time to ask again, all.
+     * Sends an expensive request. Resends are rare, because they would overload a slow replica. Only the {@code first}
+     * replicas get the initial request, while resends go to all targets.
      */
     static Future<Void> sendBulk(
             Proposer proposer,
@@ -73,7 +72,6 @@ final class RetryingRequest {
         return new RetryingRequest(proposer, first, targets, request, timeoutMillis, listener, delayMillis).start();
     }
 
-    /** Until those who have answered are enough. */
     static Future<Void> sendUntil(
             Proposer proposer,
             WorkerSet targets,
@@ -87,13 +85,11 @@ final class RetryingRequest {
         });
     }
 
-    /** One member, one answer. */
     static Future<ReplicaResponse> sendToOne(
             Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
         return sendToOne(listener -> send(proposer, WorkerSet.of(worker), request, timeoutMillis, listener));
     }
 
-    /** One member, one answer to what takes its time. */
     static Future<ReplicaResponse> sendBulkToOne(
             Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
         WorkerSet only = WorkerSet.of(worker);
@@ -102,7 +98,11 @@ final class RetryingRequest {
 
     private static Future<ReplicaResponse> sendToOne(Function<Listener, Future<Void>> sender) {
         Promise<ReplicaResponse> found = Promise.promise();
-        sender.apply((from, response) -> found.tryComplete(response) || true).onFailure(found::tryFail);
+        sender.apply((from, response) -> {
+                    found.tryComplete(response);
+                    return true;
+                })
+                .onFailure(found::tryFail);
         return found.future();
     }
 

@@ -9,12 +9,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What the leaders of a lane want to know of whole partitions: members are asked for one at a time. Asked by all at
- * once, which is how leaderships begin when a worker is lost, a member would answer none in time, and be asked again.
+ * Runs the partition scans of a lane's leaders one at a time. After a failover, many leaders start together, and
+ * concurrent scans would all time out.
  *
- * <p>Those of leaders that are not verified yet come first, since lists wait for them, and joiners. After a scan of
- * many rows there is a rest, and the longer it took the longer: a leader can serve without, and clients get the rest of
- * the machine. One of few rows is no work, however long it took on a busy machine.
+ * <p>Verification is urgent, because key listings and replica changes wait for it. A cooldown after each large scan
+ * leaves capacity for clients.
  */
 final class ScanThrottle {
     private static final Cooldown COOLDOWN = new Cooldown(4, 500);
@@ -30,9 +29,9 @@ final class ScanThrottle {
     }
 
     /**
-     * Begins it when it has its turn, unless nobody wants to know by then.
+     * Queues a scan. The scan is skipped if the proposer ends first.
      *
-     * @param wasSmall whether it turned out to be of few rows
+     * @param wasSmall whether the result covers so few rows that no cooldown is needed
      */
     <T> Future<T> submit(Proposer proposer, boolean isUrgent, Supplier<Future<T>> scan, Predicate<T> wasSmall) {
         Promise<T> promise = Promise.promise();
@@ -50,7 +49,6 @@ final class ScanThrottle {
         return promise.future();
     }
 
-    /** Whether whoever comes now has to wait for nobody. */
     boolean isIdle() {
         return !busy;
     }
@@ -69,7 +67,7 @@ final class ScanThrottle {
         startNext();
     }
 
-    /** A loop, because what has ended already must not make the stack grow. */
+    /** Loops instead of recursing, so that scans that complete immediately do not overflow the stack. */
     private void startNext() {
         if (starting) {
             return;

@@ -4,8 +4,8 @@ import io.trivet.core.data.Bytes;
 import java.util.BitSet;
 
 /**
- * For which keys any row was sent under the present ballot. It may say so of a key for which none was, never the other
- * way round: a purge then waits for the next ballot.
+ * A Bloom filter of the keys for which rows were sent under the current ballot. A false positive only delays a {@link
+ * TombstonePurge} until the next ballot.
  */
 final class SentKeyFilter {
     private static final int BITS = 1 << 13;

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What happens to one key, one thing at a time: the next begins when the future of the one before completes. */
+/** Runs the asynchronous tasks of one key in order, each after the future of the previous task has completed. */
 final class SerialExecutor {
 
     private record Task<T>(Supplier<Future<T>> work, Promise<T> promise) {}
@@ -34,7 +34,7 @@ final class SerialExecutor {
         return task.promise().future();
     }
 
-    /** Begins what waits, unless a turn is under way or the leader begins nothing now. */
+    /** Starts waiting tasks, unless a task is running or the leader does not allow it. */
     void start() {
         if (starting) {
             return;
@@ -56,7 +56,7 @@ final class SerialExecutor {
             if (result.succeeded()) {
                 task.promise().tryComplete(result.result());
             } else {
-                Mistakes.tell(leader, result.cause());
+                leader.reportIfBug(result.cause());
                 task.promise().tryFail(result.cause());
             }
             leader.quiescence().taskFinished();
@@ -76,7 +76,7 @@ final class SerialExecutor {
         return current.isEmpty() && waiting.isEmpty();
     }
 
-    /** The leadership is over: nothing begins any more, and whoever waits is told. */
+    /** Fails the running task, all waiting tasks and all later ones. */
     void end() {
         ended = true;
         waiting.forEach(task -> task.promise().tryFail(ConsensusException.LEADERSHIP_ENDED));

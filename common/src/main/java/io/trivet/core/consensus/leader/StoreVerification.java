@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Makes the leader's own stored rows the known ones, for every key: compares digests with enough members for a quorum,
- * learns each key in which they differ, and brings the own acceptor to hold what was learned. What all of a quorum
- * store alike is chosen. Keys written meanwhile stay in memory until the own acceptor holds them.
+ * Ensures that a new leader's local replica stores the chosen row of every key. Afterwards, the leader can learn keys
+ * without asking other replicas.
  *
- * <p>A joiner begins with nothing, and differs in every key: it is left out where the others are a quorum.
+ * <p>It compares the digests of a quorum. Rows that are equal on the whole quorum are chosen. Every other key is
+ * learned and repaired locally. Keys that are written meanwhile stay cached until they are stored locally.
+ *
+ * <p>Joining replicas start empty and differ in every key, so they are left out if the others form a quorum.
  */
 final class StoreVerification {
     private final Leader leader;
@@ -43,7 +45,7 @@ final class StoreVerification {
                                 timeoutMillis,
                                 this::addDigests),
                         all -> digests.values().stream().allMatch(RowDigest::coversFewRows))
-                .compose(all -> Differences.each(leader, digestsOf(comparedReplicas()), this::learn))
+                .compose(all -> new KeyScanner(leader).forEachDifferingKey(digestsOf(comparedReplicas()), this::learn))
                 .map(done -> {
                     if (!proposer.hasEnded()) {
                         leader.markVerified();

@@ -13,14 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Makes every member forget a tombstone, in the key's turn:
+ * Removes one tombstone from every replica, in a way that cannot bring the deleted value back.
  *
  * <ol>
- *   <li>the tombstone's ballot is below the leader's, and under the leader's nothing else of the key was sent;
- *   <li>every member, not a quorum, promised the leader's ballot and holds exactly this stamp, read after the last
- *       push;
- *   <li>the row's ids and clock go into the floor, through the protocol;
- *   <li>then each member is told to forget it. One that does not hear of it holds an orphan, which is buried again.
+ *   <li>Check that delayed writes of the key can only have a lower ballot than the leader's.
+ *   <li>Check that every replica has promised the leader's ballot and stores exactly this tombstone.
+ *   <li>Raise the {@link PurgeWatermark} to cover the tombstone.
+ *   <li>Tell all replicas to remove the tombstone. If one misses the request, it keeps a harmless orphan.
  * </ol>
  */
 final class TombstonePurge {
@@ -40,7 +39,8 @@ final class TombstonePurge {
 
     Future<Void> run() {
         return queue.enqueue(() -> queue.ensureKnown()
-                .compose(known -> isStillPurgeable() ? readAllReplicas(true) : postpone("the key has come back"))
+                .compose(
+                        known -> isStillPurgeable() ? readAllReplicas(true) : postpone("the key or ballot has changed"))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
                 .compose(raised -> purge()));
     }
@@ -62,14 +62,13 @@ final class TombstonePurge {
         ReplicaRequest read = proposer.readRequest(queue.key());
         long timeoutMillis = leader.settings().times().probeTimeoutMillis();
         return RetryingRequest.send(proposer, proposer.replicas(), read, timeoutMillis, (worker, response) -> {
-                    responses.put(
-                            worker, ((ReplicaResponse.Rows) response).rows().get(0));
+                    responses.put(worker, ((ReplicaResponse.Rows) response).first());
                     return isEnough(leader, WorkerSet.copyOf(responses.keySet()));
                 })
                 .compose(all -> requireTombstoneEverywhere(responses, mayPush));
     }
 
-    /** Every member has to have answered, not a quorum. */
+    /** A quorum is not enough: a replica that missed the tombstone could bring the deleted value back. */
     static boolean isEnough(Leader leader, WorkerSet answered) {
         return answered.containsAll(leader.proposer().replicas());
     }
@@ -84,13 +83,13 @@ final class TombstonePurge {
         return above && clean;
     }
 
-    /** Those that hold less get the tombstone, as it is, and are then read again. */
+    /** Sends the tombstone to replicas that lack it, and then reads all replicas again. */
     private Future<Void> requireTombstoneEverywhere(Map<Integer, Optional<Row>> responses, boolean mayPush) {
         WorkerSet lagging = WorkerSet.empty();
         for (Map.Entry<Integer, Optional<Row>> response : responses.entrySet()) {
             Optional<Stamp> stored = response.getValue().map(Row::stamp);
             if (stored.isPresent() && stored.get().isAbove(stamp)) {
-                return postpone("a member holds more than the tombstone");
+                return postpone("a replica has a newer row than the tombstone");
             }
             lagging = stored.equals(Optional.of(stamp)) ? lagging : lagging.with(response.getKey());
         }
@@ -99,7 +98,7 @@ final class TombstonePurge {
         }
         return mayPush
                 ? pushTombstone(lagging).compose(done -> readAllReplicas(false))
-                : postpone("a member does not take the tombstone");
+                : postpone("a replica did not store the tombstone");
     }
 
     private Future<Void> pushTombstone(WorkerSet workers) {
@@ -122,21 +121,16 @@ final class TombstonePurge {
             }
             long step = before.map(row -> row.stamp().step()).orElse(0L) + 1;
             Stamp next = new Stamp(leader.proposer().ballot(), step);
-            return watermark.propose(new Row(next, raised.toState(leader.wallClockMillis())), "floor");
+            return watermark.propose(new Row(next, raised.toState(leader.wallClockMillis())), "purge watermark");
         }));
     }
 
     private Future<Void> purge() {
         if (proposer.hasEnded()) {
-            return postpone("the leadership is over");
+            return postpone("the leadership has ended");
         }
-        leader.env()
-                .listener()
-                .onPurge(
-                        proposer.partition(),
-                        proposer.ballot(),
-                        queue.key(),
-                        chosenRow.row().orElseThrow());
+        Row tombstone = chosenRow.row().orElseThrow();
+        leader.env().listener().onPurge(proposer.partition(), proposer.ballot(), queue.key(), tombstone);
         chosenRow.onPurged();
         ReplicaRequest purge = new ReplicaRequest.Purge(proposer.partition(), proposer.ballot(), queue.key(), stamp);
         proposer.replicas().stream()

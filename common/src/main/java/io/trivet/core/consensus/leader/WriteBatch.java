@@ -12,75 +12,45 @@ import io.trivet.core.data.Stamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Operations that wait on one key, applied in memory one after the other, so that the state they end in is replicated
- * once. Pure: what it makes is a row, and an outcome for each operation, which may be told when that row is chosen.
+ * Applies the waiting writes of one key in memory, so that only the final row needs to be replicated. The caller must
+ * hold back the replies until that row is chosen (F5).
  */
 final class WriteBatch {
-    private final ConsensusSettings settings;
+    private final IdempotencyCheck idempotency;
     private final long wallClockMillis;
     private final Ballot ballot;
     private final long stepBefore;
-    private final List<RecentOperations.Entry> added = new ArrayList<>();
     private KeyState state;
     private int changes;
 
     WriteBatch(ConsensusSettings settings, long wallClockMillis, Ballot ballot, long stepBefore, KeyState state) {
-        this.settings = settings;
+        this.idempotency = new IdempotencyCheck(settings, wallClockMillis);
         this.wallClockMillis = wallClockMillis;
         this.ballot = ballot;
         this.stepBefore = stepBefore;
         this.state = state;
     }
 
-    /** The first step of every fold: an expired value is deleted before anything is said of it. */
+    /** Deletes an expired value. Call this before applying any operation. */
     void expireIfDue() {
         if (state.isExpired(wallClockMillis)) {
             write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
         }
     }
 
-    /** Applies one operation to the state in memory. */
     OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
-        // Look up every attempt, not only retries: the first attempt may arrive after its retry (F3).
-        Optional<RecentOperations.Entry> earlier = find(operation);
-        if (earlier.isPresent()) {
-            return new OperationOutcome.Done(repeat(earlier.get(), operation));
+        Optional<OperationOutcome> decidedById = idempotency.check(operation, state);
+        if (decidedById.isPresent()) {
+            return decidedById.get();
         }
-        if (!operation.id().isAbove(state.recent().newestDroppedId())) {
-            // Above the newest of all: where many write, one just above what is dropped would soon be, too.
-            return OperationOutcome.Rejected.tooOld(state.recent().newestId());
-        }
-        if (isTooFarAhead(operation)) {
-            return OperationOutcome.Rejected.because(OperationOutcome.Reason.ID_IN_FUTURE);
-        }
-        Optional<Kind> refusal = operation.precondition().check(state);
-        return refusal.isPresent()
-                ? decline(operation, mayBeDuplicate, refusal.get())
+        Optional<Kind> failure = operation.precondition().check(state);
+        return failure.isPresent()
+                ? decline(operation, mayBeDuplicate, failure.get())
                 : applyAction(operation, mayBeDuplicate, operation.action());
-    }
-
-    private Optional<RecentOperations.Entry> find(Operation operation) {
-        for (RecentOperations.Entry recorded : added) {
-            if (recorded.id().equals(operation.id())) {
-                return Optional.of(recorded);
-            }
-        }
-        return state.recent().find(operation.id());
-    }
-
-    private WriteReply repeat(RecentOperations.Entry earlier, Operation operation) {
-        return earlier.fingerprint() == operation.fingerprint() ? earlier.reply() : reply(Kind.ANOTHER_REQUEST, 0);
-    }
-
-    private boolean isTooFarAhead(Operation operation) {
-        long most = operation.id().timeMillis() - settings.times().retention().maxIdAheadMillis();
-        return most > wallClockMillis && most > state.recent().newestId().timeMillis();
     }
 
     private OperationOutcome applyAction(Operation operation, boolean mayBeDuplicate, Operation.Action action) {
@@ -124,7 +94,7 @@ final class WriteBatch {
         return record(operation, reply(kind, sum));
     }
 
-    /** Digits of ASCII with an optional sign: what Java takes for a digit besides is no number to others. */
+    /** Accepts only ASCII digits and a sign. {@link Long#parseLong} alone would also accept other Unicode digits. */
     private static long parseDecimal(Bytes bytes) {
         for (byte each : bytes.array()) {
             if (each < '0' && each != '-' && each != '+' || each > '9') {
@@ -142,18 +112,18 @@ final class WriteBatch {
         }
         // A recorded decline makes a new row, but changes neither the value, the ETag nor the version (R7, F14).
         changes++;
-        // A tombstone is purged when it is old enough, and with it goes what is remembered here for a retry.
+        // Restart a tombstone's grace period. Otherwise the recorded decline could be purged immediately (S2).
         state = state.isPresent() ? state : state.withWrittenAt(wallClockMillis);
         return record(operation, reply);
     }
 
     private OperationOutcome record(Operation operation, WriteReply reply) {
-        added.add(new RecentOperations.Entry(operation.id(), operation.fingerprint(), operation.gateway(), reply));
+        idempotency.record(operation, reply);
         return new OperationOutcome.Done(reply);
     }
 
     private WriteReply reply(Kind kind, long counter) {
-        return new WriteReply(kind, state.isPresent() ? state.etag() : Stamp.NONE, state.version(), counter);
+        return WriteReply.of(kind, state, counter);
     }
 
     private void write(KeyState.Content content, long version, long expiresAt) {
@@ -164,13 +134,8 @@ final class WriteBatch {
 
     private void change(KeyState.Content content, Stamp etag, long version, long expiresAt) {
         changes++;
-        KeyState moved = with(content, etag, version, expiresAt);
-        VectorClock clock = moved.clock().tick(VectorClock.LOCAL);
-        state = new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, moved.recent());
-    }
-
-    private KeyState with(KeyState.Content content, Stamp etag, long version, long expiresAt) {
-        return new KeyState(content, etag, version, expiresAt, state.writtenAt(), state.clock(), state.recent());
+        VectorClock clock = state.clock().tick(VectorClock.LOCAL);
+        state = new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, state.recent());
     }
 
     private long expiry(long ttlMillis) {
@@ -181,22 +146,12 @@ final class WriteBatch {
         return changes > 0;
     }
 
-    /** The row to be replicated. */
+    /**
+     * @param answered selects the remembered operations that a full row drops first
+     */
     Row toRow(Predicate<RecentOperations.Entry> answered) {
-        long horizon = wallClockMillis - settings.times().retention().retryWindowMillis();
-        int most = settings.limits().recentIds();
-        KeyState end = state;
         // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
-        RecentOperations before = end.recent();
-        return new Row(
-                new Stamp(ballot, stepBefore + changes),
-                new KeyState(
-                        end.content(),
-                        end.etag(),
-                        end.version(),
-                        end.expiresAt(),
-                        end.writtenAt(),
-                        end.clock(),
-                        before.with(added, most, horizon, answered)));
+        RecentOperations recent = idempotency.appendTo(state.recent(), answered);
+        return new Row(new Stamp(ballot, stepBefore + changes), state.withRecentOperations(recent));
     }
 }

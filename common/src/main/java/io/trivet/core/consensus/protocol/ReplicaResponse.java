@@ -26,7 +26,11 @@ public sealed interface ReplicaResponse {
      */
     record Accepted(List<Boolean> stored) implements ReplicaResponse {}
 
-    record Rows(List<Optional<Row>> rows) implements ReplicaResponse {}
+    record Rows(List<Optional<Row>> rows) implements ReplicaResponse {
+        public Optional<Row> first() {
+            return rows.get(0);
+        }
+    }
 
     /**
      * @param refused the current promise of each partition that is not confirmed

@@ -16,23 +16,20 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What every member of a partition does: it promises ballots, stores rows under them, and answers questions for the
- * ballot that it has promised. Decisions are made in memory in the order of arrival; {@link AcceptorDecision} says what has to
- * be durable before they are told.
- *
- * <p>Promise and config are never forgotten, also not by a worker that is no member any more.
+ * The Paxos acceptor of one partition: it promises ballots, accepts rows, and answers queries under the promised
+ * ballot. It decides in memory, in order of arrival, and leaves all I/O to the {@link AcceptorDecision}.
  */
 public final class Acceptor {
     private final int partition;
     private final int self;
 
-    /** Taken up; durable when the commits begun so far are. Nothing below {@code taken.promised()} is accepted. */
+    /** The latest state, which may not be durable yet. Lower ballots are refused from the moment it is set. */
     private AcceptorState state;
 
-    /** Durable: only for this ballot are questions answered. */
+    /** Rises only when a commit completes. A pending promise must not serve queries, as its wipe may be pending too. */
     private Ballot durablePromise;
 
-    /** What was promised before {@code taken.promised()}, if this process saw it. */
+    /** The promise before the current one, if this process has seen it. */
     private Ballot previousPromise = Ballot.NONE;
 
     private boolean hasConflictingRows;
@@ -60,13 +57,13 @@ public final class Acceptor {
         if (request instanceof ReplicaRequest.Digest digest) {
             return query(digest.ballot(), storage -> storage.digests(partition), ReplicaResponse.Digests::new);
         }
-        if (request instanceof ReplicaRequest.ListKeys fetch) {
+        if (request instanceof ReplicaRequest.ListKeys list) {
             return query(
-                    fetch.ballot(),
-                    storage -> storage.listKeys(partition, fetch.bucket(), fetch.after(), fetch.limit()),
+                    list.ballot(),
+                    storage -> storage.listKeys(partition, list.bucket(), list.after(), list.limit()),
                     page -> page);
         }
-        throw new IllegalArgumentException("no question for an acceptor: " + request);
+        throw new IllegalArgumentException("an acceptor cannot handle " + request);
     }
 
     private AcceptorDecision prepare(ReplicaRequest.Prepare request) {
@@ -117,8 +114,8 @@ public final class Acceptor {
     }
 
     /**
-     * A promise may be raised into an epoch by an accept only when that epoch's config is the newest seen and this
-     * worker does not join by it: a joiner starts from nothing, and only a prepare wipes.
+     * An accept may raise the promise only into the newest known epoch. A joining replica must enter by a prepare,
+     * because only a prepare wipes its old rows (F8).
      */
     private boolean mayEnterByAccept(int epoch) {
         PartitionConfig config = state.config().orElseThrow();
@@ -126,8 +123,8 @@ public final class Acceptor {
     }
 
     /**
-     * A map said so: what it held is dropped, and a leader of the epoch before, which has not heard of that map, would
-     * bring it back. What a prepare says is no such thing: before the first map an elector does not know its number.
+     * Whether a cluster map has removed this replica. An outdated leader must not refill its dropped rows. A config
+     * from a prepare does not count, because a map voter does not know its own number before bootstrap.
      */
     private boolean wasRemoved() {
         return state.config()
@@ -155,7 +152,7 @@ public final class Acceptor {
                 Write.removal(partition, request.key(), request.stamp()), done -> new ReplicaResponse.Purged());
     }
 
-    /** Answers from the store, provided the ballot is the promised one both before and after the store was asked. */
+    /** Checks the promise both before and after the query, because it may change while the query runs. */
     private <T> AcceptorDecision query(
             Ballot ballot, Function<ReplicaStorage, Future<T>> query, Function<T, ReplicaResponse> toResponse) {
         Optional<ReplicaResponse> refusal = refusal(ballot);
@@ -169,7 +166,7 @@ public final class Acceptor {
         return hasPromised(ballot) ? Optional.empty() : Optional.of(new ReplicaResponse.Refused(state.promised()));
     }
 
-    /** Whether this is the ballot that is promised, and durably so. */
+    /** Whether this ballot is the current promise, and that promise is durable. */
     public boolean hasPromised(Ballot ballot) {
         return ballot.equals(durablePromise) && ballot.equals(state.promised()) && !hasConflictingRows;
     }
@@ -179,8 +176,8 @@ public final class Acceptor {
     }
 
     /**
-     * A newer config, from a chosen map. A worker that is no member any more drops its rows, and nothing but its rows;
-     * any leadership of the partition has been ended before.
+     * Applies a config from a chosen map, and returns the write to commit. A removed replica drops its rows, so its
+     * leader must resign first (F10).
      */
     public Optional<Write> applyConfig(PartitionConfig config) {
         if (config.epoch() <= newestEpoch()) {
@@ -200,7 +197,7 @@ public final class Acceptor {
         return state.config();
     }
 
-    /** The highest ballot taken up. */
+    /** Returns the current promise, which may not be durable yet. */
     public Ballot promise() {
         return state.promised();
     }

@@ -8,13 +8,13 @@ import io.vertx.core.Future;
 import java.util.function.Function;
 
 /**
- * What an acceptor decided: first what to do at the store, then what to say. The acceptor never holds a store itself,
- * so it cannot say a thing before it is durable.
+ * An acceptor's response, and the storage access that must complete first. The acceptor has no other way to the
+ * storage, so it cannot respond before its state is durable.
  */
 public sealed interface AcceptorDecision {
     Future<ReplicaResponse> execute(ReplicaStorage storage);
 
-    /** Nothing to store. */
+    /** Responds immediately. */
     record Reply(ReplicaResponse response) implements AcceptorDecision {
         @Override
         public Future<ReplicaResponse> execute(ReplicaStorage storage) {
@@ -22,7 +22,7 @@ public sealed interface AcceptorDecision {
         }
     }
 
-    /** To be said when this is durable. */
+    /** Responds when the write is durable. */
     record Commit(Write write, Function<CommitResult, ReplicaResponse> toResponse) implements AcceptorDecision {
         @Override
         public Future<ReplicaResponse> execute(ReplicaStorage storage) {
@@ -30,7 +30,7 @@ public sealed interface AcceptorDecision {
         }
     }
 
-    /** To be said of what the store answers. */
+    /** Responds with the result of a query. */
     record Query<T>(Function<ReplicaStorage, Future<T>> query, Function<T, ReplicaResponse> toResponse)
             implements AcceptorDecision {
         @Override

@@ -24,9 +24,8 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * The partitions of one lane of a worker, over one fenced connection to its store. When the connection is lost the
- * host closes this and opens another: so all that was held in memory is forgotten, and promises and configs are read
- * again before anything is answered.
+ * All partition replicas of one lane, on one fenced storage connection. If the connection is lost, the worker closes
+ * this object and opens a new one. No state in memory survives that.
  */
 public final class LaneReplicas {
     private final ReplicaEnvironment env;
@@ -49,7 +48,7 @@ public final class LaneReplicas {
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 
-    /** Reads what is durable; nothing is answered before that. */
+    /** Recovers the durable promises and configs. */
     public static Future<LaneReplicas> open(
             ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
         return storage.recover().map(recovered -> new LaneReplicas(env, storage, belongsToLane, recovered));
@@ -64,10 +63,10 @@ public final class LaneReplicas {
         return new PartitionReplica(partition, env, storage, lane, recovered);
     }
 
-    /** As a member: fails when the store is lost, and then so is this replica. */
+    /** Handles a request from a leader or another replica. Fails if the storage is lost. */
     public Future<ReplicaResponse> handle(ReplicaRequest request) {
         if (closed) {
-            return Future.failedFuture("this lane has lost its store");
+            return Future.failedFuture("this lane has lost its database connection");
         }
         if (request instanceof ReplicaRequest.Confirm confirm) {
             return storage.checkFence().map(fenceHeld -> new ReplicaResponse.Confirmed(refusedBallots(confirm)));
@@ -78,7 +77,7 @@ public final class LaneReplicas {
                 : replica.handle(request);
     }
 
-    /** Decided from memory, which is believed because the fence was found to be this lane's own after it was asked. */
+    /** Memory is reliable only after the fence check. A newer process could have promised a higher ballot (F11). */
     private List<ReplicaRequest.PartitionBallot> refusedBallots(ReplicaRequest.Confirm confirm) {
         List<ReplicaRequest.PartitionBallot> refused = new ArrayList<>();
         for (ReplicaRequest.PartitionBallot claimed : confirm.ballots()) {
@@ -90,7 +89,7 @@ public final class LaneReplicas {
         return refused;
     }
 
-    /** As a leader, or as whoever is asked to become it. */
+    /** Handles a client operation from a gateway. This may start an election. */
     public Future<OperationResponse> execute(OperationRequest request) {
         boolean mapIsStale = map.map(ClusterMap::version).orElse(-1L) < request.mapVersion();
         if (closed || request.operation().key().isEmpty()) {
@@ -107,7 +106,7 @@ public final class LaneReplicas {
         return Future.succeededFuture(new OperationResponse(Rejected.because(reason), 0));
     }
 
-    /** A chosen map. Completes when what it changes here is durable. */
+    /** Applies a chosen map. The future completes when the changes are durable. */
     public Future<Void> applyMap(ClusterMap newer) {
         boolean known = map.isPresent()
                 && (newer.version() <= map.get().version()
@@ -120,29 +119,29 @@ public final class LaneReplicas {
         for (int partition = 0; partition < newer.partitions().size(); partition++) {
             if (belongsToLane.test(partition)) {
                 ClusterMap.Assignment assignment = newer.assignment(partition);
-                stored.add(applyMap(partition, assignment.config(), assignment.preferredLeader()));
+                stored.add(applyConfig(partition, assignment.config(), assignment.preferredLeader()));
             }
         }
         if (belongsToLane.test(ClusterMap.MAP_PARTITION)) {
-            stored.add(applyMap(ClusterMap.MAP_PARTITION, newer.mapVoters(), Rejected.NO_HINT));
+            stored.add(applyConfig(ClusterMap.MAP_PARTITION, newer.mapVoters(), Rejected.NO_HINT));
         }
         Future<?> all = Future.all(stored);
         return all.mapEmpty();
     }
 
-    private Future<Void> applyMap(int partition, PartitionConfig config, int preferredLeader) {
+    private Future<Void> applyConfig(int partition, PartitionConfig config, int preferredLeader) {
         boolean concerned = config.isReplica(env.self()) || replicas.containsKey(partition);
         return concerned ? replica(partition).applyConfig(config, preferredLeader) : Future.succeededFuture();
     }
 
-    /** Prepares this partition, unless this worker leads it or may not. */
+    /** Starts an election, unless this worker already leads the partition or may not lead it. */
     public void tryToLead(int partition) {
         if (!closed && replica(partition).mayLead()) {
             replica(partition).tryToLead();
         }
     }
 
-    /** Hands a partition over, nothing unknown; whoever called then asks the other worker to lead. */
+    /** Resigns gracefully. The caller must then ask the other worker to lead. */
     public Future<Void> transferLeadership(int partition, int to) {
         return replica(partition).transferLeadership(to);
     }
@@ -153,7 +152,7 @@ public final class LaneReplicas {
                 .filter(Leader::isLeading);
     }
 
-    /** What this lane leads, and under which ballots: for heartbeats. */
+    /** Returns the ballot of each partition that this lane leads. */
     public Map<Integer, Ballot> leaderBallots() {
         Map<Integer, Ballot> leads = new TreeMap<>();
         replicas.forEach((partition, replica) ->
@@ -161,12 +160,12 @@ public final class LaneReplicas {
         return leads;
     }
 
-    /** Ends every leadership: the store does not answer, or the worker stops. */
+    /** Ends all leaderships. The replicas keep serving other leaders. */
     public void resign(String reason) {
         replicas.values().forEach(replica -> replica.resign(reason));
     }
 
-    /** The store is lost: nothing is answered from now on. */
+    /** Ends all leaderships and refuses all further requests. */
     public void close(String reason) {
         closed = true;
         replicas.values().forEach(replica -> replica.close(reason));

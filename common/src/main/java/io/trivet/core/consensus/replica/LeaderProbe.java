@@ -7,12 +7,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
 /**
- * A leader is asked to prove itself before it is replaced. One that is frozen or dead says nothing at all and is not
- * waited for; one that is known to be away is not even asked. One that only has much to do says at once that it is
- * there, and is given time: to replace it would be still more to do, for it and for all others.
+ * Checks whether a suspected leader still leads, before a failover replaces it (R13).
+ *
+ * <p>It sends two probes: the leader answers one immediately, and the other after a quorum has confirmed its ballot. A
+ * silent leader is replaced quickly. A busy leader gets more time, because a failover would add to the load.
  */
 final class LeaderProbe {
-    /** How many times as long as for the first word a leader that is there is waited for. */
+    /** Multiplies the timeout for a leader that has answered the first probe. */
     private static final int BUSY_LEADER_FACTOR = 5;
 
     private final ReplicaEnvironment env;
@@ -27,7 +28,7 @@ final class LeaderProbe {
         this.leader = leader;
     }
 
-    /** Whether it has proven that it leads. */
+    /** Completes with true if a quorum has confirmed the leader in time. */
     Future<Boolean> run() {
         if (env.client().isUnreachable(leader)) {
             return Future.succeededFuture(false);

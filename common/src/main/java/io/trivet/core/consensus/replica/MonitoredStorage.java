@@ -12,19 +12,18 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Watches a lane's store for its host: tells once when it is lost, and when a commit has had no answer for too long. A
- * PostgreSQL that is paused fails nothing, it hangs; whoever leads on it must let others lead.
+ * Wraps a lane's storage and reports when it fails or stalls. A paused PostgreSQL hangs instead of failing, and its
+ * worker must then let others lead (R13).
  */
 public final class MonitoredStorage implements ReplicaStorage {
-    /** What the host wants to know. */
     public interface Listener {
-        /** A statement failed, or its outcome is unknown: the lane forgets all, connects anew and recovers. */
+        /** Called once, on the first failure. The lane must discard its state, reconnect and recover. */
         void onLost(Throwable cause);
 
-        /** A commit has had no answer for too long: the lane gives up what it leads. */
+        /** No pending commit has completed for too long. The lane should resign. */
         void onStalled();
 
-        /** After that, a commit was answered: the lane may lead again. */
+        /** A commit has completed after a stall. The lane may lead again. */
         void onRecovered();
     }
 
@@ -38,7 +37,6 @@ public final class MonitoredStorage implements ReplicaStorage {
     private boolean stalled;
     private boolean lost;
 
-    /** @param stallMillis milliseconds without an answer after which a store counts as stalled */
     public MonitoredStorage(ReplicaStorage storage, Scheduler scheduler, LongSupplier stallMillis, Listener listener) {
         this.storage = storage;
         this.scheduler = scheduler;
@@ -105,8 +103,8 @@ public final class MonitoredStorage implements ReplicaStorage {
     }
 
     @Override
-    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int stallMillis) {
-        return reportFailure(storage.listKeys(partition, bucket, after, stallMillis));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
+        return reportFailure(storage.listKeys(partition, bucket, after, limit));
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** One worker's part in one partition: its acceptor, and its leadership while it has one. */
+/** One worker's replica of one partition. It owns the acceptor and decides when the worker tries to become leader. */
 final class PartitionReplica {
     private final int partition;
     private final ReplicaEnvironment env;
@@ -41,13 +41,11 @@ final class PartitionReplica {
         this.preferredLeader = Rejected.NO_HINT;
     }
 
-    // ---------------------------------------------------------------- as a member
-
     Future<ReplicaResponse> handle(ReplicaRequest request) {
         return acceptor.decide(request).execute(storage).onSuccess(response -> {
             if (acceptor.hasConflictingRows()) {
                 env.listener().onConflictingRows(partition);
-                resign("its own rows cannot be trusted");
+                resign("the local replica has conflicting rows");
             }
         });
     }
@@ -56,7 +54,6 @@ final class PartitionReplica {
         return acceptor.hasPromised(ballot);
     }
 
-    /** Whether this worker leads and, if that is to be proven, a quorum still says so. */
     Future<ReplicaResponse> answerProbe(boolean needsQuorum) {
         Optional<Leader> leading = leader.filter(Leader::isLeading);
         if (leading.isEmpty()) {
@@ -68,8 +65,6 @@ final class PartitionReplica {
                         done -> new ReplicaResponse.Leading(leading.get().ballot()))
                 .otherwise(new ReplicaResponse.NotLeading());
     }
-
-    // ---------------------------------------------------------------- as a leader
 
     Future<OperationResponse> execute(OperationRequest request) {
         if (leader.isPresent()) {
@@ -85,7 +80,7 @@ final class PartitionReplica {
         return request.failover() ? failOver(request, known) : reject(Rejected.notLeader(known));
     }
 
-    /** The leader that this worker knows of is asked to prove itself; only if it does not, this worker prepares. */
+    /** Starts an election only if the known leader fails the probe. */
     private Future<OperationResponse> failOver(OperationRequest request, int known) {
         return new LeaderProbe(env, partition, known).run().compose(stillLeading -> {
             boolean elsewhere = stillLeading && leader.isEmpty();
@@ -121,11 +116,11 @@ final class PartitionReplica {
         return acceptor.config().orElseThrow();
     }
 
-    private boolean isMember() {
+    private boolean isReplica() {
         return acceptor.config().filter(config -> config.isReplica(env.self())).isPresent();
     }
 
-    /** The present leadership, or a new attempt at one; nothing when this worker's config is not the newest. */
+    /** Returns the current leader or starts an election. Returns empty if this worker cannot lead. */
     Optional<Leader> tryToLead() {
         if (leader.isPresent() || !mayLead()) {
             return leader;
@@ -141,20 +136,20 @@ final class PartitionReplica {
         successor = Rejected.NO_HINT;
         Leader attempt = new Leader(lane, partition, config(), ballot.get(), ballots);
         leader = Optional.of(attempt);
-        attempt.ended().onSuccess(over -> leader = leader.filter(present -> present != attempt));
+        attempt.ended().onSuccess(lastBallot -> leader = leader.filter(present -> present != attempt));
         attempt.prepare();
         return leader;
     }
 
-    /** Hands the partition over. Who comes here is sent on, until a higher ballot is heard of or the heir is silent. */
+    /** Later operations are redirected to the successor, until a higher ballot appears or a failover starts. */
     Future<Void> transferLeadership(int to) {
         return leader.map(leading -> leading.transferTo(to))
-                .orElseGet(() -> Future.failedFuture("not leading"))
-                .onSuccess(yielded -> successor = to);
+                .orElseGet(() -> Future.failedFuture("this worker does not lead the partition"))
+                .onSuccess(transferred -> successor = to);
     }
 
     boolean mayLead() {
-        return !closed && isMember() && !acceptor.hasConflictingRows();
+        return !closed && isReplica() && !acceptor.hasConflictingRows();
     }
 
     Optional<Leader> leader() {
@@ -165,24 +160,22 @@ final class PartitionReplica {
         return acceptor.promise();
     }
 
-    // ---------------------------------------------------------------- the map
-
     /**
-     * A config of a chosen map. A worker that is a member no more ends its leadership and then drops its rows; a leader
-     * that stays a member prepares in the new epoch, keeping what it knows; the primary does when there is no leader.
+     * Applies a config from a chosen map. A leader that remains a replica renews its ballot in the new epoch. If no
+     * leader does so soon, the preferred leader starts an election.
      */
     Future<Void> applyConfig(PartitionConfig config, int newPreferredLeader) {
         preferredLeader = newPreferredLeader;
-        boolean member = config.isReplica(env.self());
-        if (!member) {
-            // Resign before the rows are dropped. Otherwise the leader would take them for absent (F10).
-            leader.ifPresent(leading -> leading.resign("a member no more"));
+        boolean removed = !config.isReplica(env.self());
+        if (removed) {
+            // Resign before the rows are dropped. Otherwise the leader would report existing keys as absent (F10).
+            leader.ifPresent(leading -> leading.resign("this worker is no longer a replica"));
         }
         Future<Void> stored = acceptor.applyConfig(config)
                 .map(storage::commit)
                 .orElse(Future.succeededFuture())
                 .mapEmpty();
-        if (member) {
+        if (!removed) {
             leader.ifPresent(leading -> leading.reconfigure(config));
             boolean due = leader.isEmpty() && acceptor.promise().epoch() < config.epoch();
             if (newPreferredLeader == env.self() && due) {
@@ -202,7 +195,7 @@ final class PartitionReplica {
         leader.ifPresent(leading -> leading.resign(reason));
     }
 
-    /** The store is lost: whatever this still waits for, it leads no more. */
+    /** Also prevents pending probes and timers from starting an election. */
     void close(String reason) {
         closed = true;
         resign(reason);

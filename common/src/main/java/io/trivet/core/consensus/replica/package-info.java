@@ -1,2 +1,4 @@
-/** What every member of a partition does: promise, accept, and answer questions. */
+/**
+ * A worker's side of the protocol. {@link LaneReplicas} is the entry point, and {@link Acceptor} has the Paxos rules.
+ */
 package io.trivet.core.consensus.replica;
