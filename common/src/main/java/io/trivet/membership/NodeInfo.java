@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Another process, or this one, as its heartbeats tell.
+ * One node, as its latest heartbeat describes it. Times refer to the clock of the {@link NodeList}.
  *
- * @param firstSeenMillis when this session was first heard, by the roster's clock
- * @param lastSeenMillis when it was last heard, by the same clock
- * @param laneAddresses where each of its lanes is reached, as every question to one of them has to know
+ * @param firstSeenMillis when the first heartbeat of this session arrived
+ * @param lastSeenMillis when the latest heartbeat arrived
+ * @param laneAddresses precomputed, because every request to a lane needs its address
  */
 public record NodeInfo(Heartbeat heartbeat, long firstSeenMillis, long lastSeenMillis, List<String> laneAddresses) {
     public NodeInfo(Heartbeat heartbeat, long firstSeenMillis, long lastSeenMillis) {
@@ -36,12 +36,11 @@ public record NodeInfo(Heartbeat heartbeat, long firstSeenMillis, long lastSeenM
         return heartbeat.node().role();
     }
 
-    /** Where its desk of this name is reached. */
     public String address(String endpoint) {
         return EventBusAddresses.remote(name(), session(), endpoint);
     }
 
-    /** Where the lane of this partition is reached: partition -1 belongs to lane 0. */
+    /** Returns the address of the lane that owns the partition. */
     public String addressForPartition(int partition) {
         int lane = EventBusAddresses.laneOf(partition, laneAddresses.size());
         return laneAddresses.isEmpty() ? address(EventBusAddresses.laneEndpoint(lane)) : laneAddresses.get(lane);

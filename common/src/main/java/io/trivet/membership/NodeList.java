@@ -18,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is there, from heartbeats alone: Hazelcast takes seconds to notice what two missing heartbeats tell. Kept on one
- * event loop, read from all.
+ * Tracks the nodes of the cluster from their heartbeats, which reveal a failure seconds before Hazelcast does. One
+ * event loop updates the list, and any thread may read it.
  */
 public final class NodeList {
     private static final Logger LOG = LoggerFactory.getLogger(NodeList.class);
 
-    /** More processes than this are not a cluster of ours. */
+    /** Bounds the memory of the list. Further nodes are ignored. */
     private static final int MAX_NODES = 1_000;
 
-    /** For so long somebody who is no worker of the map is still listed when silent, in milliseconds. */
+    /** How long a silent node stays in the list if it is not a worker of the cluster map. */
     private static final long FORGET_AFTER_MILLIS = 600_000;
 
     private final LongSupplier clock;
@@ -37,8 +37,8 @@ public final class NodeList {
     private volatile Snapshot snapshot = new Snapshot(List.of());
 
     /**
-     * @param clock milliseconds that never go back; any thread reads it
-     * @param silentAfterMillis whoever was not heard for so many milliseconds is not worth asking
+     * @param clock a monotonic, thread-safe clock in milliseconds
+     * @param silentAfterMillis a node without a heartbeat for this long is silent; all other nodes are live
      */
     public NodeList(LongSupplier clock, long silentAfterMillis, Listener listener) {
         this.clock = clock;
@@ -46,37 +46,35 @@ public final class NodeList {
         this.listener = listener;
     }
 
-    // ---------------------------------------------------------------- read from anywhere
+    // ---------------------------------------------------------------- queries, on any thread
 
     public Snapshot snapshot() {
         return snapshot;
     }
 
-    /** Everybody but those who have fallen silent. */
     public List<NodeInfo> liveNodes() {
         return snapshot.nodes().stream().filter(node -> !isSilent(node)).toList();
     }
 
-    /** The worker, if it was heard lately. */
     public Optional<NodeInfo> liveWorker(int worker) {
         return snapshot.worker(worker).filter(node -> !isSilent(node));
     }
 
-    /** Whether a worker could lead, as far as is known: it is reachable, and so is its database. */
+    /** Whether the worker is live and reports a healthy database. */
     public boolean canLead(int worker) {
         return liveWorker(worker)
                 .filter(node -> node.heartbeat().store().status() == Heartbeat.Status.HEALTHY)
                 .isPresent();
     }
 
-    /** Whether it said that it leaves, the last time that it was heard. */
+    /** Whether the worker's last heartbeat announced its shutdown. */
     public boolean isLeaving(int worker) {
         return snapshot.worker(worker)
                 .filter(node -> node.heartbeat().store().status() == Heartbeat.Status.LEAVING)
                 .isPresent();
     }
 
-    /** So is a worker that was never heard. */
+    /** An unknown worker also counts as silent. */
     public boolean isWorkerSilent(int worker) {
         return liveWorker(worker).isEmpty();
     }
@@ -85,19 +83,18 @@ public final class NodeList {
         return heartbeatAgeMillis(node) > silentAfterMillis;
     }
 
-    /** Milliseconds since it was last heard. */
     public long heartbeatAgeMillis(NodeInfo node) {
         return clock.getAsLong() - node.lastSeenMillis();
     }
 
-    // ---------------------------------------------------------------- kept on one event loop
+    // ---------------------------------------------------------------- updates, on one event loop
 
-    /** What came by {@link io.trivet.transport.message.EventBusAddresses#HEARTBEATS}. What is none, or of a format to come, is dropped. */
+    /** Decodes and records a heartbeat. Malformed input and unknown formats are dropped. */
     public void receive(Buffer body) {
         try {
             onHeartbeat(HeartbeatCodec.decode(body));
         } catch (IllegalArgumentException malformed) {
-            LOG.debug("Dropped what is no heartbeat: {}", malformed.getMessage());
+            LOG.debug("Dropped a malformed heartbeat: {}", malformed.getMessage());
         }
     }
 
@@ -115,11 +112,11 @@ public final class NodeList {
             add(session, new NodeInfo(heartbeat, now, now));
             listener.onNodeLeft(known.get());
         }
-        // What remains came late, from a session that is over.
+        // A late heartbeat of an older session matches no branch and is ignored.
         snapshot = new Snapshot(byProcess.values());
     }
 
-    /** It need not be waited for any more: as if it had been silent. */
+    /** Marks a node as silent at once. Its next heartbeat, if any, makes it live again. */
     public void markExited(String session) {
         snapshot.bySession(session).filter(node -> !isSilent(node)).ifPresent(node -> {
             NodeInfo silent = node.withLastSeen(clock.getAsLong() - silentAfterMillis - 1);
@@ -137,9 +134,9 @@ public final class NodeList {
         }
     }
 
-    /** Of other processes than that of this session. */
+    /** Removes the matching nodes, except for the process of the given session. */
     private void dropOthers(SessionId session, Predicate<NodeInfo> filter) {
-        // Not the entries: a TreeMap gives one that is removed the content of its successor.
+        // Collect values, not entries: a TreeMap may reuse a removed entry for its successor.
         List<NodeInfo> dropped = byProcess.entrySet().stream()
                 .filter(entry -> !entry.getKey().equals(session.process()))
                 .map(Map.Entry::getValue)
@@ -151,13 +148,13 @@ public final class NodeList {
         }
     }
 
-    /** Workers of the map never are: others ask how they left. */
+    /** Workers of the cluster map never expire, because {@link #isLeaving} needs their last heartbeat. */
     private boolean isExpired(NodeInfo node) {
         return heartbeatAgeMillis(node) > FORGET_AFTER_MILLIS
                 && node.heartbeat().node().number().isEmpty();
     }
 
-    /** An earlier start of the same database, or a silent bearer of the same name. */
+    /** A newcomer replaces an earlier start of the same database, and a silent node with the same name. */
     private boolean isSupersededBy(NodeInfo node, NodeInfo newcomer) {
         boolean sameName = node.name().equals(newcomer.name()) && node.role() == newcomer.role();
         return isEarlierStart(node, newcomer) || sameName && isSilent(node);
@@ -172,22 +169,22 @@ public final class NodeList {
                 && before.get().incarnation() < after.get().incarnation();
     }
 
-    /** Is told who comes and goes, on the event loop that the roster is kept on. */
+    /** Receives changes on the event loop that updates the list. */
     public interface Listener {
-        /** A session that was not known. */
+        /** The first heartbeat of a session has arrived. */
         void onNodeJoined(NodeInfo node);
 
-        /** This session is over: nothing that is sent there is answered any more. */
+        /** The node's session has ended, so requests to it will not be answered. */
         void onNodeLeft(NodeInfo node);
     }
 
-    /** Who was heard of, at one moment. */
+    /** An immutable view of all known nodes, including silent ones. */
     public static final class Snapshot {
         private static final Comparator<NodeInfo> ORDER = Comparator.comparing(NodeInfo::role)
                 .thenComparing(NodeInfo::name)
                 .thenComparing(NodeInfo::session);
 
-        /** Two processes that say they are one worker: the one whose database was started later is the real one. */
+        /** If two nodes claim the same worker number, the one with the later database start wins. */
         private static final Comparator<NodeInfo> BY_START = Comparator.comparing((NodeInfo node) -> node.heartbeat()
                         .lineage()
                         .map(DatabaseLineage::incarnation)
@@ -205,12 +202,11 @@ public final class NodeList {
                     .ifPresent(number -> byNumber.merge(number, node, (a, b) -> BY_START.compare(a, b) >= 0 ? a : b)));
         }
 
-        /** Everybody, this process included: controllers and workers, each by name. */
+        /** All nodes including this one, sorted by role and name. */
         public List<NodeInfo> nodes() {
             return nodes;
         }
 
-        /** Whether or not it was heard lately. */
         public Optional<NodeInfo> worker(int number) {
             return Optional.ofNullable(byNumber.get(number));
         }
@@ -219,7 +215,7 @@ public final class NodeList {
             return nodes.stream().filter(node -> node.session().equals(session)).findFirst();
         }
 
-        /** Names are labels: of several that bear it, the one that was heard last. */
+        /** Names are not unique. If several nodes share the name, returns the one with the latest heartbeat. */
         public Optional<NodeInfo> byName(String name) {
             return nodes.stream()
                     .filter(node -> node.name().equals(name))

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * {@linkplain #part parts} of it, each with a limit of its own. Any thread may use it.
  */
 public final class MemoryBudget {
-    /** The rest of the heap is for caches, for the node itself, and for copies that live for one turn. */
+    /** The rest of the heap is for caches, for the node itself, and for short-lived copies. */
     private static final int HEAP_DIVISOR = 4;
 
     private final Optional<MemoryBudget> parent;

@@ -28,22 +28,22 @@ final class NodeListTest implements NodeList.Listener {
     private static final String D1 = "dddddddddddd-1";
 
     private long now = 1_000_000;
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final NodeList nodeList = new NodeList(() -> now, 2_000, this);
 
     @Override
-    public void onNodeJoined(NodeInfo peer) {
-        told.add("+" + peer.session());
+    public void onNodeJoined(NodeInfo node) {
+        events.add("+" + node.session());
     }
 
     @Override
-    public void onNodeLeft(NodeInfo peer) {
-        told.add("-" + peer.session());
+    public void onNodeLeft(NodeInfo node) {
+        events.add("-" + node.session());
     }
 
-    private static Heartbeat worker(String name, String session, int number, Optional<DatabaseLineage> life) {
+    private static Heartbeat worker(String name, String session, int number, Optional<DatabaseLineage> lineage) {
         Node node = new Node(Role.WORKER, name, session, OptionalInt.of(number), 2, "http://w", "zone", "1");
-        return new Heartbeat(node, Optional.empty(), life, 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
+        return new Heartbeat(node, Optional.empty(), lineage, 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
     }
 
     private static Heartbeat worker(String name, String session, int number) {
@@ -55,13 +55,13 @@ final class NodeListTest implements NodeList.Listener {
         return new Heartbeat(node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
     }
 
-    private static Optional<DatabaseLineage> life(long incarnation) {
+    private static Optional<DatabaseLineage> lineage(long incarnation) {
         return Optional.of(new DatabaseLineage(new UUID(1, 1), incarnation, 7, 1, 0));
     }
 
     @Test
-    void whoeverWasHeardLatelyIsReachable() {
-        assertTrue(nodeList.isWorkerSilent(3), "never heard");
+    void aWorkerWithARecentHeartbeatIsLive() {
+        assertTrue(nodeList.isWorkerSilent(3), "no heartbeat yet");
         nodeList.onHeartbeat(worker("w3", A1, 3));
         now += 2_000;
         assertFalse(nodeList.isWorkerSilent(3));
@@ -73,78 +73,78 @@ final class NodeListTest implements NodeList.Listener {
         assertTrue(nodeList.snapshot().worker(3).isPresent(), "silent, but not forgotten");
         nodeList.onHeartbeat(worker("w3", A1, 3));
         assertFalse(nodeList.isWorkerSilent(3));
-        assertEquals(List.of("+" + A1), told);
+        assertEquals(List.of("+" + A1), events);
     }
 
     @Test
-    void whoHasEndedIsSilentAtOnceUnlessItIsHeardAgain() {
+    void anExitedNodeIsSilentUntilItsNextHeartbeat() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         nodeList.markExited(B1);
         assertFalse(nodeList.isWorkerSilent(3));
         nodeList.markExited(A1);
         nodeList.markExited(A1);
         assertTrue(nodeList.isWorkerSilent(3));
-        assertTrue(nodeList.snapshot().worker(3).isPresent(), "as if it had been silent");
+        assertTrue(nodeList.snapshot().worker(3).isPresent(), "still listed");
         nodeList.onHeartbeat(worker("w3", A1, 3));
         assertFalse(nodeList.isWorkerSilent(3));
-        assertEquals(List.of("+" + A1, "-" + A1), told);
+        assertEquals(List.of("+" + A1, "-" + A1), events);
     }
 
     @Test
     void aNewSessionReplacesTheOldOne() {
         nodeList.onHeartbeat(worker("w3", A2, 3));
         nodeList.onHeartbeat(worker("w3", A10, 3));
-        assertEquals(List.of("+" + A2, "+" + A10, "-" + A2), told);
+        assertEquals(List.of("+" + A2, "+" + A10, "-" + A2), events);
         assertEquals(A10, nodeList.liveWorker(3).orElseThrow().session());
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
     @Test
-    void whatALateHeartbeatSaysOfAnOldSessionIsPassedOver() {
+    void ignoresALateHeartbeatOfAnOldSession() {
         nodeList.onHeartbeat(worker("w3", A2, 3));
         nodeList.onHeartbeat(worker("w3", A1, 3));
-        assertEquals(List.of("+" + A2), told);
+        assertEquals(List.of("+" + A2), events);
         assertEquals(A2, nodeList.liveWorker(3).orElseThrow().session());
     }
 
     @Test
-    void aProcessThatWasStartedAnewReplacesTheSilentOneOfItsName() {
+    void aRestartedNodeReplacesTheSilentNodeWithItsName() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         now += 2_001;
         nodeList.onHeartbeat(worker("w3", B1, 3));
-        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), told);
+        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), events);
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
     @Test
     void theLaterStartOfADatabaseReplacesTheEarlierOneAtOnce() {
-        nodeList.onHeartbeat(worker("w3", B1, 3, life(4)));
-        nodeList.onHeartbeat(worker("w3", A1, 3, life(5)));
-        assertEquals(List.of("+" + B1, "-" + B1, "+" + A1), told);
-        nodeList.onHeartbeat(worker("w3", B1, 3, life(4)));
-        assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session(), "the earlier one is still not it");
+        nodeList.onHeartbeat(worker("w3", B1, 3, lineage(4)));
+        nodeList.onHeartbeat(worker("w3", A1, 3, lineage(5)));
+        assertEquals(List.of("+" + B1, "-" + B1, "+" + A1), events);
+        nodeList.onHeartbeat(worker("w3", B1, 3, lineage(4)));
+        assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session(), "the later start still wins");
     }
 
     @Test
-    void aNameThatTwoBearIsNobodysOwn() {
+    void twoLiveNodesCanShareAName() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         nodeList.onHeartbeat(worker("w3", B1, 4));
-        assertEquals(List.of("+" + A1, "+" + B1), told);
+        assertEquals(List.of("+" + A1, "+" + B1), events);
         assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session());
         assertEquals(B1, nodeList.liveWorker(4).orElseThrow().session());
     }
 
     @Test
-    void theSilentAreForgottenAfterALongTime() {
+    void silentNodesExpire() {
         nodeList.onHeartbeat(controller("c1", A1));
         now += 600_001;
         nodeList.onHeartbeat(worker("w4", B1, 4));
-        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), told);
+        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), events);
     }
 
-    /** That it left, for instance, is asked for when all others do. */
+    /** Workers that shut down later need to know whether this one left on purpose. */
     @Test
-    void aWorkerOfTheMapIsNot() {
+    void workersOfTheClusterMapNeverExpire() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         now += 600_001;
         nodeList.onHeartbeat(worker("w4", B1, 4));
@@ -152,29 +152,29 @@ final class NodeListTest implements NodeList.Listener {
     }
 
     @Test
-    void theyAreForgottenAlsoWhileNobodyNewComes() {
+    void nodesExpireEvenIfNoNodeJoins() {
         nodeList.onHeartbeat(controller("c1", A1));
         nodeList.onHeartbeat(worker("w4", B1, 4));
         now += 600_001;
         nodeList.onHeartbeat(worker("w4", B1, 4));
-        assertEquals(List.of("+" + A1, "+" + B1, "-" + A1), told);
+        assertEquals(List.of("+" + A1, "+" + B1, "-" + A1), events);
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
-    /** With three of them the one in the middle is the root of a tree. */
+    /** The removed node is the root of the TreeMap, whose entry is reused for its successor. */
     @Test
-    void whoIsDroppedIsToldToBeGoneAndNobodyElse() {
+    void reportsOnlyTheRemovedNode() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         nodeList.onHeartbeat(worker("w4", B1, 4));
         nodeList.onHeartbeat(worker("w5", C1, 5));
         now += 2_001;
-        told.clear();
+        events.clear();
         nodeList.onHeartbeat(worker("w4", D1, 4));
-        assertEquals(List.of("-" + B1, "+" + D1), told);
+        assertEquals(List.of("-" + B1, "+" + D1), events);
     }
 
     @Test
-    void aSnapshotStaysAsItIs() {
+    void aSnapshotIsImmutable() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         NodeList.Snapshot before = nodeList.snapshot();
         nodeList.onHeartbeat(worker("w4", B1, 4));
@@ -185,14 +185,14 @@ final class NodeListTest implements NodeList.Listener {
     }
 
     @Test
-    void whatIsNoHeartbeatIsDropped() {
+    void dropsMalformedHeartbeats() {
         nodeList.receive(Buffer.buffer("garbage"));
         nodeList.receive(HeartbeatCodec.encode(worker("w3", A1, 3)));
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
     @Test
-    void aSessionOfAStrangeFormIsAProcessOfItsOwn() {
+    void anUnknownSessionFormatCountsAsASeparateProcess() {
         nodeList.onHeartbeat(worker("w3", "strange", 3));
         nodeList.onHeartbeat(worker("w4", "stranger", 4));
         assertEquals(2, nodeList.snapshot().nodes().size());

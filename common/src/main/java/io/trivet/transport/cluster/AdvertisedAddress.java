@@ -8,10 +8,10 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * By which the others reach this process, as a number: that of a name may be another one tomorrow, when a container's
- * network was taken away and given back. So each session looks it up anew, and keeps to it.
+ * The IP address at which other nodes reach this node. Each session resolves it again, because a container can get a
+ * new address when its network is reconnected.
  *
- * @param fromHostName whether it was given as a name: a number stays what it is
+ * @param fromHostName whether {@code CLUSTER_HOST} is a host name rather than a fixed IP address
  */
 record AdvertisedAddress(InetAddress ip, boolean fromHostName) {
     static AdvertisedAddress resolve(String host) throws UnknownHostException {
@@ -27,7 +27,7 @@ record AdvertisedAddress(InetAddress ip, boolean fromHostName) {
         return ip.isLoopbackAddress();
     }
 
-    /** Whether this machine has another address now, in place of this one. */
+    /** Whether this machine has lost this address and now has a different one. */
     boolean wasReplaced() {
         try {
             return isReplacedIn(NetworkInterface.networkInterfaces()
@@ -39,9 +39,8 @@ record AdvertisedAddress(InetAddress ip, boolean fromHostName) {
     }
 
     /**
-     * A machine without any network is waited for: the address may come back with it. So is one that has lost the
-     * number which it was given, since another session could listen nowhere else. A loopback address is never taken
-     * away, and Linux lists only the first of them.
+     * A fixed IP address is never replaced, because a new session could not listen anywhere else. Neither is a loopback
+     * address, although Linux lists only the first one. A machine without any network may still get its address back.
      */
     boolean isReplacedIn(List<InetAddress> current) {
         return fromHostName

@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * This process' link to the others. It keeps the process in the cluster: when a stay there is over, because the process
- * was frozen or because of a fault, it makes a new session with the same inboxes and fresh addresses. Any thread may
- * use it.
+ * Keeps this node connected to the cluster. When a freeze or a fault ends the session, a new session starts with the
+ * same handlers and new addresses. This class is thread-safe.
  */
 public final class ClusterConnection implements ClusterTransport {
-    /** The exit code of a process that cannot get back into the cluster: whatever supervises it starts it again. */
+    /** The exit code of a node that cannot rejoin the cluster. The process supervisor should restart the node. */
     public static final int REJOIN_FAILED_EXIT_CODE = 42;
 
     private final MemoryBudget memory = MemoryBudget.ofHeap();
@@ -42,16 +41,16 @@ public final class ClusterConnection implements ClusterTransport {
         this.supervisor = new SessionSupervisor(environment, listener);
     }
 
-    // ---------------------------------------------------------------- before it starts
+    // ---------------------------------------------------------------- setup and lifecycle
 
-    /** Hands over to this context whatever is sent to this desk, in every session. */
+    /** Delivers the messages for an endpoint to the handler on the given context, in every session. */
     public synchronized ClusterConnection listen(String endpoint, Context context, Handler<Buffer> handler) {
         checkNotStarted();
         environment.routes().addEndpoint(endpoint, context, handler);
         return this;
     }
 
-    /** Hands over to this context whatever is published there, by this process too, in every session. */
+    /** Delivers the messages of a topic, including this node's own, to the handler on the given context. */
     public synchronized ClusterConnection subscribe(String topic, Context context, Handler<Buffer> handler) {
         checkNotStarted();
         environment.routes().addTopic(topic, context, handler);
@@ -59,10 +58,9 @@ public final class ClusterConnection implements ClusterTransport {
     }
 
     /**
-     * Joins the cluster.
+     * Joins the cluster. The future completes when the first session has started.
      *
-     * @param local the Vert.x that is not in the cluster, on which the future completes when the process is in it, and
-     *     one of whose event loops all sessions use
+     * @param local the node's unclustered Vert.x; it completes the future and lends one event loop to all sessions
      */
     public synchronized Future<Void> start(Vertx local) {
         checkNotStarted();
@@ -70,26 +68,25 @@ public final class ClusterConnection implements ClusterTransport {
         return completeOn(local.getOrCreateContext(), supervisor.start(new SessionFactory(environment, local)));
     }
 
-    /** Leaves the cluster for good. */
+    /** Leaves the cluster permanently. */
     public synchronized Future<Void> stop(Vertx local) {
         return started ? completeOn(local.getOrCreateContext(), supervisor.stop()) : Future.succeededFuture();
     }
 
-    /** A session that is registered in the cluster has to know all its inboxes: registering later takes seconds. */
+    /** A session registers all its addresses while it joins, because a later registration takes seconds. */
     private void checkNotStarted() {
         if (started) {
-            throw new IllegalStateException("the link has been started");
+            throw new IllegalStateException("The cluster connection has already been started");
         }
     }
 
-    /** What a thread of the link completes goes on where it belongs. */
     private static Future<Void> completeOn(Context context, Future<Void> future) {
         Promise<Void> promise = Promise.promise();
         future.onComplete(result -> context.runOnContext(turn -> promise.handle(result)));
         return promise.future();
     }
 
-    // ---------------------------------------------------------------- while it runs
+    // ---------------------------------------------------------------- sending and state
 
     @Override
     public boolean send(String address, Buffer batch) {
@@ -109,10 +106,7 @@ public final class ClusterConnection implements ClusterTransport {
         supervisor.session().ifPresent(session -> session.publish(topic, body));
     }
 
-    /**
-     * Finds out the way to an address before it is needed: the first message there waits for a look into the cluster's
-     * tables. Nobody is handed anything.
-     */
+    /** Looks up an address before it is needed, so that the first real message does not wait for Hazelcast. */
     public void warmUpRoute(String address) {
         supervisor.session().ifPresent(session -> session.warmUpRoute(address));
     }
@@ -125,22 +119,22 @@ public final class ClusterConnection implements ClusterTransport {
         supervisor.session().ifPresent(session -> session.reportAlive(otherSession));
     }
 
-    /** The present session; none between two stays in the cluster. */
+    /** Returns the id of the current session, or empty between sessions. */
     public Optional<String> session() {
         return supervisor.session().map(ClusterSession::id);
     }
 
-    /** Where others reach a desk now. */
+    /** Returns the address at which other nodes reach an endpoint, or empty between sessions. */
     public Optional<String> address(String endpoint) {
         return supervisor.session().map(session -> session.address(endpoint));
     }
 
-    /** How many processes Hazelcast counts, this one included; it notices seconds later than the roster. */
+    /** The number of Hazelcast members, including this node. It lags seconds behind the heartbeats. */
     public int memberCount() {
         return supervisor.session().map(ClusterSession::memberCount).orElse(0);
     }
 
-    /** Has the present session replaced by another, as if the process had been frozen. */
+    /** Replaces the current session, as a freeze would. */
     void endSession(String reason) {
         supervisor.endSession(reason);
     }
@@ -154,7 +148,7 @@ public final class ClusterConnection implements ClusterTransport {
         return environment.counters();
     }
 
-    /** What went over the link, over all sessions. Any thread may count and read. */
+    /** Thread-safe totals over all sessions. */
     public static final class Counters {
         private final LongAdder sent = new LongAdder();
         private final LongAdder received = new LongAdder();
@@ -187,31 +181,33 @@ public final class ClusterConnection implements ClusterTransport {
             return received.sum();
         }
 
-        /** Messages that came too late, were none of ours, or found their inbox full. */
+        /**
+         * Messages that arrived after a freeze or after their session, had an unknown type, or found their inbox full.
+         */
         public long dropped() {
             return dropped.sum();
         }
 
-        /** Stays in the cluster so far: each above the first is a return after a freeze or a fault. */
+        /** Sessions started. Each one after the first is a rejoin. */
         public long sessions() {
             return sessions.sum();
         }
     }
 
-    /** Is told of a process' stays in the cluster, in order, on the link's own threads: it must not block. */
+    /** Receives session events in order, on the connection's own threads. It must not block. */
     public interface Listener {
-        /** The process is in the cluster: its inboxes are there, and whoever is told of this session may write to it. */
+        /** This node has joined the cluster, and all its addresses can receive messages. */
         void onSessionStarted(String session);
 
-        /** The session is over. Nothing that is sent to it from now on arrives. A new one is being made. */
+        /** Messages to this session no longer arrive. A new session follows unless the node is stopping. */
         void onSessionEnded(String session);
 
-        /** The process of this other session seems to have ended. If it has not, it will be heard again. */
+        /** Another node's process appears to have exited. If that is wrong, its heartbeats will continue. */
         void onNodeExited(String session);
 
         /**
-         * Coming back has failed again and again, or hangs. Attempts go on, but it is better to end the process with
-         * {@link ClusterConnection#REJOIN_FAILED_EXIT_CODE} as its exit code, and to have it started anew.
+         * Rejoining keeps failing or hangs. The attempts continue, but the process should exit with {@link
+         * #REJOIN_FAILED_EXIT_CODE} so that it is restarted.
          */
         void onRejoinFailed(String reason);
     }

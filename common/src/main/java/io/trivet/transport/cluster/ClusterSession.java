@@ -3,6 +3,7 @@ package io.trivet.transport.cluster;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -21,12 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Vert.x in the cluster: what it sends and what it takes in. It keeps nothing that would be missed when it is thrown
- * away.
+ * One period of cluster membership: a Hazelcast instance and a clustered Vert.x with its event bus. A session holds no
+ * state that the node needs, so it can be discarded at any time.
  */
 final class ClusterSession {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSession.class);
     private static final String FROM = "from";
+    private static final String PING_ENDPOINT = "link";
     private static final Buffer EMPTY = Buffer.buffer();
     private static final long PING_TIMEOUT_MILLIS = 2_000;
 
@@ -55,7 +57,7 @@ final class ClusterSession {
         this.context = vertx.getOrCreateContext();
         this.health = new SessionHealth(
                 environment.timeouts(), environment.freezeDetector().runningMillis());
-        this.pingAddress = environment.address(lifetime.session());
+        this.pingAddress = address(PING_ENDPOINT);
         this.withSender = new DeliveryOptions().addHeader(FROM, pingAddress);
     }
 
@@ -64,7 +66,7 @@ final class ClusterSession {
     }
 
     String address(String endpoint) {
-        return environment.address(lifetime.session(), endpoint);
+        return EventBusAddresses.remote(environment.node(), id(), endpoint);
     }
 
     Vertx vertx() {
@@ -75,14 +77,14 @@ final class ClusterSession {
         return hazelcast;
     }
 
-    // ---------------------------------------------------------------- what goes out
+    // ---------------------------------------------------------------- sending
 
-    /** False when the session is being closed: then nothing has left. Whether it arrives nobody says. */
+    /** Returns false if the session has ended, in which case nothing was sent. True does not guarantee delivery. */
     boolean send(String address, Buffer body, Runnable onWritten) {
         return run(() -> vertx.eventBus().sender(address).write(body).onComplete(result -> onWritten.run()));
     }
 
-    /** The first message to an address needs a look into the cluster's tables, which can take seconds. */
+    /** Sends an empty message, which the receiver ignores. The first lookup of an address can take seconds. */
     void warmUpRoute(String address) {
         run(() -> vertx.eventBus().send(address, EMPTY));
     }
@@ -104,9 +106,9 @@ final class ClusterSession {
         }
     }
 
-    // ---------------------------------------------------------------- what comes in
+    // ---------------------------------------------------------------- receiving
 
-    /** Completes when the whole cluster knows all our addresses. */
+    /** Completes when the whole cluster knows all addresses of this session. */
     Future<Void> registerAddresses() {
         List<Future<Void>> registered = new ArrayList<>();
         environment
@@ -133,8 +135,8 @@ final class ClusterSession {
     }
 
     /**
-     * Who publishes keeps a list of those who listen, which is corrected by events alone; and Hazelcast may lose one.
-     * So there is another: what comes meanwhile may come twice.
+     * Publishers cache their subscribers and update the cache only through events, which Hazelcast may lose.
+     * Subscribing again triggers a new event. Messages may arrive twice while both subscriptions exist.
      */
     private void resubscribe() {
         List<MessageConsumer<Object>> former = topics;
@@ -166,9 +168,9 @@ final class ClusterSession {
         }
     }
 
-    // ---------------------------------------------------------------- whether it is of use
+    // ---------------------------------------------------------------- health
 
-    /** None once it is being left. */
+    /** Returns 0 once Hazelcast has stopped. */
     int memberCount() {
         try {
             return hazelcast.getCluster().getMembers().size();
@@ -198,50 +200,51 @@ final class ClusterSession {
                     .forEach(member ->
                             cluster.getClusterHeartbeatManager().onHeartbeat(member, cluster.getClusterTime()));
         } catch (HazelcastInstanceNotActiveException stopped) {
-            LOG.debug("Cannot vouch for {}: this session is over", session);
+            LOG.debug("Cannot report {} as alive, because the local session has ended", session);
         }
     }
 
-    /** Called by the watchdog in every round. */
+    /** Runs on every tick of the freeze detector, and ends the session if it no longer works. */
     void checkHealth() {
         long now = environment.freezeDetector().runningMillis();
         health.nextPingTarget(now).ifPresent(this::ping);
         if (memberCount() > 1) {
             health.findProblem(now).ifPresent(lifetime::end);
             health.findMissingSession(otherSessions(), now).ifPresent(session -> {
-                LOG.info("Does not hear {}, which is in the cluster: says again that it listens", session);
+                LOG.info("Session {} is in the cluster, but its heartbeats do not arrive. Subscribing again.", session);
                 run(this::resubscribe);
             });
         } else {
-            // Nobody to be heard: whoever comes is given the full time.
+            // Silence is normal for a node that is alone. Restart the timeout so that it counts from the next node's
+            // arrival.
             health.onMessage(now);
             endIfAddressChanged();
         }
     }
 
-    /** Hazelcast keeps to the address that it began with, and would never find the others from another one. */
+    /** Hazelcast stays bound to its first address, so it could never reach the other nodes again. */
     private void endIfAddressChanged() {
         if (address.wasReplaced()) {
-            lifetime.end("this machine does not have the address " + address.text() + " any more");
+            lifetime.end("this machine no longer has the address " + address.text());
         }
     }
 
-    /** No answer counts by itself: see {@link SessionHealth}. */
+    /** Failures need no handler: {@link SessionHealth} counts a ping as unanswered until it succeeds. */
     private void ping(String target) {
         DeliveryOptions limited = new DeliveryOptions().setSendTimeout(PING_TIMEOUT_MILLIS);
         run(() -> vertx.eventBus().request(target, EMPTY, limited).onSuccess(answer -> health.onPingAnswered()));
     }
 
     /**
-     * One attempt to be in the cluster, from before it begins. Anybody may end it, also while it is still being joined: a
-     * process that froze meanwhile need not wait for what the others make of it.
+     * The signal that ends a session. It exists before the join starts, so that a freeze during the join ends the
+     * session too. Any thread may trigger it.
      */
     static final class Lifetime {
         private final String session;
         private final long startedAtMillis;
         private final CompletableFuture<String> endReason = new CompletableFuture<>();
 
-        /** @param startedAtMillis by the clock of the {@link ProcessFreezeDetector} */
+        /** @param startedAtMillis a value of {@link ProcessFreezeDetector#runningMillis} */
         Lifetime(String session, long startedAtMillis) {
             this.session = session;
             this.startedAtMillis = startedAtMillis;
@@ -255,7 +258,7 @@ final class ClusterSession {
             return startedAtMillis;
         }
 
-        /** The first reason counts. */
+        /** Only the first reason is kept. */
         void end(String reason) {
             endReason.complete(reason);
         }
@@ -264,7 +267,7 @@ final class ClusterSession {
             return endReason.isDone();
         }
 
-        /** Waits for the end, and says why. For the supervisor's thread only. */
+        /** Blocks the supervisor's thread until the session ends, and returns the reason. */
         String awaitEnd() {
             return endReason.join();
         }

@@ -8,15 +8,7 @@ import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * How a process finds the others.
- *
- * @param name of the cluster
- * @param host that this process listens on and that the others reach it by
- * @param members some of the processes of the cluster: whoever reaches one finds all
- * @param busPort of the event bus, 0 for any
- * @param evictAfter how long a process may be silent before the others drop its event bus addresses
- */
+/** The settings with which a node finds other nodes and is found by them. */
 public record ClusterSettings(
         String name, String host, int port, List<HostPort> seedNodes, int busPort, Duration evictAfter) {
     private static final SettingType<Duration> EVICTION = SettingType.DURATION.where(
@@ -29,7 +21,7 @@ public record ClusterSettings(
             "CLUSTER_HOST",
             SettingType.TEXT,
             "127.0.0.1",
-            "The address at which this node listens for other nodes. It is also announced to" + " them.");
+            "The address at which this node listens for other nodes. It is also announced to them.");
     private static final Setting<Integer> CLUSTER_PORT = Setting.of(
             "CLUSTER_PORT", SettingType.PORT, "5701", "The port on which nodes find each other (Hazelcast).");
     private static final Setting<List<HostPort>> SEED_NODES = Setting.of(
@@ -42,7 +34,7 @@ public record ClusterSettings(
             "BUS_PORT",
             SettingType.PORT_OR_ANY,
             "0",
-            "The port for messages between nodes (the event bus). Set it if a firewall needs a" + " fixed port.");
+            "The port for messages between nodes (the event bus). Set it if a firewall needs a fixed port.");
     private static final Setting<Duration> EVICT_AFTER = Setting.of(
             "EVICT_AFTER",
             EVICTION,

@@ -3,16 +3,15 @@ package io.trivet.transport.cluster;
 import java.time.Duration;
 
 /**
- * When a stay in the cluster counts as over, and how long its parts may take. All times are in milliseconds.
- * Where a process frozen for long must not be taken for one that is deaf or stuck, only time in which it ran counts.
+ * The timeouts that decide when a session is replaced. Health checks and the rejoin timeout count only time in which
+ * the process ran, so a freeze does not trigger them.
  *
- * @param freezeMillis a process that stood still for longer was, or will be, evicted by the others
- * @param silenceMillis without a word from any other member for so long, something is wrong here
- * @param missingNodeMillis how long one member may be there unheard, while a frozen one would have been evicted
- * @param graceMillis how long a new session is given before it counts as deaf
- * @param pingIntervalMillis between two of the link's own questions to some other member
- * @param joinStepMillis how long one step of joining or leaving may take
- * @param rejoinMillis joining that has not succeeded by then will not
+ * @param freezeMillis a longer freeze ends the session, because the other nodes may have evicted this one
+ * @param silenceMillis the session ends after this time without any message, or without any answer to its pings
+ * @param missingNodeMillis the session subscribes again after this time without a heartbeat from one Hazelcast member
+ * @param graceMillis how long a new session is exempt from the silence timeout
+ * @param joinStepMillis the limit for starting Vert.x, and again for registering the addresses
+ * @param rejoinMillis a node that is out of the cluster for this long should be restarted
  */
 record ClusterTimeouts(
         long freezeMillis,
@@ -22,14 +21,16 @@ record ClusterTimeouts(
         long pingIntervalMillis,
         long joinStepMillis,
         long rejoinMillis) {
+    /** A freeze slightly shorter than {@code EVICT_AFTER} may already have caused an eviction. */
     private static final long FREEZE_MARGIN_MILLIS = 1_500;
 
-    /** By then a frozen member has been evicted: until then it is no fault of this session that it is not heard. */
+    /**
+     * The extra time until a frozen node is surely evicted. Before that, its silence says nothing about this session.
+     */
     private static final long EVICTION_MARGIN_MILLIS = 10_000;
 
     private static final long MIN_SILENCE_MILLIS = 25_000;
 
-    /** The others evict after this; whoever stood still a little shorter cannot be sure that they did not. */
     static ClusterTimeouts forEviction(Duration evictAfter) {
         long evicted = evictAfter.toMillis() + EVICTION_MARGIN_MILLIS;
         return new ClusterTimeouts(

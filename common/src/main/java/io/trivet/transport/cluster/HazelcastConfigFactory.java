@@ -8,28 +8,31 @@ import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MultiMapConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.LifecycleListener;
+import io.trivet.transport.cluster.NodeDiscovery.JoinAttempt;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hazelcast as it was found to hold when members freeze. docs/node.md says what each of these settings is good for; two
- * of them are traps: without the advanced network an I/O thread spins on a frozen peer, and a claim timeout of ten or
- * less has healthy members expel each other when the oldest one freezes.
+ * Configures Hazelcast so that a frozen node does not harm the others.
+ *
+ * <p>Two settings are easy to get wrong. Without the advanced network config, an I/O thread spins on the connection to
+ * a frozen node. With a mastership claim timeout of 10 s or less, healthy nodes evict each other when the oldest node
+ * freezes.
  */
 final class HazelcastConfigFactory {
-    /** By this the cluster manager recognizes the members that are Vert.x nodes. */
+    /** The attribute by which the Vert.x cluster manager recognizes its nodes. Trivet stores the session id in it. */
     private static final String NODE_ID = "__vertx.nodeId";
 
-    /** Some of Hazelcast's loggers are made before there is a config, and look here. */
+    /** Also set as a system property, because Hazelcast creates some loggers before it has a config. */
     private static final String LOGGING = "hazelcast.logging.type";
 
-    /** Frozen members must never hold the only copies. */
+    /** Frozen nodes must never hold the only copies of the event bus registrations. */
     private static final int BACKUPS = 3;
 
-    /** So many seconds processes that start together ask around before one of them proposes itself as the first. */
+    /** How long nodes that start together look for each other before one of them claims mastership. */
     private static final int DISCOVERY_SECONDS = 2;
 
-    /** Seconds. By then those that run have found each other, unless they wait for the consent of a frozen one. */
+    /** Running nodes find each other within this time, unless they wait for a frozen node. */
     private static final String FIRST_JOIN_SECONDS = "10";
 
     private static final String RETRY_JOIN_SECONDS = "30";
@@ -70,7 +73,7 @@ final class HazelcastConfigFactory {
 
     private HazelcastConfigFactory() {}
 
-    /** A new one for every session: Hazelcast and the cluster manager both write into it. */
+    /** Each session needs its own config, because Hazelcast and the cluster manager both modify it. */
     static Config create(
             ClusterSettings settings,
             AdvertisedAddress address,
@@ -88,7 +91,7 @@ final class HazelcastConfigFactory {
         config.setProperty(
                 "hazelcast.max.no.heartbeat.seconds",
                 Long.toString(settings.evictAfter().toSeconds()));
-        // Members tell each other apart by what is written here.
+        // Hazelcast identifies its members by this address.
         config.setProperty("hazelcast.local.localAddress", address.text());
         FilteredJavaSerializer.install(config.getSerializationConfig());
         config.getMetricsConfig().setEnabled(false);
@@ -107,7 +110,6 @@ final class HazelcastConfigFactory {
         return config;
     }
 
-    /** By which session a member is here. */
     static Optional<String> sessionOf(Member member) {
         return Optional.ofNullable(member.getAttribute(NODE_ID));
     }

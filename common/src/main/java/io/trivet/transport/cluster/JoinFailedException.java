@@ -3,7 +3,7 @@ package io.trivet.transport.cluster;
 import java.net.BindException;
 import java.util.Optional;
 
-/** An attempt to be in the cluster has failed, and nothing is left of it. */
+/** An attempt to join the cluster has failed. Its resources have been released. */
 public final class JoinFailedException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -19,19 +19,20 @@ public final class JoinFailedException extends Exception {
                 Optional.ofNullable(cause.getMessage()).orElseGet(cause::toString), cause, false);
     }
 
-    /** Hazelcast says more before it, or nothing. */
+    /** Hazelcast gave up without a reason. Its own log lines may have details. */
     static JoinFailedException unanswered(Throwable cause) {
-        return new JoinFailedException("it was refused, or somebody in SEED_NODES is away or frozen", cause, false);
+        return new JoinFailedException(
+                "a node refused the join or did not answer. Check the nodes in SEED_NODES.", cause, false);
     }
 
-    /** @param portDescription what would have listened, for the sentence */
+    /** @param portDescription the setting and port to name if the cause is a failure to bind */
     static JoinFailedException causedBy(Throwable cause, String portDescription) {
         return bindFailure(cause)
                 .map(bind -> new JoinFailedException(portDescription + ": " + bind.getMessage(), cause, true))
                 .orElseGet(() -> causedBy(cause));
     }
 
-    /** Whether another attempt would only fail in the same way: somebody else listens where we should. */
+    /** Whether a retry is pointless because the node cannot bind its port. */
     public boolean isPermanent() {
         return permanent;
     }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Under which names this process takes messages: the same in each of its sessions. */
+/** Maps endpoints and topics to the event loops that handle them. All sessions of a node use the same routes. */
 final class MessageRoutes {
-    /** Senders keep bounds of their own; this one is for the day on which an event loop stands still. */
+    /** Senders limit themselves. This fraction of the budget per inbox only matters when an event loop is blocked. */
     private static final int BUDGET_DIVISOR = 4;
 
     private final MemoryBudget memory;
@@ -23,15 +23,17 @@ final class MessageRoutes {
     }
 
     void addEndpoint(String name, Context context, Handler<Buffer> handler) {
-        if (endpoints.putIfAbsent(name, new Inbox(context, handler, memory.part(memory.limit() / BUDGET_DIVISOR)))
-                != null) {
-            throw new IllegalStateException("somebody listens at desk " + name + " already");
+        if (endpoints.putIfAbsent(name, newInbox(context, handler)) != null) {
+            throw new IllegalStateException("The endpoint " + name + " already has a handler");
         }
     }
 
     void addTopic(String name, Context context, Handler<Buffer> handler) {
-        topics.computeIfAbsent(name, first -> new CopyOnWriteArrayList<>())
-                .add(new Inbox(context, handler, memory.part(memory.limit() / BUDGET_DIVISOR)));
+        topics.computeIfAbsent(name, first -> new CopyOnWriteArrayList<>()).add(newInbox(context, handler));
+    }
+
+    private Inbox newInbox(Context context, Handler<Buffer> handler) {
+        return new Inbox(context, handler, memory.part(memory.limit() / BUDGET_DIVISOR));
     }
 
     Map<String, Inbox> endpoints() {
@@ -42,20 +44,19 @@ final class MessageRoutes {
         return topics;
     }
 
-    /** Hands over what arrives under an address to the event loop that it is for. It outlives sessions. */
+    /** Queues messages for one handler on its event loop. */
     static final class Inbox {
         private final Context context;
         private final Handler<Buffer> handler;
         private final MemoryBudget budget;
 
-        /** @param budget limits the bytes that may wait for that event loop */
         Inbox(Context context, Handler<Buffer> handler, MemoryBudget budget) {
             this.context = context;
             this.handler = handler;
             this.budget = budget;
         }
 
-        /** False when there is no room. */
+        /** Returns false if the inbox is full. */
         boolean offer(Buffer body) {
             int size = body.length();
             // Only the limit of this inbox applies. Heartbeats and acknowledgements must pass a full budget.

@@ -1,13 +1,27 @@
 package io.trivet.transport.cluster;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.config.TcpIpConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
+import com.hazelcast.internal.nio.Protocols;
 import io.trivet.settings.HostPort;
+import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,18 +30,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Some of the cluster's members by their names, which are looked up anew each time Hazelcast asks: when a session
- * begins, and every few seconds while it looks for a part of the cluster that it has lost. A name stands for all of its
- * addresses, as that of a headless Service of Kubernetes does; left to itself, Hazelcast takes the first one only.
+ * Tells Hazelcast which addresses to contact: the seed nodes, and the nodes that the previous session saw. Hazelcast
+ * asks when it joins, and every few seconds while it looks for a split-off part of the cluster.
+ *
+ * <p>Host names are resolved each time, to all their addresses, as a headless Kubernetes Service requires. Hazelcast
+ * alone would use only the first address.
+ *
+ * <p>To form a cluster, Hazelcast needs an answer from every node that accepts a connection. A frozen node accepts
+ * connections but never answers. So after a failed attempt, nodes are left out for as long as they are frozen.
  */
 final class NodeDiscovery extends TcpIpConfig {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDiscovery.class);
 
-    /** Milliseconds in which a process that runs answers, however busy it is. */
+    /** A running node answers within this time, however busy it is. */
     private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
-    /** For so long whom the last session has met is asked too. Hazelcast itself remembers those that it has joined. */
+    /** How long the previous session's nodes stay in the list. Hazelcast itself remembers those that it has joined. */
     private static final long USE_KNOWN_NODES_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private static final byte[] HANDSHAKE = Protocols.CLUSTER.getBytes(StandardCharsets.US_ASCII);
+
+    /** The kernel accepts a connection at once, however busy the node is. */
+    private static final int CONNECT_TIMEOUT_MILLIS = 300;
+
+    /** A node that left earlier than this is probably gone for good, and would only delay the next join. */
+    private static final long RECENT_MILLIS = 60_000;
 
     private final List<HostPort> seedNodes;
     private final JoinAttempt attempt;
@@ -35,16 +62,12 @@ final class NodeDiscovery extends TcpIpConfig {
     private final Set<String> unresolvedHosts = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean waited = new AtomicBoolean();
 
-    /**
-     * To found a cluster, Hazelcast wants the consent of everybody who takes a connection; and that a frozen process
-     * does, but it never answers. So after an attempt that failed whoever is silent is left out, for as long as it is.
-     */
     NodeDiscovery(List<HostPort> seedNodes, JoinAttempt attempt) {
         this.seedNodes = seedNodes;
         this.attempt = attempt;
     }
 
-    /** On threads of Hazelcast that may wait for a name server, and for whoever is greeted. */
+    /** Runs on Hazelcast threads that may block for DNS lookups and probes. */
     @Override
     public List<String> getMembers() {
         List<HostPort> known =
@@ -54,7 +77,7 @@ final class NodeDiscovery extends TcpIpConfig {
                 .distinct()
                 .toList();
         awaitStartingNodes(all);
-        List<HostPort> candidates = attempt.isRetry() ? Greeting.withoutFrozen(all, PROBE_TIMEOUT_MILLIS) : all;
+        List<HostPort> candidates = attempt.isRetry() ? withoutFrozen(all, PROBE_TIMEOUT_MILLIS) : all;
         return candidates.stream().map(HostPort::toString).toList();
     }
 
@@ -65,7 +88,7 @@ final class NodeDiscovery extends TcpIpConfig {
      */
     private void awaitStartingNodes(List<HostPort> seeds) {
         if (attempt.startupWaitMillis() > 0 && !waited.getAndSet(true)) {
-            Greeting.awaitAnswers(seeds, attempt.startupWaitMillis());
+            probe(seeds, CONNECT_TIMEOUT_MILLIS, attempt.startupWaitMillis());
         }
     }
 
@@ -73,20 +96,92 @@ final class NodeDiscovery extends TcpIpConfig {
         try {
             InetAddress[] found = InetAddress.getAllByName(name.host());
             unresolvedHosts.remove(name.host());
-            return Arrays.stream(found).map(address -> new HostPort(text(address), name.port()));
+            return Arrays.stream(found).map(address -> new HostPort(formatIp(address), name.port()));
         } catch (UnknownHostException e) {
-            // Nobody is there yet, or the name server is away: either may end. Said once, not at every look.
+            // The node may not exist yet, or DNS may be down. Both are temporary, so warn only once.
             if (unresolvedHosts.add(name.host())) {
-                LOG.warn(
-                        "'{}' of SEED_NODES has no address at the moment, and is looked up again and again",
-                        name.host());
+                LOG.warn("Cannot resolve '{}' from SEED_NODES. The lookup will be retried.", name.host());
             }
             return Stream.empty();
         }
     }
 
-    private static String text(InetAddress address) {
+    private static String formatIp(InetAddress address) {
         String ip = address.getHostAddress();
         return address instanceof Inet6Address ? "[" + ip + "]" : ip;
     }
+
+    /**
+     * Removes the nodes that do not answer in time. A node that refuses the connection stays in the list: Hazelcast
+     * does not wait for it, and notices when it starts.
+     *
+     * @param timeoutMillis the limit for connecting, and again for the answer
+     */
+    static List<HostPort> withoutFrozen(List<HostPort> nodes, int timeoutMillis) {
+        return probe(nodes, timeoutMillis, timeoutMillis);
+    }
+
+    private static List<HostPort> probe(List<HostPort> nodes, int connectTimeoutMillis, int timeoutMillis) {
+        List<CompletableFuture<Optional<HostPort>>> probes = nodes.stream()
+                .map(node -> CompletableFuture.supplyAsync(
+                        () -> Optional.of(node).filter(each -> !timesOut(each, connectTimeoutMillis, timeoutMillis)),
+                        NodeDiscovery::runOnNewThread))
+                .toList();
+        // Start all probes before waiting for the first one.
+        return probes.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+
+    private static void runOnNewThread(Runnable task) {
+        Thread thread = new Thread(task, "trivet-discovery-probe");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** A running node echoes the protocol name. A frozen one accepts the connection but is silent. */
+    private static boolean timesOut(HostPort node, int connectTimeoutMillis, int timeoutMillis) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(node.host(), node.port()), connectTimeoutMillis);
+            socket.setSoTimeout(timeoutMillis);
+            socket.getOutputStream().write(HANDSHAKE);
+            socket.getInputStream().readNBytes(HANDSHAKE.length);
+            return false;
+        } catch (SocketTimeoutException silent) {
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the nodes that a session has seen recently, including those from across a network partition. Hazelcast
+     * forgets them when it stops, so the next session needs this list.
+     */
+    static List<HostPort> knownNodes(HazelcastInstance hazelcast) {
+        try {
+            // Hazelcast has no public API for this.
+            TcpIpJoiner joiner = (TcpIpJoiner)
+                    ((HazelcastInstanceProxy) hazelcast).getOriginal().node.getJoiner();
+            return recentlySeen(joiner.getKnownMemberAddresses(), System.currentTimeMillis());
+        } catch (HazelcastInstanceNotActiveException ended) {
+            return List.of();
+        }
+    }
+
+    /** @param lastSeen the wall-clock time of the last contact; far in the future for current Hazelcast members */
+    static List<HostPort> recentlySeen(Map<Address, Long> lastSeen, long now) {
+        return lastSeen.entrySet().stream()
+                .filter(entry -> entry.getValue() >= now - RECENT_MILLIS)
+                .map(Map.Entry::getKey)
+                .map(address -> new HostPort(address.getHost(), address.getPort()))
+                .toList();
+    }
+
+    /**
+     * The inputs that differ between attempts to join.
+     *
+     * @param isRetry whether the previous attempt failed
+     * @param knownNodes the nodes that the previous session saw; they may not be reachable through the seed nodes
+     * @param startupWaitMillis how long to wait for nodes that have opened their port but do not answer yet
+     */
+    record JoinAttempt(boolean isRetry, List<HostPort> knownNodes, int startupWaitMillis) {}
 }

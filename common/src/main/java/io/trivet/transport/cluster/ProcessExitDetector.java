@@ -17,12 +17,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Sees at once when another process has ended: its system closes its connections, and where it listened nobody takes
- * another. A process that is frozen or cut off keeps its connections; of that, heartbeats tell. It may be wrong, and
- * nothing rests on it but how soon others stop waiting.
+ * Notices at once when another node's process exits: its connections close, and its port refuses new ones. Frozen or
+ * unreachable nodes keep their connections, so only heartbeats detect them.
+ *
+ * <p>A false report is safe. It only makes this node stop waiting for the other one sooner.
  */
 final class ProcessExitDetector implements ConnectionListener<ServerConnection> {
-    /** Milliseconds in which a process that is there takes a connection, however busy it is: its system does it. */
+    /** The kernel accepts a connection within this time, however busy the node is. */
     private static final int CONNECT_TIMEOUT_MILLIS = 200;
 
     private final HazelcastInstance hazelcast;
@@ -36,22 +37,23 @@ final class ProcessExitDetector implements ConnectionListener<ServerConnection> 
     }
 
     /**
-     * @param vertx whose end ends the watch
-     * @param onExit is told the session of a process that has ended, on any thread
+     * Watches the other nodes until the given Vert.x closes.
+     *
+     * @param onExit receives the session id of a node that has exited, on any thread
      */
     static void watch(HazelcastInstance hazelcast, Vertx vertx, Consumer<String> onExit) {
         NetClient client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS));
         server(hazelcast).addConnectionListener(new ProcessExitDetector(hazelcast, client, onExit));
     }
 
-    /** Who else is connected is known inside only. */
+    /** Hazelcast has no public API for its connections. */
     static Server server(HazelcastInstance hazelcast) {
         return ((HazelcastInstanceProxy) hazelcast).getOriginal().node.getServer();
     }
 
     @Override
     public void connectionAdded(ServerConnection connection) {
-        // Who comes says so by itself.
+        // New nodes announce themselves with heartbeats.
     }
 
     @Override

@@ -8,20 +8,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices when this process stood still: a thread of its own that looks at the clock five times a second. The clock
- * goes on while a process is stopped. A timer of Vert.x would not do, because event loops first take up what has
- * arrived meanwhile.
+ * Notices when this process was frozen, for example by SIGSTOP or a long garbage collection. A dedicated thread looks
+ * for gaps in the clock five times a second. A Vert.x timer would be too late, because event loops first handle the
+ * messages that arrived during the freeze.
  */
 final class ProcessFreezeDetector {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessFreezeDetector.class);
     private static final long INTERVAL_MILLIS = 200;
 
-    /** Is asked after each look how the process does. */
+    /** Is called on the detector's thread. */
     interface Listener {
-        /** The process stood still for so many milliseconds. */
         void onFreeze(long millis);
 
-        /** Nothing special; {@link ProcessFreezeDetector#runningMillis} has moved on. */
+        /** Called after every check of the clock. */
         void onTick();
     }
 
@@ -35,17 +34,16 @@ final class ProcessFreezeDetector {
         this(thresholdMillis, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
-    /** @param clock milliseconds that go on while the process is stopped */
+    /** @param clock milliseconds that keep advancing while the process is frozen */
     ProcessFreezeDetector(long thresholdMillis, LongSupplier clock) {
         this.thresholdMillis = thresholdMillis;
         this.clock = clock;
         this.lastTickAt = clock.getAsLong();
     }
 
-    /** To be called once. */
     void start(Listener listener) {
         lastTickAt = clock.getAsLong();
-        Thread thread = new Thread(() -> watch(listener), "trivet-watchdog");
+        Thread thread = new Thread(() -> watch(listener), "trivet-freeze-detector");
         thread.setDaemon(true);
         thread.start();
     }
@@ -54,12 +52,12 @@ final class ProcessFreezeDetector {
         stopped.countDown();
     }
 
-    /** Milliseconds for which this process has been running since the start: a freeze counts as one interval. */
+    /** The time that this process has spent running. A freeze counts as at most two intervals. */
     long runningMillis() {
         return runningMillis.get();
     }
 
-    /** Whether the process stood still just now and the watchdog has not come to notice it. Any thread may ask. */
+    /** Whether the process has just resumed from a freeze that the listener does not know of yet. Thread-safe. */
     boolean hasUnreportedFreeze() {
         return clock.getAsLong() - lastTickAt - INTERVAL_MILLIS > thresholdMillis;
     }
@@ -80,12 +78,12 @@ final class ProcessFreezeDetector {
         }
     }
 
-    /** Whatever goes wrong in a round, the next freeze is to be noticed all the same. */
+    /** An exception must not stop the thread, or the next freeze would go unnoticed. */
     private static void onTick(Listener listener) {
         try {
             listener.onTick();
         } catch (RuntimeException e) {
-            LOG.error("A round of the watchdog failed", e);
+            LOG.error("The health check of the cluster session failed. It will run again.", e);
         }
     }
 }

@@ -1,12 +1,11 @@
 package io.trivet.transport.cluster;
 
-import io.trivet.transport.message.EventBusAddresses;
 import java.util.function.Consumer;
 
 /**
- * What all sessions of one process share.
+ * The objects that all sessions of a node share.
  *
- * @param onNodeExited is told the session of another process that has ended
+ * @param onNodeExited receives the session id of another node whose process has exited
  */
 record SessionEnvironment(
         String node,
@@ -15,15 +14,4 @@ record SessionEnvironment(
         MessageRoutes routes,
         ProcessFreezeDetector freezeDetector,
         ClusterConnection.Counters counters,
-        Consumer<String> onNodeExited) {
-    /** The desk of the link itself: it answers whoever asks whether it hears. */
-    private static final String PING_ENDPOINT = "link";
-
-    String address(String session, String endpoint) {
-        return EventBusAddresses.remote(node, session, endpoint);
-    }
-
-    String address(String session) {
-        return address(session, PING_ENDPOINT);
-    }
-}
+        Consumer<String> onNodeExited) {}

@@ -4,8 +4,11 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.trivet.settings.HostPort;
+import io.trivet.transport.cluster.NodeDiscovery.JoinAttempt;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -16,35 +19,36 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes sessions and throws them away, step by step, on a thread that may wait. */
+/** Starts and stops the Hazelcast instance and the clustered Vert.x of each session. Its methods block. */
 final class SessionFactory {
     private static final Logger LOG = LoggerFactory.getLogger(SessionFactory.class);
 
-    /** After a merge Hazelcast has given us another identity, and the others have dropped our registrations. */
+    /** A split-brain merge gives this node a new identity, and the other nodes drop its registrations. */
     private static final Set<LifecycleState> TERMINAL_STATES =
             Set.of(LifecycleState.MERGING, LifecycleState.MERGED, LifecycleState.MERGE_FAILED, LifecycleState.SHUTDOWN);
 
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
-    /** Milliseconds for whom the last session has met: one of them is enough, and a frozen one would only hinder. */
+    /** For the previous session's nodes. It can be short: one node is enough, and a frozen one would delay the join. */
     private static final int PROBE_TIMEOUT_MILLIS = 300;
 
-    /** Milliseconds. Five nodes that start together on two busy cores begin to answer within this time. */
+    /** Five nodes that start together on two busy cores begin to answer within this time. */
     private static final int STARTUP_WAIT_MILLIS = 5_000;
 
-    /** What Hazelcast says when it could not join in time; it means itself. */
+    /** Hazelcast's exception message when it could not join in time. */
     private static final String JOIN_TIMEOUT_MESSAGE = "Node failed to start!";
 
-    /** For the cluster manager's questions, which block. */
+    /** For the blocking lookups of the cluster manager. */
     private static final int BLOCKING_THREADS = 8;
 
     private final SessionEnvironment environment;
     private final SharedEventLoopTransport transport;
 
-    /** Whom the last session has met. SEED_NODES may reach none of them: then it was they who found this process. */
     private List<HostPort> knownNodes = List.of();
 
     /** Only the first attempt waits. A frozen node looks like a starting node, and must not delay every rejoin. */
@@ -56,9 +60,9 @@ final class SessionFactory {
     }
 
     /**
-     * When it returns, all our addresses are known to the cluster.
+     * Starts a session, and returns once the cluster knows all its addresses.
      *
-     * @param isRetry whether the attempt before has failed
+     * @param isRetry whether the previous attempt failed
      */
     ClusterSession join(ClusterSession.Lifetime lifetime, boolean isRetry) throws JoinFailedException {
         AdvertisedAddress address = resolveAddress();
@@ -87,8 +91,8 @@ final class SessionFactory {
             if (address.isLoopback()
                     && environment.settings().seedNodes().stream().anyMatch(SessionFactory::isRemote)) {
                 LOG.warn(
-                        "CLUSTER_HOST is {}, which only this machine can reach, and SEED_NODES names others:"
-                                + " set it to the address by which they reach this one",
+                        "CLUSTER_HOST is the loopback address {}, but SEED_NODES lists other machines."
+                                + " Set CLUSTER_HOST to an address that they can reach.",
                         address.text());
             }
             return address;
@@ -107,8 +111,8 @@ final class SessionFactory {
 
     private HazelcastInstance startHazelcast(
             ClusterSession.Lifetime lifetime, AdvertisedAddress address, boolean isRetry) throws JoinFailedException {
-        JoinAttempt attempt =
-                new JoinAttempt(isRetry, Greeting.withoutFrozen(knownNodes, PROBE_TIMEOUT_MILLIS), startupWaitMillis);
+        JoinAttempt attempt = new JoinAttempt(
+                isRetry, NodeDiscovery.withoutFrozen(knownNodes, PROBE_TIMEOUT_MILLIS), startupWaitMillis);
         startupWaitMillis = 0;
         ClusterSettings settings = environment.settings();
         try {
@@ -123,7 +127,7 @@ final class SessionFactory {
 
     private static void onLifecycleEvent(LifecycleEvent event, ClusterSession.Lifetime lifetime) {
         if (TERMINAL_STATES.contains(event.getState())) {
-            lifetime.end("Hazelcast: " + event.getState());
+            lifetime.end("Hazelcast changed its state to " + event.getState());
         }
     }
 
@@ -133,27 +137,54 @@ final class SessionFactory {
                 .withTransport(transport)
                 .withClusterManager(new QuietClusterManager(hazelcast))
                 .buildClustered();
-        Unhandled unhandled = new Unhandled(failure -> LOG.error("Unhandled in a session", failure));
+        Handler<Throwable> unhandled =
+                ignoringFailedWrites(failure -> LOG.error("Unhandled exception in the cluster session", failure));
         try {
             return await(environment.timeouts().joinStepMillis(), starting).exceptionHandler(unhandled);
         } catch (JoinFailedException e) {
-            // It may still come, and then nobody would know of it.
+            // Vert.x may still start after the timeout, and would then leak.
             starting.onSuccess(Vertx::close);
             throw e;
         }
     }
 
-    /** One that is told to leave a cluster which it has been cut off from already. */
+    /** Ignores failures on leaving. They are expected, because Hazelcast is terminated first. */
     private static final class QuietClusterManager extends HazelcastClusterManager {
         QuietClusterManager(HazelcastInstance hazelcast) {
             super(hazelcast);
         }
 
-        /** That Hazelcast has ended is no failure here: we have ended it. */
         @Override
         public void leave(Completable<Void> left) {
             super.leave((nothing, failure) -> left.succeed());
         }
+    }
+
+    /**
+     * Filters out a false alarm. When a write to a node fails, Vert.x fails an internal promise whose {@code tryFail}
+     * always returns false. That throws "Promise already completed", although only a message was lost.
+     */
+    static Handler<Throwable> ignoringFailedWrites(Consumer<Throwable> onError) {
+        return failure -> {
+            if (!isFailedWrite(failure)) {
+                onError.accept(failure);
+            }
+        };
+    }
+
+    /** The same exception from Trivet's own code is a real bug. */
+    private static boolean isFailedWrite(Throwable failure) {
+        StackTraceElement[] trace = failure.getStackTrace();
+        return failure instanceof IllegalStateException
+                && trace.length > 0
+                && trace[0].getClassName().equals(Promise.class.getName())
+                && trace[0].getMethodName().equals("fail")
+                && (hasFrame(trace, "io.vertx.core.eventbus.impl.clustered.OutboundConnection")
+                        || !hasFrame(trace, "io.trivet."));
+    }
+
+    private static boolean hasFrame(StackTraceElement[] trace, String classPrefix) {
+        return Stream.of(trace).anyMatch(frame -> frame.getClassName().startsWith(classPrefix));
     }
 
     private VertxOptions options(AdvertisedAddress address) {
@@ -174,14 +205,14 @@ final class SessionFactory {
         return options;
     }
 
-    /** Hazelcast first, and without a word to the others: a polite farewell waits for whoever is frozen. */
+    /** Terminates Hazelcast without notifying the other nodes, because a graceful shutdown waits for frozen nodes. */
     void leave(ClusterSession session) {
-        knownNodes = Acquaintances.knownNodes(session.hazelcast());
+        knownNodes = NodeDiscovery.knownNodes(session.hazelcast());
         session.hazelcast().getLifecycleService().terminate();
         try {
             await(CLOSE_TIMEOUT_MILLIS, session.vertx().close());
         } catch (JoinFailedException e) {
-            LOG.atDebug().setCause(e).log("A session did not close properly; it is cut off all the same");
+            LOG.atDebug().setCause(e).log("The session is disconnected, but its Vert.x did not close cleanly");
         }
     }
 

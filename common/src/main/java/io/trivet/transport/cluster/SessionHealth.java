@@ -10,12 +10,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Whether a session hears the others, and they it. Every process publishes something twice a second, so silence from
- * all of them while Hazelcast counts them as members means that our registrations are lost; questions that nobody
- * answers mean that we are not heard.
+ * Detects a session that Hazelcast considers connected but that can no longer receive or send. Every node publishes
+ * heartbeats twice a second, so total silence means that this session's registrations are lost. Unanswered pings mean
+ * that its own messages do not arrive.
  */
 final class SessionHealth {
-    /** Whoever was heard within this time is asked: a frozen peer would prove nothing. */
+    /** Only nodes with a message this recent are pinged. A ping to a frozen node would prove nothing. */
     private static final long RECENT_MILLIS = 2_000;
 
     private final ClusterTimeouts timeouts;
@@ -37,7 +37,7 @@ final class SessionHealth {
         lastMessageAt = now;
     }
 
-    /** @param pingAddress where to ask that one back */
+    /** @param pingAddress the address at which the sender answers pings */
     void onMessage(String pingAddress, long now) {
         lastMessageAt = now;
         lastMessageByNode.put(pingAddress, now);
@@ -47,7 +47,7 @@ final class SessionHealth {
         unansweredPings.set(0);
     }
 
-    /** Somebody to ask, if it is time to. The question counts as not answered until it is. */
+    /** Picks a node if a ping is due, and counts the ping as unanswered. */
     Optional<String> nextPingTarget(long now) {
         if (now - lastPingAt < timeouts.pingIntervalMillis()) {
             return Optional.empty();
@@ -63,8 +63,8 @@ final class SessionHealth {
     }
 
     /**
-     * Which of these sessions, all of members, has been there for long without a word. It is named again after as long.
-     * Others may be heard: it has not been told that this one listens, and will not be by itself.
+     * Finds a Hazelcast member whose heartbeats have not arrived for a long time. That node has probably missed this
+     * session's subscription. It is reported again after each further timeout.
      */
     Optional<String> findMissingSession(Set<String> sessions, long now) {
         missingSince.keySet().retainAll(sessions);
@@ -85,18 +85,16 @@ final class SessionHealth {
                         && entry.getKey().contains("." + session + "."));
     }
 
-    /** What is wrong, if something is. Only to be asked when Hazelcast says that there are others. */
+    /** Returns a reason to end the session, if there is one. Call this only while Hazelcast has other members. */
     Optional<String> findProblem(long now) {
         if (now - startedAt < timeouts.graceMillis()) {
             return Optional.empty();
         }
         if (now - lastMessageAt > timeouts.silenceMillis()) {
-            return Optional.of(
-                    "deaf: there are others, but nothing was heard of them for " + timeouts.silenceMillis() + " ms");
+            return Optional.of("no message arrived from any other node for " + timeouts.silenceMillis() + " ms");
         }
         return unansweredPings.get() > timeouts.silenceMillis() / timeouts.pingIntervalMillis()
-                ? Optional.of(
-                        "mute: others are heard, but " + unansweredPings.get() + " questions in a row stayed open")
+                ? Optional.of("no answer arrived to the last " + unansweredPings.get() + " pings")
                 : Optional.empty();
     }
 }

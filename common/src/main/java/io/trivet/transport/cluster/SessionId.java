@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * What a session is called: which start of which process it belongs to, and the how-manieth of it. So it can be told
- * which of two sessions of a process is the newer one, without a clock.
+ * Identifies a session by a random id of its process and a sequence number. This orders the sessions of one process
+ * without a clock.
  */
 public record SessionId(String process, long sequence) implements Comparable<SessionId> {
     private static final int RANDOM_BYTES = 6;
@@ -17,7 +17,7 @@ public record SessionId(String process, long sequence) implements Comparable<Ses
         return new SessionId(HexFormat.of().formatHex(random), 0);
     }
 
-    /** Any text is a name: one that we would not have given is a process of its own. */
+    /** Never fails. Text in an unknown format is treated as the id of a separate process. */
     public static SessionId parse(String text) {
         if (!text.matches(PATTERN)) {
             return new SessionId(text, 0);
@@ -30,11 +30,7 @@ public record SessionId(String process, long sequence) implements Comparable<Ses
         return new SessionId(process, sequence + 1);
     }
 
-    boolean isOfSameProcess(SessionId other) {
-        return process.equals(other.process);
-    }
-
-    /** Only sessions of one process have an order that means something. */
+    /** The order is meaningful only between sessions of the same process. */
     @Override
     public int compareTo(SessionId other) {
         int byProcess = process.compareTo(other.process);

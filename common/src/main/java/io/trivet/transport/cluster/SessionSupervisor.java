@@ -9,13 +9,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a process in the cluster. One thread, one loop: join, wait until the stay is over, leave, and again. So there
- * is never more than one session, and never a question who makes the next one.
+ * Keeps a node in the cluster. A single thread joins, waits for the session to end, leaves, and joins again. So a node
+ * never has more than one session.
  */
 final class SessionSupervisor implements ProcessFreezeDetector.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(SessionSupervisor.class);
     private static final long MIN_BACKOFF_MILLIS = 200;
     private static final long MAX_BACKOFF_MILLIS = 3_000;
+    private static final int MAX_BACKOFF_DOUBLINGS = 4;
     private static final int MAX_STARTUP_FAILURES = 3;
 
     private final SessionEnvironment environment;
@@ -35,25 +36,25 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
         this.lifetime = new ClusterSession.Lifetime(SessionId.ofNewProcess().toString(), 0);
     }
 
-    /** To be called once. Completes when the process is in the cluster for the first time. */
+    /** Call this only once. The future completes when the first session has started. */
     Future<Void> start(SessionFactory factory) {
         environment.freezeDetector().start(this);
-        Thread thread = new Thread(() -> run(factory), "trivet-link");
+        Thread thread = new Thread(() -> run(factory), "trivet-session-supervisor");
         thread.setDaemon(true);
-        // Without this thread the process would never come back, and nobody would know.
+        // Without this thread the node can never rejoin, so its failure must be reported.
         thread.setUncaughtExceptionHandler((failedThread, bug) -> {
-            LOG.error("The link has broken", bug);
+            LOG.error("The session supervisor crashed. The node must be restarted to rejoin the cluster.", bug);
             firstJoined.tryFail(bug);
-            listener.onRejoinFailed("the link has broken: " + bug);
+            listener.onRejoinFailed("the session supervisor crashed: " + bug);
         });
         thread.start();
         return firstJoined.future();
     }
 
-    /** Completes when nothing of the link is left; while it is joining that may take as long as Hazelcast takes. */
+    /** Completes when the thread has finished. A join in progress is not interrupted. */
     Future<Void> stop() {
         stopping.countDown();
-        lifetime.end("stopped");
+        lifetime.end("the node is stopping");
         return stopped.future();
     }
 
@@ -69,7 +70,7 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
         return stopping.getCount() == 0;
     }
 
-    // ---------------------------------------------------------------- the loop
+    // ---------------------------------------------------------------- on the supervisor's thread
 
     private void run(SessionFactory factory) {
         while (!isStopping()) {
@@ -85,16 +86,16 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
             }
         }
         environment.freezeDetector().stop();
-        firstJoined.tryFail("stopped");
+        firstJoined.tryFail("The node was stopped before it joined the cluster");
         stopped.complete();
     }
 
     private void useUntilEnded(ClusterSession joined) {
-        // A process that froze while it joined need not be announced.
+        // If the process froze during the join, the session has already ended.
         if (!lifetime.hasEnded() && !isStopping()) {
             announce(joined);
         } else {
-            lifetime.end("stopped");
+            lifetime.end("the node is stopping");
         }
         String reason = lifetime.awaitEnd();
         disconnectedSince = environment.freezeDetector().runningMillis();
@@ -112,7 +113,7 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
         environment.counters().countSession();
         session = Optional.of(joined);
         long millis = environment.freezeDetector().runningMillis() - lifetime.startedAtMillis();
-        LOG.atInfo().addKeyValue("session", joined.id()).log("In the cluster after {} ms", millis);
+        LOG.atInfo().addKeyValue("session", joined.id()).log("Joined the cluster after {} ms", millis);
         listener.onSessionStarted(joined.id());
         firstJoined.tryComplete();
     }
@@ -120,13 +121,13 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
     private void onJoinFailed(JoinFailedException cause) {
         failures++;
         LOG.warn("{} (attempt {})", cause.getMessage(), failures);
-        LOG.debug("The whole of it:", cause);
+        LOG.debug("Details of the failed join:", cause);
         boolean isStartup = !firstJoined.future().isComplete();
         if (isStartup && (cause.isPermanent() || failures >= MAX_STARTUP_FAILURES)) {
             stopping.countDown();
             firstJoined.tryFail(cause);
         } else {
-            pause(Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(failures, Integer.BYTES)));
+            pause(Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(failures, MAX_BACKOFF_DOUBLINGS)));
         }
     }
 
@@ -141,17 +142,17 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
         }
     }
 
-    // ---------------------------------------------------------------- the watchdog's rounds
+    // ---------------------------------------------------------------- on the freeze detector's thread
 
     @Override
     public void onFreeze(long millis) {
-        lifetime.end("stood still for " + millis + " ms");
+        lifetime.end("this process was frozen for " + millis + " ms");
     }
 
     @Override
     public void onTick() {
         session.filter(present -> !lifetime.hasEnded()).ifPresent(ClusterSession::checkHealth);
-        // To be read first: until the session has gone, awaySince is still that of the absence before.
+        // Read the session first. While a session exists, disconnectedSince still refers to the previous disconnection.
         boolean isDisconnected = session.isEmpty();
         long disconnectedMillis = environment.freezeDetector().runningMillis() - disconnectedSince;
         if (isDisconnected
@@ -159,8 +160,9 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
                 && disconnectedMillis > environment.timeouts().rejoinMillis()
                 && !rejoinFailureReported) {
             rejoinFailureReported = true;
-            String reason = "out of the cluster for " + disconnectedMillis + " ms, " + failures + " attempts failed";
-            LOG.error("Hopeless: {}", reason);
+            String reason =
+                    "could not rejoin the cluster for " + disconnectedMillis + " ms (" + failures + " failed attempts)";
+            LOG.error("This node {}. Check the network and SEED_NODES.", reason);
             listener.onRejoinFailed(reason);
         }
     }

@@ -27,8 +27,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The transport of another Vert.x, with one of its event loops in place of new ones. What a session takes in and sends
- * is for that event loop anyhow; two threads that wake one another for each parcel cost more than the parcel.
+ * Makes a session's Vert.x run on an event loop of the node's own Vert.x. With a separate loop, two threads would wake
+ * each other for every batch, which costs more than handling the batch.
  */
 final class SharedEventLoopTransport implements Transport, io.vertx.core.transport.Transport {
     private final Transport delegate;
@@ -45,7 +45,7 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
                 internal.transport(), internal.nettyEventLoopGroup().next());
     }
 
-    /** Connections are still accepted on a thread of the session's own, which has little to do. */
+    /** Only the I/O loop is shared. The session still accepts connections on its own thread. */
     @Override
     public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory factory, int ioRatio) {
         return type == IO_EVENT_LOOP_GROUP
@@ -53,11 +53,11 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
                 : delegate.eventLoopGroup(type, threads, factory, ioRatio);
     }
 
-    // ---------------------------------------------------------------- as one that Vert.x can be built with
+    // ---------------------------------------------------------------- required by the Vert.x builder
 
     @Override
     public String name() {
-        return "borrowed";
+        return "shared-event-loop";
     }
 
     @Override
@@ -75,7 +75,7 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
         return this;
     }
 
-    // ---------------------------------------------------------------- all else is the lender's
+    // ---------------------------------------------------------------- delegated
 
     @Override
     public boolean supportsDomainSockets() {
@@ -108,7 +108,7 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
     }
 
     @Override
-    @SuppressWarnings("deprecation") // Netty's own; Vert.x still has it.
+    @SuppressWarnings("deprecation") // Vert.x still uses this deprecated Netty type.
     public DatagramChannel datagramChannel(InternetProtocolFamily family) {
         return delegate.datagramChannel(family);
     }
@@ -140,8 +140,8 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
         delegate.configure(options, domainSocket, bootstrap);
     }
 
-    /** Somebody else's event loop, as all that there is. Whoever borrows it cannot end it. */
-    static final class SingleLoopGroup extends AbstractEventExecutorGroup implements EventLoopGroup {
+    /** Presents one existing event loop as a group. Shutting down the group leaves the loop running. */
+    private static final class SingleLoopGroup extends AbstractEventExecutorGroup implements EventLoopGroup {
         private final EventLoop loop;
 
         SingleLoopGroup(EventLoop loop) {
@@ -173,8 +173,6 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
         public ChannelFuture register(Channel channel, ChannelPromise promise) {
             return loop.register(channel, promise);
         }
-
-        // ---------------------------------------------------------------- its end is not ours
 
         @Override
         public Future<?> shutdownGracefully(long quiet, long limit, TimeUnit unit) {

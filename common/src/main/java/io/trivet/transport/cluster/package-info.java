@@ -1,5 +1,5 @@
 /**
- * How a process joins, stays in and comes back to the Vert.x cluster. Nothing else in the product knows that there is
- * Hazelcast, or that a stay can end.
+ * Joins the Vert.x cluster, rejoins it after a freeze or a fault, and protects the cluster ports. No other package
+ * uses Hazelcast. Start with {@code ClusterConnection} and {@code SessionSupervisor}.
  */
 package io.trivet.transport.cluster;

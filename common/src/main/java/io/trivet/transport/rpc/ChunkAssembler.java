@@ -21,9 +21,7 @@ final class ChunkAssembler {
 
     private record Id(String from, long batchId, int totalBytes) {}
 
-    /**
-     * @param bytes empty if memory was short; the entry then keeps later chunks from starting the batch again
-     */
+    /** @param bytes empty if memory was short; the entry then keeps later chunks from starting the batch again */
     private record Assembly(Optional<byte[]> bytes, BitSet arrived, Cancellable expiry) {}
 
     ChunkAssembler(MemoryBudget memory, Scheduler scheduler, RpcMetrics metrics) {

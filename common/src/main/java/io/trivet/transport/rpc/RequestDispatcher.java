@@ -26,9 +26,7 @@ final class RequestDispatcher {
         this.metrics = endpoint.metrics();
     }
 
-    /**
-     * @param delayMillis how long the request was stuck on its way; this reduces its remaining time
-     */
+    /** @param delayMillis how long the request was stuck on its way; this reduces its remaining time */
     void dispatch(MessageBatch.Sender from, RequestMessage call, long delayMillis) {
         long bytes = call.request().heapBytes();
         metrics.add(Count.REQUESTS_RECEIVED);

@@ -22,9 +22,7 @@ final class RpcChannel {
     private long flushedAt;
     private long receivedAt = Long.MIN_VALUE / 2;
 
-    /**
-     * @param local the receiving endpoint, if it is on this node
-     */
+    /** @param local the receiving endpoint, if it is on this node */
     RpcChannel(RpcEndpoint endpoint, String address, Optional<RpcEndpoint> local) {
         this.address = address;
         this.local = local.isPresent();

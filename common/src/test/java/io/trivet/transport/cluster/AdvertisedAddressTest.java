@@ -10,32 +10,32 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a process has to notice that its address is another one. */
+/** Tests when a node treats its IP address as replaced. */
 final class AdvertisedAddressTest {
-    private static boolean hasMovedTo(boolean named, String... present) throws UnknownHostException {
+    private static boolean isReplacedIn(boolean fromHostName, String... present) throws UnknownHostException {
         List<InetAddress> addresses = new ArrayList<>(List.of(InetAddress.getLoopbackAddress()));
         for (String each : present) {
             addresses.add(InetAddress.getByName(each));
         }
-        return new AdvertisedAddress(InetAddress.getByName("192.0.2.5"), named).isReplacedIn(addresses);
+        return new AdvertisedAddress(InetAddress.getByName("192.0.2.5"), fromHostName).isReplacedIn(addresses);
     }
 
     @Test
-    void anAddressThatIsThereHasNotMoved() throws UnknownHostException {
-        assertFalse(hasMovedTo(true, "192.0.2.5", "192.0.2.6"));
+    void anAssignedAddressIsNotReplaced() throws UnknownHostException {
+        assertFalse(isReplacedIn(true, "192.0.2.5", "192.0.2.6"));
         assertFalse(AdvertisedAddress.resolve("127.0.0.1").wasReplaced());
         assertFalse(AdvertisedAddress.resolve("127.0.0.12").wasReplaced());
     }
 
     @Test
-    void anotherAddressInItsPlaceMeansThatItHasMoved() throws UnknownHostException {
-        assertTrue(hasMovedTo(true, "192.0.2.6"));
+    void detectsAReplacedAddress() throws UnknownHostException {
+        assertTrue(isReplacedIn(true, "192.0.2.6"));
     }
 
-    /** Another session could listen nowhere else, and would fail until the process is given up. */
+    /** A new session could not listen anywhere else, so it would fail until the node exits. */
     @Test
-    void whoWasGivenANumberWaitsForIt() throws UnknownHostException {
-        assertFalse(hasMovedTo(false, "192.0.2.6"));
+    void aFixedIpAddressIsNeverReplaced() throws UnknownHostException {
+        assertFalse(isReplacedIn(false, "192.0.2.6"));
         assertFalse(AdvertisedAddress.resolve("192.0.2.5").fromHostName());
         assertFalse(AdvertisedAddress.resolve("2001:db8::5").fromHostName());
         assertFalse(AdvertisedAddress.resolve("[2001:db8::5]").fromHostName());
@@ -43,13 +43,13 @@ final class AdvertisedAddressTest {
     }
 
     @Test
-    void withoutAnyNetworkItIsWaitedFor() throws UnknownHostException {
-        assertFalse(hasMovedTo(true));
-        assertFalse(hasMovedTo(true, "fe80::1"));
+    void anAddressIsNotReplacedWhileTheNetworkIsDown() throws UnknownHostException {
+        assertFalse(isReplacedIn(true));
+        assertFalse(isReplacedIn(true, "fe80::1"));
     }
 
     @Test
-    void aNameIsToldAsANumber() throws UnknownHostException {
+    void resolvesAHostName() throws UnknownHostException {
         assertEquals("127.0.0.1", AdvertisedAddress.resolve("localhost").text());
     }
 }

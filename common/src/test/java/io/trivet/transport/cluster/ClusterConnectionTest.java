@@ -34,17 +34,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** Two processes' links in one: what they carry, and what becomes of it when a session is replaced. */
+/** Tests message delivery and session replacement with two real connections in one JVM. */
 @Timeout(60)
 final class ClusterConnectionTest {
     private static final Buffer HELLO = Buffer.buffer("hello");
 
-    private final List<ClusterConnection> links = new ArrayList<>();
-    private final List<HostPort> members = new ArrayList<>();
+    private final List<ClusterConnection> connections = new ArrayList<>();
+    private final List<HostPort> seedNodes = new ArrayList<>();
     private Vertx local;
 
-    /** What happened to one of the links. */
-    private static final class Story implements ClusterConnection.Listener {
+    private static final class RecordingListener implements ClusterConnection.Listener {
         private final BlockingQueue<String> joined = new LinkedBlockingQueue<>();
         private final BlockingQueue<String> lost = new LinkedBlockingQueue<>();
         private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
@@ -66,21 +65,21 @@ final class ClusterConnectionTest {
 
         @Override
         public void onRejoinFailed(String reason) {
-            joined.add("hopeless: " + reason);
+            joined.add("rejoin failed: " + reason);
         }
     }
 
     @BeforeEach
     void choosePorts() throws IOException {
         local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-        members.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
-        members.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
+        seedNodes.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
+        seedNodes.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
     }
 
     @AfterEach
     void stopAll() throws Exception {
         await(Future.join(
-                links.stream().map(connection -> connection.stop(local)).toList()));
+                connections.stream().map(connection -> connection.stop(local)).toList()));
         await(local.close());
     }
 
@@ -90,7 +89,7 @@ final class ClusterConnectionTest {
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
         T next = queue.poll(30, SECONDS);
-        assertTrue(next != null, "nothing came");
+        assertTrue(next != null, "timed out");
         return next;
     }
 
@@ -99,10 +98,10 @@ final class ClusterConnectionTest {
     }
 
     private ClusterConnection connection(int number, ClusterTimeouts timeouts, ClusterConnection.Listener listener) {
-        ClusterSettings settings =
-                new ClusterSettings("test", "127.0.0.1", members.get(number).port(), members, 0, Duration.ofSeconds(5));
+        ClusterSettings settings = new ClusterSettings(
+                "test", "127.0.0.1", seedNodes.get(number).port(), seedNodes, 0, Duration.ofSeconds(5));
         ClusterConnection connection = new ClusterConnection("n" + number, settings, timeouts, listener);
-        links.add(connection);
+        connections.add(connection);
         return connection;
     }
 
@@ -119,25 +118,25 @@ final class ClusterConnectionTest {
     }
 
     @Test
-    void whatIsSentToASessionThatWasAnnouncedArrives() throws Exception {
-        ClusterConnection sender = connection(0, new Story());
+    void aSessionReceivesMessagesAsSoonAsItIsAnnounced() throws Exception {
+        ClusterConnection sender = connection(0, new RecordingListener());
         await(sender.start(local));
-        Story story = new Story();
-        ClusterConnection receiver = connection(1, story);
-        BlockingQueue<Buffer> endpoint = listen(receiver, "desk");
+        RecordingListener events = new RecordingListener();
+        ClusterConnection receiver = connection(1, events);
+        BlockingQueue<Buffer> endpoint = listen(receiver, "main");
         receiver.start(local);
 
-        String session = next(story.joined);
-        assertEquals("trivet.n1." + session + ".desk", receiver.address("desk").orElseThrow());
-        sender.warmUpRoute("trivet.n1." + session + ".desk");
-        assertTrue(sender.send("trivet.n1." + session + ".desk", HELLO));
-        assertEquals(HELLO, next(endpoint), "the knock itself is not handed over");
+        String session = next(events.joined);
+        assertEquals("trivet.n1." + session + ".main", receiver.address("main").orElseThrow());
+        sender.warmUpRoute("trivet.n1." + session + ".main");
+        assertTrue(sender.send("trivet.n1." + session + ".main", HELLO));
+        assertEquals(HELLO, next(endpoint), "the warm-up message is not delivered");
     }
 
     @Test
-    void whatIsPublishedReachesEverySubscriberOfEveryProcess() throws Exception {
-        ClusterConnection one = connection(0, new Story());
-        ClusterConnection two = connection(1, new Story());
+    void publishedMessagesReachAllSubscribers() throws Exception {
+        ClusterConnection one = connection(0, new RecordingListener());
+        ClusterConnection two = connection(1, new RecordingListener());
         List<BlockingQueue<Buffer>> subscribers =
                 List.of(subscribe(one, "news"), subscribe(two, "news"), subscribe(two, "news"));
         await(one.start(local));
@@ -148,12 +147,12 @@ final class ClusterConnectionTest {
         }
     }
 
-    /** As when Hazelcast has lost the news that somebody listens: who publishes asks nobody again. */
+    /** Simulates a subscription event that Hazelcast has lost. The publisher never refreshes its cache by itself. */
     @Test
-    void whoIsNotKnownToListenSaysSoAgain() throws Exception {
-        ClusterConnection one = connection(0, new Story());
-        ClusterConnection two =
-                connection(1, new ClusterTimeouts(3_500, 600_000, 200, 600_000, 5_000, 30_000, 60_000), new Story());
+    void subscribesAgainAfterALostSubscription() throws Exception {
+        ClusterConnection one = connection(0, new RecordingListener());
+        ClusterConnection two = connection(
+                1, new ClusterTimeouts(3_500, 600_000, 200, 600_000, 5_000, 30_000, 60_000), new RecordingListener());
         BlockingQueue<Buffer> news = subscribe(two, "news");
         await(one.start(local));
         await(two.start(local));
@@ -162,7 +161,7 @@ final class ClusterConnectionTest {
 
         MultiMap<String, Object> listeners =
                 Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
-        // Again and again: who publishes remembers for a while, and the other may just be saying that it listens.
+        // Repeat, because the publisher caches subscribers and the other node may be subscribing again right now.
         do {
             listeners.remove("news");
             one.publish("news", HELLO);
@@ -174,62 +173,62 @@ final class ClusterConnectionTest {
     }
 
     @Test
-    void aSessionThatIsOverIsReplacedWithTheSameInboxes() throws Exception {
-        ClusterConnection sender = connection(0, new Story());
+    void aNewSessionKeepsTheHandlers() throws Exception {
+        ClusterConnection sender = connection(0, new RecordingListener());
         await(sender.start(local));
-        Story story = new Story();
-        ClusterConnection receiver = connection(1, story);
-        BlockingQueue<Buffer> endpoint = listen(receiver, "desk");
+        RecordingListener events = new RecordingListener();
+        ClusterConnection receiver = connection(1, events);
+        BlockingQueue<Buffer> endpoint = listen(receiver, "main");
         await(receiver.start(local));
-        String first = next(story.joined);
+        String first = next(events.joined);
 
-        receiver.endSession("a test wants it");
-        assertEquals(first, next(story.lost));
-        String second = next(story.joined);
+        receiver.endSession("caused by the test");
+        assertEquals(first, next(events.lost));
+        String second = next(events.joined);
         assertNotEquals(first, second);
         assertEquals(second, receiver.session().orElseThrow());
-        sender.send("trivet.n1." + first + ".desk", Buffer.buffer("too late"));
-        sender.send("trivet.n1." + second + ".desk", HELLO);
-        assertEquals(HELLO, next(endpoint), "what was sent to the session before does not arrive");
+        sender.send("trivet.n1." + first + ".main", Buffer.buffer("too late"));
+        sender.send("trivet.n1." + second + ".main", HELLO);
+        assertEquals(HELLO, next(endpoint), "messages to the previous session do not arrive");
         assertEquals(2, receiver.counters().sessions());
     }
 
     @Test
-    void withoutASessionNothingLeavesTheProcess() throws Exception {
-        ClusterConnection connection = connection(0, new Story());
+    void sendsNothingWithoutASession() throws Exception {
+        ClusterConnection connection = connection(0, new RecordingListener());
         assertFalse(connection.send("anywhere", HELLO));
         await(connection.start(local));
         assertTrue(connection.send("anywhere", HELLO));
         await(connection.stop(local));
         assertFalse(connection.send("anywhere", HELLO));
         assertTrue(connection.session().isEmpty());
-        assertTrue(connection.address("desk").isEmpty());
+        assertTrue(connection.address("main").isEmpty());
     }
 
     @Test
-    void othersAreToldAtOnceOfASessionThatHasEnded() throws Exception {
-        Story story = new Story();
-        ClusterConnection watching = connection(0, story);
+    void otherNodesNoticeAnExitAtOnce() throws Exception {
+        RecordingListener events = new RecordingListener();
+        ClusterConnection watching = connection(0, events);
         await(watching.start(local));
-        ClusterConnection other = connection(1, new Story());
+        ClusterConnection other = connection(1, new RecordingListener());
         await(other.start(local));
         String session = other.session().orElseThrow();
         await(other.stop(local));
-        assertEquals(session, next(story.ended));
+        assertEquals(session, next(events.ended));
     }
 
     @Test
     void aPortThatIsTakenFailsTheStart() throws Exception {
-        try (ServerSocket taken = new ServerSocket(members.get(0).port(), 1, InetAddress.getByName("127.0.0.1"))) {
-            ClusterConnection connection = connection(0, new Story());
+        try (ServerSocket taken = new ServerSocket(seedNodes.get(0).port(), 1, InetAddress.getByName("127.0.0.1"))) {
+            ClusterConnection connection = connection(0, new RecordingListener());
             ExecutionException failed = assertThrows(ExecutionException.class, () -> await(connection.start(local)));
             assertTrue(failed.getCause().getMessage().contains("" + taken.getLocalPort()), failed::getMessage);
         }
     }
 
     @Test
-    void inboxesAreToBeKnownBeforeTheStart() throws Exception {
-        ClusterConnection connection = connection(0, new Story());
+    void handlersMustBeAddedBeforeTheStart() throws Exception {
+        ClusterConnection connection = connection(0, new RecordingListener());
         await(connection.start(local));
         assertThrows(IllegalStateException.class, () -> listen(connection, "late"));
         assertThrows(IllegalStateException.class, () -> subscribe(connection, "late"));
@@ -239,12 +238,12 @@ final class ClusterConnectionTest {
     /** The receiver closes the connection in the middle of a write, as a killed node does. */
     @Test
     void failedWritesAreNotLoggedAsPromiseAlreadyCompleted() throws Exception {
-        ClusterConnection sender = connection(0, new Story());
-        ClusterConnection receiver = connection(1, new Story());
-        BlockingQueue<Buffer> endpoint = listen(receiver, "desk");
+        ClusterConnection sender = connection(0, new RecordingListener());
+        ClusterConnection receiver = connection(1, new RecordingListener());
+        BlockingQueue<Buffer> endpoint = listen(receiver, "main");
         await(sender.start(local));
         await(receiver.start(local));
-        String address = receiver.address("desk").orElseThrow();
+        String address = receiver.address("main").orElseThrow();
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         log.start();

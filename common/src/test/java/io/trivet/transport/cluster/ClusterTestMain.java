@@ -14,17 +14,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link ClusterTestNode} in a process of its own: it tells on its output, and does what its input says until that ends. */
+/** Runs a {@link ClusterTestNode} in its own process. It prints events and reads commands until its input ends. */
 public final class ClusterTestMain {
     private ClusterTestMain() {}
 
-    /** What is told begins with this; all else on the output is log. */
+    /** Separates events from log lines in the output. */
     static final String EVENT_PREFIX = "@ ";
 
     public static void main(String[] args) throws IOException {
-        HostPort self = endpoint(args[1]);
-        List<HostPort> seedNodes =
-                Arrays.stream(args[2].split(",")).map(ClusterTestMain::endpoint).toList();
+        HostPort self = parseHostPort(args[1]);
+        List<HostPort> seedNodes = Arrays.stream(args[2].split(","))
+                .map(ClusterTestMain::parseHostPort)
+                .toList();
         ClusterSettings settings =
                 new ClusterSettings("test", self.host(), self.port(), seedNodes, 0, Duration.ofSeconds(5));
         Vertx local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -35,12 +36,12 @@ public final class ClusterTestMain {
         Runtime.getRuntime().halt(0);
     }
 
-    private static HostPort endpoint(String text) {
+    private static HostPort parseHostPort(String text) {
         int colon = text.lastIndexOf(':');
         return new HostPort(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
     }
 
-    /** Of processor time that Hazelcast's threads for its connections have used. */
+    /** The CPU time of Hazelcast's I/O threads. */
     private static long millisOfIoThreads() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long nanos = Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
@@ -58,7 +59,7 @@ public final class ClusterTestMain {
                 case "ask" -> node.ask(true);
                 case "report" -> node.report();
                 case "io" -> System.out.println(EVENT_PREFIX + "io " + millisOfIoThreads());
-                default -> System.out.println(EVENT_PREFIX + "what? " + line);
+                default -> System.out.println(EVENT_PREFIX + "unknown command " + line);
             }
         }
     }

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A process as the product has them, with nothing to do: it publishes heartbeats, keeps a roster, and asks everybody
- * who is not silent a question ten times a second. It tells what happens, one line each.
+ * A minimal node that publishes heartbeats and sends each live node ten requests a second. It reports each event as one
+ * line.
  */
 final class ClusterTestNode implements ClusterConnection.Listener, NodeList.Listener {
     private static final long HEARTBEAT_MILLIS = 500;
@@ -38,15 +38,15 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
     private final Context loop;
     private final Vertx local;
     private final NodeList nodeList = new NodeList(ClusterTestNode::now, SILENT_AFTER_MILLIS, this);
-    private final Map<String, Conversation> conversations = new TreeMap<>();
+    private final Map<String, Traffic> trafficBySessions = new TreeMap<>();
     private final Set<String> reported = new TreeSet<>();
     private Set<String> silent = Set.of();
     private boolean asking = true;
     private int members;
     private int beats;
 
-    /** What was said between one session of ours and one of somebody else's. */
-    private static final class Conversation {
+    /** Counts the traffic between one local and one remote session. */
+    private static final class Traffic {
         private int asked;
         private int answered;
     }
@@ -57,13 +57,13 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
         this.local = local;
         this.connection = new ClusterConnection(name, settings, this);
         this.loop = local.getOrCreateContext();
-        connection.listen(EventBusAddresses.MAIN_ENDPOINT, loop, this::arrived);
+        connection.listen(EventBusAddresses.MAIN_ENDPOINT, loop, this::onMessage);
         connection.subscribe(EventBusAddresses.HEARTBEATS, loop, nodeList::receive);
     }
 
     Future<Void> start() {
         loop.runOnContext(turn -> {
-            local.setPeriodic(HEARTBEAT_MILLIS, timer -> beat());
+            local.setPeriodic(HEARTBEAT_MILLIS, timer -> publishHeartbeat());
             local.setPeriodic(REQUEST_INTERVAL_MILLIS, timer -> ask());
         });
         return connection.start(local);
@@ -79,7 +79,7 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
 
     // ---------------------------------------------------------------- heartbeats
 
-    private void beat() {
+    private void publishHeartbeat() {
         beats++;
         if (beats % HEARTBEATS_PER_EVENT == 0) {
             events.accept("beats " + beats);
@@ -107,37 +107,37 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
                 node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, now());
     }
 
-    // ---------------------------------------------------------------- questions
+    // ---------------------------------------------------------------- requests
 
     private void ask() {
         for (NodeInfo other : asking ? nodeList.snapshot().nodes() : List.<NodeInfo>of()) {
             Optional<String> from = connection.address(EventBusAddresses.MAIN_ENDPOINT);
             if (from.isPresent() && !nodeList.isSilent(other) && !other.name().equals(name)) {
                 String between = other.name() + " " + connection.session().orElse("none") + " " + other.session();
-                Conversation conversation = conversations.computeIfAbsent(between, first -> new Conversation());
+                Traffic traffic = trafficBySessions.computeIfAbsent(between, first -> new Traffic());
                 if (connection.send(
                         other.address(EventBusAddresses.MAIN_ENDPOINT),
                         Buffer.buffer("?;" + from.get() + ";" + between))) {
-                    conversation.asked++;
+                    traffic.asked++;
                 }
             }
         }
     }
 
-    private void arrived(Buffer body) {
+    private void onMessage(Buffer body) {
         String[] fields = body.toString().split(";");
         if (fields[0].equals("?")) {
             connection.send(fields[1], Buffer.buffer("!;" + connection.session().orElse("none") + ";" + fields[2]));
         } else {
-            conversations.get(fields[2]).answered++;
+            trafficBySessions.get(fields[2]).answered++;
             reportOnce("answered " + fields[2]);
         }
     }
 
-    /** How many questions have no answer, between each two sessions. */
+    /** Reports the number of unanswered requests for each pair of sessions. */
     void report() {
-        loop.runOnContext(turn -> conversations.forEach((between, conversation) ->
-                events.accept("open " + between + " " + (conversation.asked - conversation.answered))));
+        loop.runOnContext(turn -> trafficBySessions.forEach(
+                (between, traffic) -> events.accept("open " + between + " " + (traffic.asked - traffic.answered))));
     }
 
     // ---------------------------------------------------------------- events
@@ -159,7 +159,7 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
 
     @Override
     public void onRejoinFailed(String reason) {
-        events.accept("hopeless " + reason);
+        events.accept("rejoin failed " + reason);
     }
 
     @Override

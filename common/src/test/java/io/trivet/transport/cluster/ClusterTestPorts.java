@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
-/** A port that nobody uses at the moment. */
+/** Finds free ports. */
 final class ClusterTestPorts {
     private ClusterTestPorts() {}
 

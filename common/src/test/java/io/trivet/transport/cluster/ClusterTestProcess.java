@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A {@link ClusterTestMain} as its parent sees it: what it told, and what can be done to it. */
+/** Starts and controls a {@link ClusterTestMain} process, and collects its events. */
 final class ClusterTestProcess implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -30,20 +30,21 @@ final class ClusterTestProcess implements AutoCloseable {
         this.input = process.getOutputStream();
     }
 
-    /** Listens on this machine's own address; the others are at these ports. */
+    /** Starts a node on the loopback address, with seed nodes at the comma-separated ports. */
     static ClusterTestProcess start(String name, int port, String ports) throws IOException {
-        String members =
+        String seedNodes =
                 Arrays.stream(ports.split(",")).map(each -> "127.0.0.1:" + each).collect(joining(","));
-        return start(name, "127.0.0.1:" + port, members, List.of());
+        return start(name, "127.0.0.1:" + port, seedNodes, List.of());
     }
 
-    static ClusterTestProcess start(String name, String self, String members, List<String> options) throws IOException {
+    static ClusterTestProcess start(String name, String self, String seedNodes, List<String> options)
+            throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         List<String> command = new ArrayList<>(List.of(java, "-Xmx64m", "-XX:+UseSerialGC"));
         command.addAll(options);
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, ClusterTestMain.class.getName()));
-        command.addAll(List.of(name, self, members));
+        command.addAll(List.of(name, self, seedNodes));
         ClusterTestProcess child = new ClusterTestProcess(
                 name, new ProcessBuilder(command).redirectErrorStream(true).start());
         new Thread(child::read, "output of " + name).start();
@@ -73,7 +74,7 @@ final class ClusterTestProcess implements AutoCloseable {
         return name;
     }
 
-    /** How much it has told until now. */
+    /** Returns the current position in the event list, for use as {@code since}. */
     synchronized int mark() {
         return events.size();
     }
@@ -82,7 +83,7 @@ final class ClusterTestProcess implements AutoCloseable {
         return events.stream().skip(since).anyMatch(line -> line.startsWith(prefix));
     }
 
-    /** What follows these words in the first line that begins with them. */
+    /** Waits for an event with this prefix, and returns the rest of its line. */
     String await(String prefix, int since) throws InterruptedException {
         return awaitLine(line -> line.startsWith(prefix), prefix, since)
                 .substring(prefix.length())
@@ -101,15 +102,15 @@ final class ClusterTestProcess implements AutoCloseable {
             }
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0) {
-                throw new AssertionError("Never told: " + what + "\n" + output());
+                throw new AssertionError("Timed out waiting for the event: " + what + "\n" + output());
             }
             wait(left);
         }
     }
 
-    /** For whoever wonders why it did not tell something. */
+    /** The complete output, for failure messages. */
     synchronized String output() {
-        return "Of " + name + ":\n" + String.join("\n", output);
+        return "Output of " + name + ":\n" + String.join("\n", output);
     }
 
     void send(String command) throws IOException {
@@ -133,7 +134,7 @@ final class ClusterTestProcess implements AutoCloseable {
         }
     }
 
-    /** With SIGKILL, which a frozen process obeys as well. */
+    /** Uses SIGKILL, which also ends a frozen process. */
     @Override
     public void close() {
         process.destroyForcibly();

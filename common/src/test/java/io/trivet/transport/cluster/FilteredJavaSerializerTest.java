@@ -31,7 +31,11 @@ class FilteredJavaSerializerTest {
     static void configureLikeANode() throws IOException {
         ClusterSettings settings = new ClusterSettings("test", "127.0.0.1", 1, List.of(), 0, Duration.ofSeconds(5));
         SerializationConfig config = HazelcastConfigFactory.create(
-                        settings, AdvertisedAddress.resolve("127.0.0.1"), "session", JoinAttempt.FIRST, event -> {})
+                        settings,
+                        AdvertisedAddress.resolve("127.0.0.1"),
+                        "session",
+                        NodeDiscoveryTest.FIRST_ATTEMPT,
+                        event -> {})
                 .getSerializationConfig();
         service = new DefaultSerializationServiceBuilder().setConfig(config).build();
     }

@@ -16,15 +16,14 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Three real processes, of which some are frozen, thawed, killed and started again, and the others are left alone. It
- * holds fast what Hazelcast does with the settings of {@link HazelcastConfigFactory}: with a claim timeout of five attempts
- * healthy processes lose each other, and with the plain network a thread spins.
+ * Freezes, resumes, kills and restarts three real processes. This guards the settings of {@link
+ * HazelcastConfigFactory}, especially the claim timeout and the advanced network config.
  */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(300)
 final class FrozenProcessTest {
-    /** Milliseconds of processor time while somebody is frozen for ten seconds: some 20 are used, or over 1,000. */
-    private static final long SPINNING = 500;
+    /** During a freeze of ten seconds, the I/O threads use about 20 ms of CPU time, or over 1,000 ms if one spins. */
+    private static final long MAX_IO_CPU_MILLIS = 500;
 
     private final List<Integer> ports = new ArrayList<>();
     private ClusterTestProcess one;
@@ -39,9 +38,9 @@ final class FrozenProcessTest {
         one = start(0);
         two = start(1);
         three = start(2);
-        awaitTalk(one, session(one), two, session(two));
-        awaitTalk(one, session(one), three, session(three));
-        awaitTalk(two, session(two), three, session(three));
+        awaitRoundTrips(one, session(one), two, session(two));
+        awaitRoundTrips(one, session(one), three, session(three));
+        awaitRoundTrips(two, session(two), three, session(three));
     }
 
     @AfterEach
@@ -58,7 +57,8 @@ final class FrozenProcessTest {
         return child.await("joined", 0);
     }
 
-    private static void awaitTalk(ClusterTestProcess a, String sessionOfA, ClusterTestProcess b, String sessionOfB)
+    private static void awaitRoundTrips(
+            ClusterTestProcess a, String sessionOfA, ClusterTestProcess b, String sessionOfB)
             throws InterruptedException {
         try {
             a.await("answered " + b.name() + " " + sessionOfA + " " + sessionOfB, 0);
@@ -69,24 +69,24 @@ final class FrozenProcessTest {
     }
 
     @Test
-    void whoeverWasFrozenOrKilledComesBackAndTheOthersAreNotDisturbed() throws Exception {
-        comesBackWhenItIsThawed(two, one, three);
+    void frozenAndKilledNodesRejoinWithoutDisturbingOthers() throws Exception {
+        assertRejoinsAfterFreeze(two, one, three);
 
-        int told = one.mark();
+        int mark = one.mark();
         String ofThree = session(three);
         three.close();
-        one.await("ended " + ofThree, told);
-        one.await("members 2", told);
+        one.await("ended " + ofThree, mark);
+        one.await("members 2", mark);
         three = start(2);
-        awaitTalk(three, session(three), one, session(one));
+        awaitRoundTrips(three, session(three), one, session(one));
 
-        // The oldest is the one that keeps Hazelcast's list of members.
-        comesBackWhenItIsThawed(one, two, three);
+        // The oldest node is Hazelcast's master, which maintains the member list.
+        assertRejoinsAfterFreeze(one, two, three);
     }
 
-    /** It takes connections and answers nothing, and Hazelcast wants everybody's consent before it founds a cluster. */
+    /** A frozen node accepts connections but never answers, and Hazelcast waits for all answers to form a cluster. */
     @Test
-    void whoIsFrozenDoesNotKeepTheOthersOut() throws Exception {
+    void aFrozenNodeDoesNotPreventOthersFromFormingACluster() throws Exception {
         three.freeze();
         one.close();
         two.close();
@@ -94,49 +94,48 @@ final class FrozenProcessTest {
         two = start(1);
         one.await("members 2", 0);
         two.await("members 2", 0);
-        int told = three.mark();
+        int mark = three.mark();
         three.thaw();
-        three.await("members 3", told);
+        three.await("members 3", mark);
     }
 
-    private static void comesBackWhenItIsThawed(ClusterTestProcess frozen, ClusterTestProcess a, ClusterTestProcess b)
+    private static void assertRejoinsAfterFreeze(ClusterTestProcess frozen, ClusterTestProcess a, ClusterTestProcess b)
             throws Exception {
         String before = latestSession(frozen);
         String ofA = latestSession(a);
         String ofB = latestSession(b);
-        int told = frozen.mark();
-        int toldByA = a.mark();
-        int toldByB = b.mark();
-        long ioOfA = io(a);
-        long ioOfB = io(b);
+        int mark = frozen.mark();
+        int markOfA = a.mark();
+        int markOfB = b.mark();
+        long ioOfA = ioCpuMillis(a);
+        long ioOfB = ioCpuMillis(b);
         frozen.freeze();
-        a.await("silent " + frozen.name() + " " + before, toldByA);
-        assertFalse(a.hasReported("ended", toldByA), "one that is frozen has not ended");
-        // Evicted, and then not thawed at once.
-        a.await("members 2", toldByA);
-        b.await("members 2", toldByB);
+        a.await("silent " + frozen.name() + " " + before, markOfA);
+        assertFalse(a.hasReported("ended", markOfA), "a frozen node was reported as exited");
+        // Keep the node frozen for a while after its eviction.
+        a.await("members 2", markOfA);
+        b.await("members 2", markOfB);
         a.await("beats", a.mark());
         b.await("beats", b.mark());
-        // With Hazelcast's plain network a thread spins on its connection to the frozen one, for as long as it is
-        // frozen.
-        assertTrue(io(a) - ioOfA < SPINNING, "an I/O thread of " + a.name() + " spins");
-        assertTrue(io(b) - ioOfB < SPINNING, "an I/O thread of " + b.name() + " spins");
+        // Without the advanced network config, an I/O thread spins on the connection to the frozen node.
+        assertTrue(ioCpuMillis(a) - ioOfA < MAX_IO_CPU_MILLIS, "an I/O thread of " + a.name() + " spins");
+        assertTrue(ioCpuMillis(b) - ioOfB < MAX_IO_CPU_MILLIS, "an I/O thread of " + b.name() + " spins");
         frozen.thaw();
 
-        frozen.await("lost " + before, told);
-        String after = frozen.await("joined", told);
+        frozen.await("lost " + before, mark);
+        String after = frozen.await("joined", mark);
         assertNotEquals(before, after);
-        awaitTalk(frozen, after, a, ofA);
-        awaitTalk(frozen, after, b, ofB);
-        assertFalse(a.hasReported("lost", toldByA), "a healthy process lost its session");
-        assertFalse(b.hasReported("lost", toldByB), "a healthy process lost its session");
-        everythingWasAnswered(a, ofA, b, ofB);
+        awaitRoundTrips(frozen, after, a, ofA);
+        awaitRoundTrips(frozen, after, b, ofB);
+        assertFalse(a.hasReported("lost", markOfA), "a healthy process lost its session");
+        assertFalse(b.hasReported("lost", markOfB), "a healthy process lost its session");
+        awaitAllAnswered(a, ofA, b, ofB);
     }
 
-    private static long io(ClusterTestProcess child) throws Exception {
-        int told = child.mark();
+    private static long ioCpuMillis(ClusterTestProcess child) throws Exception {
+        int mark = child.mark();
         child.send("io");
-        return Long.parseLong(child.await("io ", told));
+        return Long.parseLong(child.await("io ", mark));
     }
 
     private static String latestSession(ClusterTestProcess child) throws InterruptedException {
@@ -147,8 +146,8 @@ final class FrozenProcessTest {
         return session;
     }
 
-    /** Between these two nothing may have got lost, however long it took. */
-    private static void everythingWasAnswered(
+    /** Messages between the two healthy nodes may be delayed, but none may be lost. */
+    private static void awaitAllAnswered(
             ClusterTestProcess a, String sessionOfA, ClusterTestProcess b, String sessionOfB) throws Exception {
         a.send("quiet");
         b.send("quiet");
@@ -161,9 +160,9 @@ final class FrozenProcessTest {
     private static void awaitNoneOpen(ClusterTestProcess child, String between) throws Exception {
         String open = "some";
         while (!open.equals("0")) {
-            int told = child.mark();
+            int mark = child.mark();
             child.send("report");
-            open = child.await("open " + between, told);
+            open = child.await("open " + between, mark);
         }
     }
 }

@@ -17,7 +17,7 @@ final class MessageRoutesTest {
     private static final Buffer LARGE = Buffer.buffer(new byte[1 << 20]);
 
     @Test
-    void handsOverInOrderOnTheContextItIsFor(Vertx vertx, VertxTestContext test) {
+    void deliversInOrderOnTheHandlersContext(Vertx vertx, VertxTestContext test) {
         StringBuilder arrived = new StringBuilder();
         MessageRoutes.Inbox inbox = new MessageRoutes.Inbox(
                 vertx.getOrCreateContext(),
@@ -36,7 +36,7 @@ final class MessageRoutesTest {
     }
 
     @Test
-    void takesNoMoreThanAnEventLoopThatStandsStillMayOwe(Vertx vertx, VertxTestContext test) {
+    void limitsTheBytesQueuedForABlockedEventLoop(Vertx vertx, VertxTestContext test) {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         CountDownLatch handled = new CountDownLatch(1);
@@ -50,7 +50,7 @@ final class MessageRoutesTest {
                 new MemoryBudget(4L << 20));
         assertTrue(inbox.offer(LARGE));
         test.verify(begun::await);
-        // The first has left the queue: the event loop stands still in it.
+        // The first message has left the queue, and its handler blocks the event loop.
         int taken = 0;
         while (inbox.offer(LARGE)) {
             taken++;

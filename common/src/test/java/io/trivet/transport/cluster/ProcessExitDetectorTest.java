@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Three members of Hazelcast, the first of which watches the others. */
+/** Starts three Hazelcast members, and lets the first one watch the others. */
 @Timeout(60)
 final class ProcessExitDetectorTest {
     private final List<HostPort> endpoints = new ArrayList<>();
@@ -42,7 +42,11 @@ final class ProcessExitDetectorTest {
         ClusterSettings settings = new ClusterSettings(
                 "test", "127.0.0.1", endpoints.get(number).port(), endpoints, 0, Duration.ofSeconds(5));
         return Hazelcast.newHazelcastInstance(HazelcastConfigFactory.create(
-                settings, AdvertisedAddress.resolve("127.0.0.1"), "session-" + number, JoinAttempt.FIRST, event -> {}));
+                settings,
+                AdvertisedAddress.resolve("127.0.0.1"),
+                "session-" + number,
+                NodeDiscoveryTest.FIRST_ATTEMPT,
+                event -> {}));
     }
 
     @AfterEach
@@ -51,13 +55,13 @@ final class ProcessExitDetectorTest {
         vertx.close();
     }
 
-    /** The connection is lost before the end: it would have been told first. */
+    /** The connection closes before the exit, so a false report would come first. */
     @Test
-    void anEndIsToldAndAConnectionThatIsLostIsNone() throws Exception {
+    void reportsAnExitButNotALostConnection() throws Exception {
         ProcessExitDetector.server(members.get(0)).getConnections().stream()
                 .filter(connection -> id(1).equals(connection.getRemoteUuid()))
                 .toList()
-                .forEach(connection -> connection.close("a test wants it", null));
+                .forEach(connection -> connection.close("caused by the test", null));
         members.get(2).getLifecycleService().terminate();
         assertEquals("session-2", ended.poll(30, TimeUnit.SECONDS));
     }

@@ -17,23 +17,23 @@ import org.junit.jupiter.api.Timeout;
 final class ProcessFreezeDetectorTest implements ProcessFreezeDetector.Listener {
     private final AtomicLong clock = new AtomicLong(5_000);
     private final ProcessFreezeDetector freezeDetector = new ProcessFreezeDetector(3_500, clock::get);
-    private final BlockingQueue<Long> gaps = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Long> freezes = new LinkedBlockingQueue<>();
 
-    /** In each round the watchdog is held from the one to the other, so that it looks only when the test lets it. */
-    private final BlockingQueue<Long> held = new SynchronousQueue<>();
+    /** These two queues pause the detector in every tick, so that the test decides when it reads the clock. */
+    private final BlockingQueue<Long> ticks = new SynchronousQueue<>();
 
-    private final BlockingQueue<String> let = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> permits = new LinkedBlockingQueue<>();
 
     @Override
     public void onFreeze(long millis) {
-        gaps.add(millis);
+        freezes.add(millis);
     }
 
     @Override
     public void onTick() {
         try {
-            held.put(freezeDetector.runningMillis());
-            let.take();
+            ticks.put(freezeDetector.runningMillis());
+            permits.take();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -42,60 +42,60 @@ final class ProcessFreezeDetectorTest implements ProcessFreezeDetector.Listener 
     @AfterEach
     void stop() {
         freezeDetector.stop();
-        let.add("end");
-        held.poll();
+        permits.add("end");
+        ticks.poll();
     }
 
-    private long firstRound() throws InterruptedException {
+    private long firstTick() throws InterruptedException {
         freezeDetector.start(this);
-        return held.poll(30, SECONDS);
+        return ticks.poll(30, SECONDS);
     }
 
-    private long nextRound() throws InterruptedException {
-        let.add("go on");
-        return held.poll(30, SECONDS);
+    private long nextTick() throws InterruptedException {
+        permits.add("go on");
+        return ticks.poll(30, SECONDS);
     }
 
     @Test
-    void aProcessThatStoodStillIsTold() throws InterruptedException {
-        firstRound();
+    void reportsAFreeze() throws InterruptedException {
+        firstTick();
         clock.addAndGet(10_000);
-        assertTrue(freezeDetector.hasUnreportedFreeze(), "the watchdog has not come to notice it");
-        nextRound();
-        assertEquals(9_800, gaps.remove());
+        assertTrue(freezeDetector.hasUnreportedFreeze(), "the detector has not ticked yet");
+        nextTick();
+        assertEquals(9_800, freezes.remove());
         assertFalse(freezeDetector.hasUnreportedFreeze());
     }
 
     @Test
-    void aShortPauseIsNothing() throws InterruptedException {
-        firstRound();
+    void ignoresAShortPause() throws InterruptedException {
+        firstTick();
         clock.addAndGet(3_700);
-        nextRound();
-        assertTrue(gaps.isEmpty());
+        nextTick();
+        assertTrue(freezes.isEmpty());
     }
 
     @Test
-    void timeInWhichItStoodStillIsNotTimeInWhichItRan() throws InterruptedException {
-        long before = firstRound();
+    void aFreezeDoesNotCountAsRunningTime() throws InterruptedException {
+        long before = firstTick();
         clock.addAndGet(60_000);
-        assertEquals(before + 400, nextRound());
+        assertEquals(before + 400, nextTick());
     }
 
     @Test
-    void aRoundThatFailsIsNotTheLast() throws InterruptedException {
+    void survivesAThrowingListener() throws InterruptedException {
         freezeDetector.start(new ProcessFreezeDetector.Listener() {
             @Override
             public void onFreeze(long millis) {
-                gaps.add(millis);
+                freezes.add(millis);
             }
 
             @Override
             public void onTick() {
                 clock.addAndGet(10_000);
-                throw new IllegalStateException("a test wants it");
+                throw new IllegalStateException("caused by the test");
             }
         });
-        assertEquals(9_800, gaps.poll(30, SECONDS));
-        assertEquals(9_800, gaps.poll(30, SECONDS), "it looked again");
+        assertEquals(9_800, freezes.poll(30, SECONDS));
+        assertEquals(9_800, freezes.poll(30, SECONDS), "the detector keeps running");
     }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real processes that know one another by one name only, whose addresses change as those of a headless Service do when
- * pods come and go. Each process has an address of its own, and all the same port. Java reads names from a file here.
+ * Tests real processes that share one seed host name, whose addresses change like those of a headless Service. Each
+ * process has its own IP address and the same port. A hosts file replaces DNS.
  */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
@@ -46,7 +46,7 @@ final class SeedNodesTest {
         children.forEach(ClusterTestProcess::close);
     }
 
-    /** In one step: nobody reads half a file. */
+    /** Replaces the hosts file atomically. */
     private void resolvesTo(String... addresses) throws IOException {
         Path next = directory.resolve("next");
         Files.write(next, Stream.of(addresses).map(each -> each + " " + NAME).toList());
@@ -61,11 +61,11 @@ final class SeedNodesTest {
         return start(name, address, NAME);
     }
 
-    private ClusterTestProcess start(String name, String address, String members) throws IOException {
+    private ClusterTestProcess start(String name, String address, String seedHost) throws IOException {
         ClusterTestProcess child = ClusterTestProcess.start(
                 name,
                 address + ":" + port,
-                members + ":" + port,
+                seedHost + ":" + port,
                 List.of(
                         "-Djdk.net.hosts.file=" + hosts(),
                         "-Dsun.net.inetaddr.ttl=1",
@@ -74,7 +74,7 @@ final class SeedNodesTest {
         return child;
     }
 
-    private static void awaitTogether(ClusterTestProcess... all) throws InterruptedException {
+    private static void awaitOneCluster(ClusterTestProcess... all) throws InterruptedException {
         for (ClusterTestProcess one : all) {
             one.await("members " + all.length, 0);
         }
@@ -82,75 +82,75 @@ final class SeedNodesTest {
 
     @Test
     void aNameStandsForAllItsAddresses() throws Exception {
-        // Nobody is at the first two, as when pods have just ended.
+        // Nothing listens at the first two addresses, as if their pods had just stopped.
         resolvesTo("127.0.0.91", "127.0.0.92", "127.0.0.11", "127.0.0.12");
         ClusterTestProcess one = start("n1", "127.0.0.11");
         ClusterTestProcess two = start("n2", "127.0.0.12");
-        awaitTogether(one, two);
+        awaitOneCluster(one, two);
     }
 
     @Test
-    void whatDoesNotResolveIsLookedUpAgain() throws Exception {
+    void retriesAnUnresolvedName() throws Exception {
         ClusterTestProcess one = start("n1", "127.0.0.11");
         ClusterTestProcess two = start("n2", "127.0.0.12");
-        // Each is alone: nobody can know of the other.
+        // Each node forms its own cluster, because it cannot find the other.
         one.await("joined", 0);
         two.await("joined", 0);
         resolvesTo("127.0.0.11", "127.0.0.12");
-        awaitTogether(one, two);
+        awaitOneCluster(one, two);
     }
 
     @Test
-    void theClusterMovesAsAWholeToOtherAddresses() throws Exception {
+    void theClusterSurvivesAChangeOfAllAddresses() throws Exception {
         resolvesTo("127.0.0.11", "127.0.0.12");
         ClusterTestProcess one = start("n1", "127.0.0.11");
         ClusterTestProcess two = start("n2", "127.0.0.12");
-        awaitTogether(one, two);
-        int told = two.mark();
+        awaitOneCluster(one, two);
+        int mark = two.mark();
 
-        // One by one, as in a rolling restart, until no address is what it was.
+        // Replace the nodes one by one, as in a rolling restart, until all addresses have changed.
         one.close();
-        two.await("members 1", told);
+        two.await("members 1", mark);
         resolvesTo("127.0.0.12", "127.0.0.13");
         ClusterTestProcess three = start("n1", "127.0.0.13");
         three.await("members 2", 0);
-        assertFalse(two.hasReported("lost", told), "a healthy process lost its session");
+        assertFalse(two.hasReported("lost", mark), "a healthy process lost its session");
 
-        told = three.mark();
+        mark = three.mark();
         two.close();
-        three.await("members 1", told);
+        three.await("members 1", mark);
         resolvesTo("127.0.0.13", "127.0.0.14");
         ClusterTestProcess four = start("n2", "127.0.0.14");
         four.await("members 2", 0);
-        assertFalse(three.hasReported("lost", told), "a healthy process lost its session");
+        assertFalse(three.hasReported("lost", mark), "a healthy process lost its session");
     }
 
     @Test
-    void whileNoNameResolvesTheClusterStaysAndWhoStartsThenJoinsItLater() throws Exception {
+    void theClusterSurvivesADnsOutageAndANewNodeJoinsAfterIt() throws Exception {
         resolvesTo("127.0.0.11", "127.0.0.12");
         ClusterTestProcess one = start("n1", "127.0.0.11");
         ClusterTestProcess two = start("n2", "127.0.0.12");
-        awaitTogether(one, two);
-        int told = one.mark();
+        awaitOneCluster(one, two);
+        int mark = one.mark();
 
         resolvesTo();
         ClusterTestProcess three = start("n3", "127.0.0.13");
         three.await("members 1", 0);
         resolvesTo("127.0.0.11", "127.0.0.12", "127.0.0.13");
         three.await("members 3", 0);
-        one.await("members 3", told);
+        one.await("members 3", mark);
         two.await("members 3", 0);
-        assertFalse(one.hasReported("lost", told), "a healthy process lost its session");
+        assertFalse(one.hasReported("lost", mark), "a healthy process lost its session");
         assertFalse(two.hasReported("lost", 0), "a healthy process lost its session");
     }
 
-    /** Hazelcast learns where they are while it is alone, and would merge with them; that ends the session. */
+    /** The lone node learns of the others when they find it. The merge ends its session, so it must remember them. */
     @Test
-    void whoseMembersReachNobodyIsFoundByTheOthersAndJoinsThem() throws Exception {
+    void aNodeWithoutUsableSeedsJoinsWhenOthersFindIt() throws Exception {
         resolvesTo("127.0.0.11", "127.0.0.12", "127.0.0.13");
         ClusterTestProcess one = start("n1", "127.0.0.11");
         ClusterTestProcess two = start("n2", "127.0.0.12");
-        awaitTogether(one, two);
+        awaitOneCluster(one, two);
         ClusterTestProcess alone = start("n3", "127.0.0.13", "127.0.0.13");
         alone.await("members 3", 0);
         assertFalse(one.hasReported("lost", 0), "a healthy process lost its session");
@@ -158,10 +158,10 @@ final class SeedNodesTest {
     }
 
     @Test
-    void namesThatDoNotResolveAreLeftOutAndNumbersAreTaken() {
+    void skipsUnresolvedNamesAndKeepsIpAddresses() {
         List<HostPort> names =
                 List.of(new HostPort("no-such-name.invalid", 1), new HostPort("127.0.0.1", 2), new HostPort("::1", 3));
-        List<String> found = new NodeDiscovery(names, JoinAttempt.FIRST).getMembers();
+        List<String> found = new NodeDiscovery(names, NodeDiscoveryTest.FIRST_ATTEMPT).getMembers();
         assertEquals(List.of("127.0.0.1:2", "[0:0:0:0:0:0:0:1]:3"), found);
     }
 }

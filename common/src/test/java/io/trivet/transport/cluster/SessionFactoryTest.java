@@ -3,6 +3,7 @@ package io.trivet.transport.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.BlockingQueue;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class SessionFactoryTest {
     private final BlockingQueue<Throwable> all = new LinkedBlockingQueue<>();
     private final BlockingQueue<Throwable> errors = new LinkedBlockingQueue<>();
-    private final Unhandled unhandled = new Unhandled(errors::add);
+    private final Handler<Throwable> unhandled = SessionFactory.ignoringFailedWrites(errors::add);
     private final Vertx vertx = Vertx.vertx().exceptionHandler(failure -> {
         unhandled.handle(failure);
         all.add(failure);
@@ -26,7 +27,7 @@ class SessionFactoryTest {
         vertx.close();
     }
 
-    /** As that of io.vertx.core.eventbus.impl.OutboundDeliveryContext. */
+    /** Behaves like the promise in Vert.x's {@code OutboundDeliveryContext}. */
     private static final class WritePromise implements Promise<Void> {
         @Override
         public boolean tryComplete(Void result) {
@@ -44,29 +45,29 @@ class SessionFactoryTest {
         }
     }
 
-    /** Fails on a thread of Vert.x, a moment later. */
+    /** Fails asynchronously on a Vert.x thread. */
     private Future<Void> write() {
         return vertx.executeBlocking(() -> {
-            throw new IllegalArgumentException("the peer has ended");
+            throw new IllegalArgumentException("the receiver has exited");
         });
     }
 
     @Test
-    void aMessageThatCouldNotBeWrittenIsLeftOut() throws Exception {
+    void ignoresAWriteThatFailsLater() throws Exception {
         write().onComplete(new WritePromise());
         assertEquals("Promise already completed", all.poll(10, TimeUnit.SECONDS).getMessage());
         assertEquals(0, errors.size());
     }
 
     @Test
-    void neitherIsOneThatCouldNotBeWrittenAtOnce() {
+    void ignoresAWriteThatFailsAtOnce() {
         unhandled.handle(failedTwice("io.vertx.core.eventbus.impl.clustered.OutboundConnection"));
         assertEquals(0, errors.size());
         unhandled.handle(failedTwice("io.vertx.core.impl.future.FutureImpl"));
         assertEquals(1, errors.size());
     }
 
-    /** While a session sends. */
+    /** Builds an exception whose stack trace passes through a session and the given class. */
     private static Throwable failedTwice(String by) {
         Throwable failure = new IllegalStateException("Promise already completed");
         failure.setStackTrace(Stream.of(Promise.class.getName(), by, ClusterSession.class.getName())
@@ -76,7 +77,7 @@ class SessionFactoryTest {
     }
 
     @Test
-    void anythingElseIsAnError() throws Exception {
+    void reportsAllOtherExceptions() throws Exception {
         vertx.runOnContext(turn -> {
             throw new IllegalStateException("Promise already completed");
         });

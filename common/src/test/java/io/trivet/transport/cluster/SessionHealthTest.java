@@ -11,51 +11,51 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class SessionHealthTest {
-    private static final ClusterTimeouts TIMES = ClusterTimeouts.forEviction(Duration.ofSeconds(5));
+    private static final ClusterTimeouts TIMEOUTS = ClusterTimeouts.forEviction(Duration.ofSeconds(5));
 
-    private final SessionHealth hearing = new SessionHealth(TIMES, 0);
+    private final SessionHealth health = new SessionHealth(TIMEOUTS, 0);
 
     @Test
-    void aSessionThatHearsNobodyIsDeafAfterAWhile() {
-        hearing.onMessage("peer", 4_000);
-        assertEquals(Optional.empty(), hearing.findProblem(29_000));
-        assertTrue(hearing.findProblem(30_000).orElseThrow().startsWith("deaf"));
+    void reportsLongSilence() {
+        health.onMessage("other", 4_000);
+        assertEquals(Optional.empty(), health.findProblem(29_000));
+        assertTrue(health.findProblem(30_000).orElseThrow().startsWith("no message"));
     }
 
-    /** Until the others evict it, one that is frozen counts as a member that says nothing. */
+    /** Until it is evicted, a frozen node is a Hazelcast member that sends nothing. */
     @Test
-    void whoMayStillBeEvictedMakesNobodyDeaf() {
-        SessionHealth patient = new SessionHealth(ClusterTimeouts.forEviction(Duration.ofSeconds(60)), 0);
-        assertEquals(Optional.empty(), patient.findMissingSession(Set.of("a-1"), 0));
-        assertEquals(Optional.empty(), patient.findMissingSession(Set.of("a-1"), 70_000));
-        assertEquals(Optional.empty(), patient.findProblem(70_000));
-        assertTrue(patient.findProblem(70_001).orElseThrow().startsWith("deaf"));
-    }
-
-    @Test
-    void aNewSessionIsGivenTime() {
-        assertEquals(Optional.empty(), hearing.findProblem(29_999));
+    void toleratesSilenceUntilAFrozenNodeIsEvicted() {
+        SessionHealth slowEviction = new SessionHealth(ClusterTimeouts.forEviction(Duration.ofSeconds(60)), 0);
+        assertEquals(Optional.empty(), slowEviction.findMissingSession(Set.of("a-1"), 0));
+        assertEquals(Optional.empty(), slowEviction.findMissingSession(Set.of("a-1"), 70_000));
+        assertEquals(Optional.empty(), slowEviction.findProblem(70_000));
+        assertTrue(slowEviction.findProblem(70_001).orElseThrow().startsWith("no message"));
     }
 
     @Test
-    void aSessionThatIsAnsweredByNobodyIsMute() {
+    void aNewSessionHasAGracePeriod() {
+        assertEquals(Optional.empty(), health.findProblem(29_999));
+    }
+
+    @Test
+    void reportsUnansweredPings() {
         for (long now = 0; now <= 60_000; now += 1_000) {
-            hearing.onMessage("peer", now);
-            hearing.nextPingTarget(now);
+            health.onMessage("other", now);
+            health.nextPingTarget(now);
         }
-        assertTrue(hearing.findProblem(60_000).orElseThrow().startsWith("mute"));
-        hearing.onPingAnswered();
-        assertEquals(Optional.empty(), hearing.findProblem(60_000));
+        assertTrue(health.findProblem(60_000).orElseThrow().startsWith("no answer"));
+        health.onPingAnswered();
+        assertEquals(Optional.empty(), health.findProblem(60_000));
     }
 
     @Test
-    void oneThatIsThereAndNotHeardIsMissedAgainAndAgain() {
+    void reportsAMissingSessionRepeatedly() {
         Set<String> members = Set.of("a-1", "b-1");
         List<Long> missed = new ArrayList<>();
         for (long now = 0; now <= 40_000; now += 1_000) {
-            hearing.onMessage("trivet.n.a-1.link", now);
+            health.onMessage("trivet.n.a-1.link", now);
             long at = now;
-            hearing.findMissingSession(members, now).ifPresent(session -> {
+            health.findMissingSession(members, now).ifPresent(session -> {
                 assertEquals("b-1", session);
                 missed.add(at);
             });
@@ -64,20 +64,20 @@ final class SessionHealthTest {
     }
 
     @Test
-    void whoHasLeftIsNotMissed() {
-        hearing.findMissingSession(Set.of("b-1"), 0);
-        assertEquals(Optional.empty(), hearing.findMissingSession(Set.of(), 16_000));
-        assertEquals(Optional.empty(), hearing.findMissingSession(Set.of("b-1"), 17_000));
+    void aSessionThatLeftIsNotMissing() {
+        health.findMissingSession(Set.of("b-1"), 0);
+        assertEquals(Optional.empty(), health.findMissingSession(Set.of(), 16_000));
+        assertEquals(Optional.empty(), health.findMissingSession(Set.of("b-1"), 17_000));
     }
 
     @Test
-    void onlyThoseAreAskedThatWereHeardLately() {
-        hearing.onMessage("frozen", 1_000);
-        hearing.onMessage("well", 4_000);
-        assertEquals(Optional.of("well"), hearing.nextPingTarget(5_000));
-        assertEquals(Optional.empty(), hearing.nextPingTarget(6_000), "not yet time");
-        assertEquals(Optional.empty(), hearing.nextPingTarget(10_000), "nobody was heard lately");
-        hearing.onMessage(34_000);
-        assertEquals(Optional.empty(), hearing.findProblem(35_000), "one question stayed open, and no more");
+    void pingsOnlyNodesWithRecentMessages() {
+        health.onMessage("frozen", 1_000);
+        health.onMessage("healthy", 4_000);
+        assertEquals(Optional.of("healthy"), health.nextPingTarget(5_000));
+        assertEquals(Optional.empty(), health.nextPingTarget(6_000), "not yet time");
+        assertEquals(Optional.empty(), health.nextPingTarget(10_000), "no node has sent a recent message");
+        health.onMessage(34_000);
+        assertEquals(Optional.empty(), health.findProblem(35_000), "only one ping is unanswered");
     }
 }

@@ -57,7 +57,7 @@ final class RpcTestNetwork {
     }
 
     private void deliver(String address, Buffer batch) {
-        inboxes.getOrDefault(address, nobody -> {}).accept(batch);
+        inboxes.getOrDefault(address, dropped -> {}).accept(batch);
     }
 
     void advance(long millis) {
