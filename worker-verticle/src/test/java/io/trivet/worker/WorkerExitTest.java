@@ -27,8 +27,8 @@ final class WorkerExitTest {
 
     @Test
     void doesNotSuggestErasingADatabaseInUse() {
-        exit.databaseTakenOver("another process has been started over its database");
-        assertTrue(messages.get(0).contains("another process has been started over its database"));
+        exit.databaseTakenOver("another process has started on its database");
+        assertTrue(messages.get(0).contains("another process has started on its database"));
         assertFalse(messages.get(0).contains("NEW_IDENTITY"));
     }
 }

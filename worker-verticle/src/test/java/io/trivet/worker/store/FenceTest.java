@@ -166,7 +166,7 @@ class FenceTest {
         StoreException refused =
                 StoreTestLoop.failure(old.connecting(0, old.startState().lineage()));
         assertEquals(Kind.NOT_OURS, refused.kind());
-        assertTrue(refused.getMessage().contains("another process has been started"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("another process has started on"), refused.getMessage());
         StoreTestLoop.await(present.checkFence());
         long fence = database.sql("select fence from fences").get(0).getLong(0);
         assertEquals(3, fence, "made by the first start, raised by the second and by its lane");

@@ -35,13 +35,13 @@ final class TestDatabase implements AutoCloseable {
     }
 
     PgConnectOptions options() {
-        PostgresAccess context = server.access();
+        PostgresAccess access = server.access();
         return new PgConnectOptions()
-                .setHost(context.host())
-                .setPort(context.port())
-                .setDatabase(context.database())
-                .setUser(context.user())
-                .setPassword(context.password());
+                .setHost(access.host())
+                .setPort(access.port())
+                .setDatabase(access.database())
+                .setUser(access.user())
+                .setPassword(access.password());
     }
 
     /** Overrides the role defaults that tests change. */

@@ -123,7 +123,7 @@ class WorkerDatabaseTest {
         StoreTestLoop.eventually(
                 old.loop(), () -> Future.succeededFuture(!old.exitReasons().isEmpty()));
         assertTrue(
-                old.exitReasons().get(0).contains("another process has been started"),
+                old.exitReasons().get(0).contains("another process has started on"),
                 old.exitReasons().get(0));
     }
 
