@@ -1,91 +1,82 @@
 package io.trivet;
 
+import static io.trivet.RepositoryFiles.ROOT;
+import static io.trivet.RepositoryFiles.findAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.lang.ArchRule;
-import io.trivet.fixture.cluster.Plain;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the arrows of docs/architecture.md, and shows that each rule would notice if one were turned around. */
+/** Checks the structure of all modules. It reads the sources, because no class path contains every module. */
 final class ArchitectureTest {
-    private static final String FIXTURE = "io.trivet.fixture";
+    private static final Path ARCHITECTURE = ROOT.resolve("docs/explanation/architecture.md");
 
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.trivet");
+    /** Starts only at an import or at a qualified name in code, so that names in strings and comments do not count. */
+    private static final String USED_PACKAGE = "^(?!\\s*(?:\\*|/[*/]))[^\"\\n]*?\\bio\\.trivet\\.([a-z.]+)\\.[A-Z]";
 
-    private static final JavaClasses FIXTURES = new ClassFileImporter().importPackages(FIXTURE);
-
-    static List<ArchRule> rules() {
-        return new ArchitectureRules("io.trivet").all();
-    }
-
-    static List<ArchRule> rulesOfTheFixture() {
-        return new ArchitectureRules(FIXTURE).all();
-    }
-
-    @ParameterizedTest
-    @MethodSource("rules")
-    void holds(ArchRule rule) {
-        rule.check(PRODUCT);
+    @Test
+    void theDocumentListsEveryPackage() throws IOException {
+        Set<String> packages = new TreeSet<>();
+        for (Path file : productFiles()) {
+            packages.add(packageOf(file));
+        }
+        assertEquals(packages, new TreeSet<>(packagesFromTopToBottom()), "Update the table in " + ARCHITECTURE);
     }
 
     @Test
-    void looksAtTheProductAndAtNothingElse() {
-        assertTrue(PRODUCT.stream().anyMatch(c -> c.getPackageName().equals("io.trivet.cluster")), "no classes found");
-        assertFalse(PRODUCT.contain(ArchitectureTest.class), "tests found among the product's classes");
-    }
-
-    @ParameterizedTest
-    @MethodSource("rulesOfTheFixture")
-    void canFail(ArchRule rule) {
-        assertTrue(rule.evaluate(FIXTURES).hasViolation(), () -> "nothing can break the rule: " + rule);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "System.currentTimeMillis()",
-                "System.nanoTime()",
-                "Instant.now()",
-                "Clock.systemUTC()",
-                "Math.random()",
-                "Random.<init>()",
-                "ThreadLocalRandom.current()",
-                "UUID.randomUUID()",
-                "Collections.shuffle(java.util.List)",
-                "Set.of(java.lang.Object, java.lang.Object)",
-                "Map.copyOf(java.util.Map)",
-                "Thread.<init>()",
-                "Executors.newCachedThreadPool()",
-                "ReentrantLock.<init>()",
-                "FileInputStream.<init>(java.lang.String)",
-                "System.getenv(java.lang.String)",
-                "io.vertx.core.Vertx.vertx()"
-            })
-    void sees(String call) {
-        String found = rulesOfTheFixture().stream()
-                .flatMap(rule -> rule.evaluate(FIXTURES).getFailureReport().getDetails().stream())
-                .collect(Collectors.joining("\n"));
-        assertTrue(found.contains(call), found);
+    void aPackageUsesOnlyThePackagesBelowIt() throws IOException {
+        assertEquals(List.of(), upwardDependencies(packagesFromTopToBottom()));
     }
 
     @Test
-    void leavesPlainCodeAlone() {
-        JavaClasses plain = new ClassFileImporter().importClasses(Plain.class);
-        long broken = rulesOfTheFixture().stream()
-                .filter(rule -> rule.evaluate(plain).hasViolation())
-                .count();
-        assertEquals(0, broken);
+    void aWrongOrderIsDetected() throws IOException {
+        List<String> order = new ArrayList<>(packagesFromTopToBottom());
+        Collections.reverse(order);
+        assertTrue(upwardDependencies(order).contains("Acceptor.java uses core.data"));
+    }
+
+    @Test
+    void noClassNameOccursTwice() throws IOException {
+        Set<Path> names = new HashSet<>();
+        List<Path> repeated = RepositoryFiles.endingWith(".java").stream()
+                .map(Path::getFileName)
+                .filter(name -> !name.endsWith("package-info.java") && !names.add(name))
+                .toList();
+        assertEquals(List.of(), repeated);
+    }
+
+    private static List<String> upwardDependencies(List<String> order) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path file : productFiles()) {
+            int position = order.indexOf(packageOf(file));
+            findAll(file, USED_PACKAGE).stream()
+                    .filter(used -> order.indexOf(used) < position)
+                    .distinct()
+                    .forEach(used -> found.add(file.getFileName() + " uses " + used));
+        }
+        return found;
+    }
+
+    private static List<String> packagesFromTopToBottom() throws IOException {
+        return findAll(ARCHITECTURE, "^\\| `([a-z.]+)` \\|");
+    }
+
+    private static List<Path> productFiles() throws IOException {
+        String main = Path.of("src", "main", "java").toString();
+        return RepositoryFiles.endingWith(".java").stream()
+                .filter(file -> ROOT.relativize(file).toString().contains(main))
+                .toList();
+    }
+
+    private static String packageOf(Path file) throws IOException {
+        return findAll(file, "^package io\\.trivet\\.(.+);").get(0);
     }
 }

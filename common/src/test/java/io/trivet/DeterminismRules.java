@@ -9,7 +9,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -21,7 +20,6 @@ import io.vertx.core.Promise;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,47 +34,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/**
- * The rules of docs/architecture.md, for the packages under one root: the product's, or the fixture's that breaks them
- * all.
- */
-final class ArchitectureRules {
-    /** Who may use whom: a package uses those that stand after it, never one that stands before it. */
-    private static final List<String> ARROWS = List.of("rest", "gateway", "bus", "watch", "register", "cluster");
+/** The rules that keep the core packages deterministic, so that one seed always gives the same simulation run. */
+final class DeterminismRules {
 
     private final String root;
-    private final String[] core;
+    private final String core;
 
-    ArchitectureRules(String root) {
+    DeterminismRules(String root) {
         this.root = root;
-        this.core = new String[] {packageOf("register"), packageOf("cluster")};
+        this.core = root + ".core..";
     }
 
     List<ArchRule> all() {
-        List<ArchRule> rules = new ArrayList<>(arrows());
-        rules.add(coreIsPlainJava());
-        rules.add(coreHasNoClock());
-        rules.add(coreHasNoRandomSourceOfItsOwn());
-        rules.add(coreHasNoOrderThatDiffersFromRunToRun());
-        rules.add(coreHasNoThreads());
-        rules.add(coreHasNoLocks());
-        rules.add(coreHasNoInputOrOutput());
-        rules.add(noStaticMutableState());
-        rules.add(noCycles());
-        // A package that is still to be written breaks no rule.
-        return rules.stream().map(rule -> rule.allowEmptyShould(true)).toList();
-    }
-
-    private List<ArchRule> arrows() {
-        List<ArchRule> rules = new ArrayList<>();
-        for (int i = 1; i < ARROWS.size(); i++) {
-            String[] before = ARROWS.subList(0, i).stream().map(this::packageOf).toArray(String[]::new);
-            rules.add(noClasses()
-                    .that(resideInAPackage(packageOf(ARROWS.get(i))))
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(before)));
-        }
-        return rules;
+        return List.of(
+                coreIsPlainJava(),
+                coreHasNoClock(),
+                coreHasNoRandomSource(),
+                coreHasStableIterationOrder(),
+                coreHasNoThreads(),
+                coreHasNoLocks(),
+                coreHasNoInputOrOutput(),
+                noStaticMutableState());
     }
 
     private ArchRule coreIsPlainJava() {
@@ -93,7 +71,7 @@ final class ArchitectureRules {
         return noClasses()
                 .that(resideInAnyPackage(core))
                 .should()
-                .callMethodWhere(systems("currentTimeMillis", "nanoTime"))
+                .callMethodWhere(systemCall("currentTimeMillis", "nanoTime"))
                 .orShould()
                 .callMethodWhere(describe(
                         "reads the clock",
@@ -104,7 +82,7 @@ final class ArchitectureRules {
                 .because("time is handed in");
     }
 
-    private ArchRule coreHasNoRandomSourceOfItsOwn() {
+    private ArchRule coreHasNoRandomSource() {
         return noClasses()
                 .that(resideInAnyPackage(core))
                 .should()
@@ -119,12 +97,12 @@ final class ArchitectureRules {
                 .orShould()
                 .callMethod(Collections.class, "shuffle", List.class)
                 .orShould()
-                .callMethodWhere(systems("identityHashCode"))
+                .callMethodWhere(systemCall("identityHashCode"))
                 .because("one seed must give one run: the source is handed in");
     }
 
-    /** Set.of and its like iterate in an order that Java draws anew for every process; one entry has only one order. */
-    private ArchRule coreHasNoOrderThatDiffersFromRunToRun() {
+    /** The iteration order of Set.of and Map.of differs between processes, unless they have only one entry. */
+    private ArchRule coreHasStableIterationOrder() {
         return noClasses()
                 .that(resideInAnyPackage(core))
                 .should()
@@ -145,7 +123,7 @@ final class ArchitectureRules {
                         .or(assignableTo(Executor.class))
                         .or(assignableTo(ThreadFactory.class))
                         .or(assignableTo(Timer.class)))
-                .because("who calls, and when, is the host's business");
+                .because("the caller's event loop runs all core code");
     }
 
     private ArchRule coreHasNoLocks() {
@@ -164,8 +142,8 @@ final class ArchitectureRules {
                 .dependOnClassesThat(resideInAnyPackage(
                         "java.io..", "java.net..", "java.sql..", "java.nio.file..", "java.nio.channels.."))
                 .orShould()
-                .callMethodWhere(systems("getenv", "getProperty"))
-                .because("effects are values that the host carries out");
+                .callMethodWhere(systemCall("getenv", "getProperty"))
+                .because("network and storage are handed in");
     }
 
     private ArchRule noStaticMutableState() {
@@ -175,14 +153,10 @@ final class ArchitectureRules {
                 .areStatic()
                 .should()
                 .beFinal()
-                .because("two nodes in one process must not meet in a static field");
+                .because("two nodes in one process must not share state");
     }
 
-    private ArchRule noCycles() {
-        return slices().matching(root + ".(**)").should().beFreeOfCycles();
-    }
-
-    private static DescribedPredicate<JavaMethodCall> systems(String... names) {
+    private static DescribedPredicate<JavaMethodCall> systemCall(String... names) {
         return describe(
                 "calls System's " + String.join(", ", names),
                 call -> call.getTargetOwner().isEquivalentTo(System.class)
@@ -198,9 +172,5 @@ final class ArchitectureRules {
                             || call.getName().equals("ofEntries")
                             || call.getName().equals("of") && many);
         });
-    }
-
-    private String packageOf(String name) {
-        return root + "." + name + "..";
     }
 }
