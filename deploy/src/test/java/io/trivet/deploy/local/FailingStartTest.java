@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class FailingStartTest {
     private static final int INTERRUPTED = 130;
     private static final Path WORKER_EXIT_SOURCE =
-            Path.of("..", "worker-verticle", "src", "main", "java", "io", "trivet", "worker", "Ending.java");
+            Path.of("..", "worker-verticle", "src", "main", "java", "io", "trivet", "worker", "WorkerExit.java");
 
     private static void assertPrinted(LocalCliFixture cli, String expected) {
         String output = cli.takeOutput();
