@@ -3,9 +3,8 @@ package io.trivet.simulation.world;
 import io.trivet.simulation.world.VirtualTime.Event;
 import java.util.Arrays;
 
-/** Events that are due later, the earliest first: a heap, from which those that were called off are swept. */
+/** Keeps events of the distant future in a min-heap, and removes cancelled ones in bulk. */
 final class EventHeap {
-    /** Below this, sweeping is not worth it. */
     private static final int MIN_SIZE_TO_COMPACT = 1 << 6;
 
     private Event[] heap = new Event[1 << 10];
@@ -16,7 +15,6 @@ final class EventHeap {
         return size;
     }
 
-    /** When the first is due, of those that there are. */
     long firstTime() {
         return heap[0].at();
     }
@@ -29,7 +27,7 @@ final class EventHeap {
         siftUp(size++, event);
     }
 
-    /** May have been called off. */
+    /** May return a cancelled event. */
     Event poll() {
         Event first = heap[0];
         Event last = heap[--size];
@@ -42,7 +40,7 @@ final class EventHeap {
         return first;
     }
 
-    /** Timers that are nearly always called off would fill the heap long before they are due. */
+    /** Most timers are cancelled. Without compaction they would fill the heap long before they are due. */
     void onCancelled() {
         cancelled++;
         if (size > MIN_SIZE_TO_COMPACT && cancelled > size / 2) {

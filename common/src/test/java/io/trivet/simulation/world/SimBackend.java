@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 
 /**
- * The server's end of a connection: executes statements one after the other, each at one moment, and sends the answers
- * in the same order. It goes on whatever becomes of the client.
+ * Models the server side of a database connection. It executes statements atomically and in order, and continues even
+ * if the client is paused or dead.
  */
 final class SimBackend {
     private final SimDatabase database;
@@ -44,10 +44,7 @@ final class SimBackend {
         failsNext = true;
     }
 
-    /**
-     * The connection breaks. What has been executed is committed; of what has not, the first few will be executed all
-     * the same, later, and the rest never. Nobody gets an answer.
-     */
+    /** Breaks the connection. A random prefix of the queued statements still runs later, but sends no responses. */
     void sever() {
         if (severed) {
             return;

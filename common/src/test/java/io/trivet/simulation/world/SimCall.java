@@ -4,14 +4,16 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.vertx.core.Promise;
 import java.util.function.Function;
 
-/** One thing that a process asks of its database, with whoever waits for it. Several travel in one statement. */
+/** One database request and the promise of its result. Several calls can share a statement. */
 class SimCall<T> {
     private final Promise<T> promise = Promise.promise();
     private final Function<SimDatabase, T> body;
     private final boolean exclusive;
     private T result;
 
-    /** @param exclusive whether it shares its statement with no other */
+    /**
+     * @param exclusive whether the call needs a statement of its own
+     */
     SimCall(Function<SimDatabase, T> body, boolean exclusive) {
         this.body = body;
         this.exclusive = exclusive;
@@ -29,9 +31,9 @@ class SimCall<T> {
         result = body.apply(database);
     }
 
-    /** After all calls of a statement of several were executed. */
+    /** Adjusts the result after all calls of a shared statement have run. */
     void settle(SimDatabase database) {
-        // only writes have to look back
+        // Only commits have a result that later calls can change.
     }
 
     T result() {
@@ -42,11 +44,13 @@ class SimCall<T> {
         promise.complete(result);
     }
 
-    /** To wipe or to purge never shares a statement with writes of rows. */
+    /** A write. Wipes and purges never share a statement with other writes. */
     static final class Commit extends SimCall<ReplicaStorage.CommitResult> {
         private final ReplicaStorage.Write write;
 
-        /** @param overwrites whether it stores its rows whatever is there already: a mutant's */
+        /**
+         * @param overwrites whether to replace even newer rows, as a mutant does
+         */
         Commit(ReplicaStorage.Write write, boolean overwrites) {
             super(
                     database -> overwrites ? database.overwrite(write) : database.commit(write),

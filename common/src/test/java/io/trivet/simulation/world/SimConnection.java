@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * The process' end of a connection. While as many statements as allowed are under way, calls gather; what has gathered
- * travels in the next statement.
- */
+/** Models the client side of a database connection. Calls that wait for a free slot are batched into one statement. */
 final class SimConnection {
     private final SimScheduler time;
     private final SimBackend backend;
@@ -21,8 +18,8 @@ final class SimConnection {
     private boolean flushing;
 
     /**
-     * @param maxInFlight statements under way at once
-     * @param maxBatch calls in one statement at most
+     * @param maxInFlight the limit on statements in flight
+     * @param maxBatch the limit on calls in one statement
      */
     SimConnection(
             SimScheduler time,
@@ -72,7 +69,7 @@ final class SimConnection {
         return calls;
     }
 
-    /** An answer arrives. What callers ask for in consequence goes into the next statement at once. */
+    /** Completes the statement's calls. New calls made by their listeners go straight into the next statement. */
     void onResponse(SimStatement statement) {
         if (backend.isSevered() || sent.peek() != statement) {
             return;
@@ -87,7 +84,7 @@ final class SimConnection {
         flush();
     }
 
-    /** Fails everything, in the order in which it was asked for. */
+    /** Fails all calls in the order in which they were made. */
     void failAll(SimStoreException cause) {
         List<SimCall<?>> dropped = new ArrayList<>();
         sent.forEach(statement -> dropped.addAll(statement.calls()));

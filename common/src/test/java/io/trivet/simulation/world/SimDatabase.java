@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/** The database of one simulated worker: all that survives its processes. */
+/** Holds the durable state of one simulated worker. */
 public final class SimDatabase {
     private final VirtualTime time;
     private InMemoryRows rows = new InMemoryRows(0);
@@ -32,12 +32,11 @@ public final class SimDatabase {
         return node;
     }
 
-    /** What its worker tells others of it. */
     public DatabaseLineage lineage(long nonce) {
         return new DatabaseLineage(node.identity, node.incarnation, nonce, 0, node.commits);
     }
 
-    /** Is told of every write at the moment at which it takes effect. */
+    /** Sets a listener that is called at the moment each write takes effect. */
     public void onCommit(BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> listener) {
         onCommit = listener;
     }
@@ -49,7 +48,7 @@ public final class SimDatabase {
         return committed;
     }
 
-    /** A mutant's commit: what is newer than a row of the write goes first. */
+    /** Commits like a faulty store that replaces even newer rows. */
     ReplicaStorage.CommitResult overwrite(ReplicaStorage.Write write) {
         for (Row.Entry entry : write.rows()) {
             rows.row(write.partition(), entry.key())
@@ -71,29 +70,28 @@ public final class SimDatabase {
         return ++fences[lane];
     }
 
-    /** PostgreSQL is paused: nothing fails, it hangs, and then goes on in order. */
+    /** Pauses the database. Statements wait, and then continue in order. */
     public void stall(long millis) {
         stalledUntil = Math.max(stalledUntil, time.now() + millis);
     }
 
-    /** Whatever ailed it is over; what hangs in a connection still hangs. */
+    /** Ends a stall or restart. Statements that are already delayed stay delayed. */
     public void heal() {
         stalledUntil = time.now();
         refusesUntil = time.now();
     }
 
-    /** PostgreSQL is restarted: what has not committed never will, and nobody can connect for a while. */
+    /** Aborts all uncommitted statements, and refuses connections for the given time. */
     public void restart(long millis) {
         generation++;
         refusesUntil = Math.max(refusesUntil, time.now() + millis);
     }
 
-    /** A backup, or a copy for those who check invariants. */
     public Snapshot snapshot() {
         return new Snapshot(rows.copy(), fences.clone(), node.copy());
     }
 
-    /** The backup takes the place of what was there. No connection survives that. */
+    /** Replaces all state with the backup, and breaks all connections. */
     public void restore(Snapshot backup) {
         generation++;
         rows = backup.rows.copy();
@@ -113,11 +111,11 @@ public final class SimDatabase {
         return refusesUntil > time.now();
     }
 
-    /** Connections made in another era are gone. */
+    /** A connection is broken if it was opened in an earlier generation. */
     int generation() {
         return generation;
     }
 
-    /** All that is durable, at one moment. Not to be changed. */
+    /** A backup of all durable state. Do not modify it. */
     public record Snapshot(InMemoryRows rows, long[] fences, SimNodeRow node) {}
 }

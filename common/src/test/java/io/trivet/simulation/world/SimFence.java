@@ -1,6 +1,6 @@
 package io.trivet.simulation.world;
 
-/** The fence of a lane as one store has taken it. */
+/** Holds the fence number that one store took for its lane. */
 final class SimFence {
     private final int lane;
     private final boolean enforced;
@@ -16,7 +16,7 @@ final class SimFence {
         return lane;
     }
 
-    /** A transaction of its own, before anything is read. */
+    /** Runs in its own transaction, before anything is read. */
     void raise(SimDatabase database) {
         if (database.refusesConnections()) {
             throw SimStoreException.REFUSED;
@@ -25,7 +25,7 @@ final class SimFence {
         own = enforced ? database.raiseFence(lane) : database.fence(lane);
     }
 
-    /** Part of every later transaction. What is not raised yet does not check. */
+    /** Runs in every transaction. The check always passes until the fence has been raised. */
     void check(SimDatabase database) {
         if (enforced && raised && own != database.fence(lane)) {
             throw SimStoreException.FENCED;

@@ -2,7 +2,7 @@ package io.trivet.simulation.world;
 
 import java.util.random.RandomGenerator;
 
-/** How long a database takes: mostly a millisecond or less each way, now and then anything up to minutes. */
+/** Draws database latencies: usually up to a millisecond each way, occasionally minutes. */
 public final class SimLatency {
     private static final int DRAWS = 1 << 16;
     private static final int MAX_DOUBLINGS = 14;
@@ -10,25 +10,27 @@ public final class SimLatency {
     private final RandomGenerator random;
     private final int stalls;
 
-    /** @param stallChance of each step on its own, 0 to 1 */
+    /**
+     * @param stallChance the probability that a single step stalls
+     */
     public SimLatency(RandomGenerator random, double stallChance) {
         this.random = random;
         this.stalls = (int) (stallChance * DRAWS);
     }
 
-    /** Of a statement until it is executed, or of its answer on the way back. */
+    /** Returns the delay of one statement or one response, in milliseconds. */
     long next() {
         int draw = random.nextInt(DRAWS);
         return draw < stalls ? stall() : draw & 1;
     }
 
-    /** Between 10 ms and three minutes, each order of magnitude alike. */
+    /** Returns between 10 ms and about three minutes. Each order of magnitude is equally likely. */
     long stall() {
         int min = 10 << random.nextInt(MAX_DOUBLINGS);
         return min + random.nextInt(min);
     }
 
-    /** Of 0 to {@code most}, how many. */
+    /** Returns a number from 0 to {@code max}, inclusive. */
     int upTo(int max) {
         return random.nextInt(max + 1);
     }

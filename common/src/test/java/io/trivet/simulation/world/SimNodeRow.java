@@ -7,17 +7,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** What a worker's database remembers of the worker itself. Public fields: it is a row of a table, written by many. */
+/** Models the table row in which a database stores the worker's own state. Transactions set the fields directly. */
 public final class SimNodeRow {
     public final UUID identity;
     public long incarnation;
-    /** Raised by every commit of a lane. */
     public long commits;
 
     public long nonce;
-    /** The furthest life seen of each identity. */
+    /** The most advanced lineage seen for each worker identity. */
     public final Map<UUID, DatabaseLineage> seenLineages = new TreeMap<>();
-    /** The newest chosen map that was seen. */
+    /** The newest cluster map seen. */
     public Optional<ClusterMap> map = Optional.empty();
 
     public SimNodeRow(UUID identity) {

@@ -4,9 +4,8 @@ import io.trivet.core.Scheduler;
 import java.util.ArrayDeque;
 
 /**
- * Time as one incarnation of a simulated process has it. Everything the process does, it does in a turn: a timer, a
- * delivery, or the end of a turn. A frozen process takes no turns: what was due meanwhile waits and is run in the order
- * in which it was due, one event each, once the process is thawed. A killed one never takes a turn again.
+ * Models the event loop of one process. Each timer or delivery runs as one <em>turn</em>. A paused process queues its
+ * turns, and runs them in order when it resumes. A killed process never runs again.
  */
 public final class SimScheduler implements Scheduler {
     private final VirtualTime world;
@@ -18,7 +17,9 @@ public final class SimScheduler implements Scheduler {
     private boolean inTurn;
     private boolean drainScheduled;
 
-    /** @param monotonicOffset what the monotonic clock of this incarnation shows at the beginning of the run */
+    /**
+     * @param monotonicOffset the value of this process's monotonic clock at the start of the run
+     */
     public SimScheduler(VirtualTime world, long monotonicOffset, SimWallClock wallClock) {
         this.world = world;
         this.monotonicOffset = monotonicOffset;
@@ -46,13 +47,13 @@ public final class SimScheduler implements Scheduler {
         return turn;
     }
 
-    /** Behind everything queued for this very moment, so that what is delivered at one moment travels on together. */
+    /** Runs after all events queued for this time, so that messages that arrive together are batched together. */
     @Override
     public void runAtEndOfTurn(Runnable task) {
         schedule(0, task);
     }
 
-    /** Something arrives at this very moment: a turn of its own, now or after the thaw. */
+    /** Runs the task in its own turn, now or when the process resumes. */
     public void deliver(Runnable task) {
         if (inTurn) {
             schedule(0, task);
@@ -63,20 +64,19 @@ public final class SimScheduler implements Scheduler {
         }
     }
 
-    /** Takes no turns before this virtual time. Freezing a frozen process can only prolong it. */
+    /** Pauses until this virtual time. An existing pause can only get longer. */
     public void pause(long until) {
         pausedUntil = Math.max(pausedUntil, until);
         scheduleDrain();
     }
 
-    /** Ends a pause now. */
     public void resume() {
         pausedUntil = Math.min(pausedUntil, world.now());
         drainScheduled = false;
         scheduleDrain();
     }
 
-    /** No timer and no delivery of this process will ever run again. What it has sent is on its way all the same. */
+    /** Drops all timers and deliveries. Messages that were already sent still arrive. */
     public void kill() {
         killed = true;
         backlog.clear();
@@ -121,7 +121,6 @@ public final class SimScheduler implements Scheduler {
         scheduleDrain();
     }
 
-    /** An event of this process. */
     private final class Turn extends VirtualTime.Event {
         Turn(Runnable task) {
             super(task);

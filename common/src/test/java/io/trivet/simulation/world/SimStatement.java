@@ -3,7 +3,7 @@ package io.trivet.simulation.world;
 import java.util.List;
 import java.util.Optional;
 
-/** What travels to a database at once: one transaction. As a task, it is its answer's arrival at the client. */
+/** A batch of calls that runs as one transaction. {@link #run} delivers its response to the client. */
 final class SimStatement implements Runnable {
     private final SimConnection client;
     private final List<SimCall<?>> calls;
@@ -22,7 +22,7 @@ final class SimStatement implements Runnable {
         return failure;
     }
 
-    /** All or nothing: what can fail, fails before anything is changed. */
+    /** The statement is atomic, because every possible failure occurs before the first change. */
     void execute(SimDatabase database, SimFence fence) {
         try {
             fence.check(database);

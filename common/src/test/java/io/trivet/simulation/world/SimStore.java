@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One lane's fenced connections to a {@link SimDatabase}, as production has them: one that commits, with statements in
- * a pipeline, and others for queries and for confirmations. After its first failure it is dead for good.
+ * Models one lane's fenced connections to a {@link SimDatabase}. As in production, commits are pipelined on one
+ * connection, and queries and confirmations use others. The first failure makes the store unusable.
  */
 public final class SimStore implements ReplicaStorage {
     private final SimStoreOptions options;
@@ -40,12 +40,12 @@ public final class SimStore implements ReplicaStorage {
         this.confirmations = query(new SimBackend(database, time, latency, fence, true));
     }
 
-    /** One query at a time, which carries all that wait. */
+    /** Creates a connection that sends all waiting queries in one statement at a time. */
     private SimConnection query(SimBackend backend) {
         return new SimConnection(time, backend, 1, Integer.MAX_VALUE, this::fail);
     }
 
-    /** Takes the fence. Before this has completed nothing else may be asked. */
+    /** Takes the fence. This must complete before any other call. */
     public Future<Void> connect() {
         return onCommits(new SimCall<>(this::raise, true));
     }
@@ -66,7 +66,7 @@ public final class SimStore implements ReplicaStorage {
         return onCommits(new SimCall.Commit(write, options.has(Flaw.OVERWRITES)));
     }
 
-    /** Anything else that a transaction of this lane does, in its turn among the commits. */
+    /** Runs a custom transaction in order with the commits. */
     public <T> Future<T> transaction(Function<SimDatabase, T> body) {
         return onCommits(new SimCall<>(body, true));
     }
@@ -94,20 +94,20 @@ public final class SimStore implements ReplicaStorage {
         return Future.succeededFuture();
     }
 
-    /** The connections break. The process learns that at once, and of what was under way it knows nothing. */
+    /** Breaks all connections. Calls in flight fail at once, although they may still commit. */
     public void breakConnection() {
         abandon();
         time.deliver(() -> fail(SimStoreException.CONNECTION_LOST));
     }
 
-    /** The process has died: as {@link #breakConnection()}, but there is nobody to learn of it. */
+    /** Breaks all connections without notifying the process, as when the process has died. */
     public void abandon() {
         commits.backend().sever();
         queries.backend().sever();
         confirmations.backend().sever();
     }
 
-    /** The next statement to be executed fails, with nothing written. */
+    /** Makes the next statement fail without writing anything. */
     public void failNextCommit() {
         commits.backend().failNext();
     }
@@ -135,7 +135,7 @@ public final class SimStore implements ReplicaStorage {
 
     private void requireOwn(int partition) {
         if (!isOwn(partition)) {
-            throw new IllegalArgumentException("partition " + partition + " is not of lane " + fence.lane());
+            throw new IllegalArgumentException("partition " + partition + " is not in lane " + fence.lane());
         }
     }
 

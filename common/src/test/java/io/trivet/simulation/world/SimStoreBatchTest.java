@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What travels together, in which order, and how much it costs. */
+/** Tests how the simulated store batches and orders calls. */
 class SimStoreBatchTest {
     private final VirtualTime world = new VirtualTime();
     private final SimDatabase database = new SimDatabase(world, new UUID(0, 1));

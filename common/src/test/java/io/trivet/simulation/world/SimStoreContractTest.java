@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The simulated store does what every store does. */
+/** Runs the storage contract against the simulated store. */
 class SimStoreContractTest extends StorageScanContract {
     private final VirtualTime world = new VirtualTime();
     private final SimScheduler node = new SimScheduler(world, 0, SimWallClock.exact());

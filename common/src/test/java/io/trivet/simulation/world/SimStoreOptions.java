@@ -4,24 +4,23 @@ import io.trivet.transport.message.EventBusAddresses;
 import java.util.Set;
 
 /**
- * How a {@link SimStore} is made, and what is broken about it: nothing, but in a mutant.
+ * Configures a {@link SimStore}.
  *
- * @param lanes of the worker
- * @param maxInFlight statements under way at once on the connection that commits
- * @param maxBatch writes in one statement at most
+ * @param maxInFlight the limit on commit statements in flight
+ * @param maxBatch the limit on writes in one statement
+ * @param flaws deliberate bugs, for mutants
  */
 public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw> flaws) {
-    /** What can be broken. */
     enum Flaw {
-        /** A connection neither raises the lane's fence nor do its transactions check it. */
+        /** Connections neither raise nor check the fence. */
         UNFENCED,
         COMMITS_UNFENCED,
         READS_UNFENCED,
-        /** {@link SimStore#checkFence()} does not ask the database, but trusts memory (F11). */
+        /** {@link SimStore#checkFence()} succeeds without asking the database (F11). */
         CONFIRMS_FROM_MEMORY,
-        /** A statement that was sent behind a failed one is executed: as PostgreSQL does with autocommitted ones. */
+        /** Statements sent after a failed one still run, as in PostgreSQL's autocommit mode. */
         UNSEQUENCED,
-        /** A row is stored whatever is there already. */
+        /** A write replaces even a newer row. */
         OVERWRITES
     }
 

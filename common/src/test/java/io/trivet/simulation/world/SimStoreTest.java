@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Faults: what a lane sees when its database, its connection or its process fails. */
+/** Tests how a simulated store behaves when its database, connection or process fails. */
 class SimStoreTest {
     private static final int P = 4;
     private static final long LONG = 10_000_000;

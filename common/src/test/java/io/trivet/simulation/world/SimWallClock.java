@@ -1,14 +1,16 @@
 package io.trivet.simulation.world;
 
-/** A machine's wall clock: wrong by an offset that a fault may change at any time, also backwards, and by a drift. */
+/** Models a machine's wall clock, which drifts and can jump in either direction. */
 public final class SimWallClock {
-    /** Some moment of 2025, at which all runs begin. */
+    /** All runs start at this time, in June 2025. */
     public static final long START = 1_750_000_000_000L;
 
     private final int driftPpm;
     private long offset;
 
-    /** @param driftPpm how much too fast it runs, in millionths */
+    /**
+     * @param driftPpm how much too fast the clock runs, in parts per million
+     */
     public SimWallClock(long offset, int driftPpm) {
         this.offset = offset;
         this.driftPpm = driftPpm;

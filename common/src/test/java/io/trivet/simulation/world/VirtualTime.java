@@ -4,15 +4,13 @@ import io.trivet.ListenerFailures;
 import io.trivet.core.Scheduler;
 
 /**
- * The time of one simulated run, in milliseconds: a queue of events, run in the order of their times and, at one time,
- * in the order in which they were scheduled. It is the only thing that moves a run forward.
+ * Drives a run by executing events in the order of their virtual time, in milliseconds. Events with the same time run
+ * in the order in which they were scheduled.
  *
- * <p>Nearly all events are due soon, so each of the next milliseconds has a list of its own, to whose end they are
- * added. What is due later waits in {@link EventHeap}, and moves over before anything else can be added to the list
- * that it belongs to: so every list is in the order of scheduling.
+ * <p>Most events are due soon and go into a timer wheel with one list per millisecond. Later events wait in an {@link
+ * EventHeap}. They enter their list before any new event can, which preserves the order.
  */
 public final class VirtualTime {
-    /** So many milliseconds from now on have lists. */
     private static final int WHEEL_SLOTS = 1 << 10;
 
     private static final int MASK = WHEEL_SLOTS - 1;
@@ -34,29 +32,29 @@ public final class VirtualTime {
         return now;
     }
 
-    /** Events run so far. */
+    /** Counts the events run so far. */
     public long executed() {
         return executed;
     }
 
-    /** Events run so far at this very time. */
+    /** Counts the events run in the current millisecond. */
     public long executedNow() {
         return executed - executedBefore;
     }
 
-    /** Events that are waiting, some of them perhaps cancelled. */
+    /** Counts the queued events, including some cancelled ones. */
     public int waiting() {
         return eventsInWheel + later.size();
     }
 
-    /** Runs the task this many milliseconds from now, behind everything already scheduled for that time. */
+    /** Runs the task after the delay in milliseconds, and after all events already scheduled for that time. */
     public Event schedule(long delay, Runnable task) {
         Event event = new Event(task);
         enqueue(delay, event);
         return event;
     }
 
-    /** As above, for kinds of events that do more than run a task. An event is scheduled once. */
+    /** An event may be enqueued only once. */
     void enqueue(long delay, Event event) {
         event.at = Math.addExact(now, Math.max(0, delay));
         event.sequence = sequence++;
@@ -78,12 +76,12 @@ public final class VirtualTime {
         eventsInWheel++;
     }
 
-    /** Runs the next event; false when there is none. */
+    /** Runs the next event. Returns false if there is none. */
     public boolean step() {
         return stepWithin(Long.MAX_VALUE);
     }
 
-    /** Runs all events up to and at this time, those that they schedule included, and leaves the time there. */
+    /** Runs all events up to and including this time, and then sets the clock to it. */
     public void runUntil(long time) {
         boolean more = true;
         while (more) {
@@ -106,7 +104,7 @@ public final class VirtualTime {
         return false;
     }
 
-    /** To the time of the next event, unless that is later; false when there is none. */
+    /** Moves the clock to the next event. Returns false if no event is due by the given time. */
     private boolean advance(long time) {
         if (eventsInWheel == 0 && later.size() == 0) {
             return false;
@@ -124,7 +122,7 @@ public final class VirtualTime {
         return true;
     }
 
-    /** Nothing is due before. */
+    /** No event may be due before the given time. */
     private void moveTo(long time) {
         now = time;
         executedBefore = executed;
@@ -142,7 +140,7 @@ public final class VirtualTime {
         return first;
     }
 
-    /** Something that happens at a time, unless it is called off before. */
+    /** A scheduled task that can be cancelled. */
     public static class Event implements Scheduler.Cancellable, Runnable {
         private static final Runnable CANCELLED = () -> {};
 
@@ -170,7 +168,7 @@ public final class VirtualTime {
             return task == CANCELLED;
         }
 
-        /** Called when its time has come; kinds of events override it. */
+        /** Called when the event is due. Subclasses may postpone or drop the task. */
         void fire() {
             run();
         }

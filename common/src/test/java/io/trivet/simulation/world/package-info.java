@@ -1,2 +1,2 @@
-/** The world of a simulated run: time, machines and databases, deterministic and with faults to be asked for. */
+/** Deterministic clocks, event loops and databases with injectable faults. Start with {@code VirtualTime}. */
 package io.trivet.simulation.world;
