@@ -1,6 +1,6 @@
 package io.trivet.simulation.history;
 
-/** Spreads numbers over all 64 bits (the last step of SplitMix64). */
+/** Hashes a number with the finalizer of SplitMix64. */
 final class BitMixer {
     private BitMixer() {}
 

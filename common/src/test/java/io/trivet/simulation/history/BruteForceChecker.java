@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A checker too simple to be wrong: it tries every order, every set of unknown writes and every ETag for these. */
+/** Serves as a reference checker: tries every order, every subset of unknown writes and every ETag for them. */
 final class BruteForceChecker {
     private final CheckerLimits limits;
     private final Set<Stamp> orphans = new HashSet<>();
@@ -140,7 +140,7 @@ final class BruteForceChecker {
                 : call.returned() + ttl + limits.skewMillis();
     }
 
-    /** A kind that is no decline if the conditions hold. */
+    /** Returns the reason for a decline, or {@code REPLACED} if the precondition holds. */
     static Kind refusal(Precondition condition, long version, Stamp etag) {
         boolean matched = version > 0 && matches(condition.ifMatch(), etag);
         if (condition.ifMatch() != Match.NOT_GIVEN && !matched

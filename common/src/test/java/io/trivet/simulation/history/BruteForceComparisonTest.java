@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The checker against one that tries everything, on short histories: right, damaged a little, and damaged more. */
+/** Compares the checker with {@link BruteForceChecker} on short histories, both valid and corrupted. */
 class BruteForceComparisonTest {
     private static final int HISTORIES = Integer.getInteger("trivet.histories", 3_000);
     private static final CheckerLimits LIMITS = CheckerLimits.DEFAULT.withSkew(3);
@@ -21,7 +21,7 @@ class BruteForceComparisonTest {
         for (int seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
             List<RecordedCall> calls = new RandomHistory(seed, mixture(random)).calls(1 + random.nextInt(6));
-            assertEquals(Optional.empty(), Linearizability.check(calls, LIMITS), "a right history, seed " + seed);
+            assertEquals(Optional.empty(), Linearizability.check(calls, LIMITS), "a valid history, seed " + seed);
             for (int corruptions = 0; corruptions < 3; corruptions++) {
                 calls = new HistoryCorruptor(random).corruptOneCall(calls);
                 boolean expected = BruteForceChecker.isLinearizable(calls, LIMITS);
@@ -31,10 +31,10 @@ class BruteForceComparisonTest {
                 invalid += expected ? 0 : 1;
             }
         }
-        assertTrue(valid > HISTORIES / 4 && invalid > HISTORIES / 4, valid + " right, " + invalid + " wrong");
+        assertTrue(valid > HISTORIES / 4 && invalid > HISTORIES / 4, valid + " valid, " + invalid + " invalid");
     }
 
-    /** Or the first search would be wasted, and its verdict could not be relied on. */
+    /** {@link Linearizability} relies on this when it trusts the verdict of its first search. */
     @Test
     void risingEtagsSufficeForValidHistories() {
         for (int seed = 0; seed < HISTORIES; seed++) {

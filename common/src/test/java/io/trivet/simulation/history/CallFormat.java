@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** A call as a line of text: {@code key id invoked returned action condition result}, in words without blanks. */
+/** Formats and parses a call as seven words: {@code key id invoked returned action condition result}. */
 final class CallFormat {
     private static final String EMPTY = "%";
     private static final String NOTHING = "-";
@@ -74,7 +74,7 @@ final class CallFormat {
         };
     }
 
-    /** If-Match, If-None-Match and the version, between semicolons; {@code -} for none of them. */
+    /** Joins If-Match, If-None-Match and the version with semicolons. No precondition is written as {@code -}. */
     static String condition(Precondition condition) {
         return condition.equals(Precondition.NONE)
                 ? NOTHING

@@ -11,21 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects calls as they begin and end; safe for many threads. With real threads, read the clock <em>before</em> the
- * request is sent and <em>after</em> the answer has come: too wide an interval hides errors, too narrow a one makes
- * them up.
+ * Records calls as they begin and end. This class is thread-safe.
+ *
+ * <p>Read the clock <em>before</em> you send a request and <em>after</em> you receive its response. An interval that is
+ * too wide can hide violations. An interval that is too narrow produces false ones.
  */
 public final class CallHistory {
     private final List<RecordedCall> calls = new ArrayList<>();
 
-    /** Until it is finished, the call counts as one of unknown outcome. The number is for {@link #finish}. */
+    /** Returns the number to pass to {@link #finish}. Until then, the call's outcome is unknown. */
     public synchronized int begin(
             Bytes key, OperationId id, Operation.Action action, Precondition condition, long now) {
         calls.add(new RecordedCall(key, id, action, condition, now, RecordedCall.NEVER, CallResult.UNKNOWN));
         return calls.size() - 1;
     }
 
-    /** A call ends once; one that ended as unknown may still be told its outcome. */
+    /** A call can be finished again only while its outcome is unknown. */
     public synchronized void finish(int number, CallResult result, long now) {
         RecordedCall begun = calls.get(number);
         if (!begun.isUnknown()) {
@@ -38,12 +39,12 @@ public final class CallHistory {
         return calls.size();
     }
 
-    /** All calls so far, in the order in which they began. */
+    /** Returns the calls in the order in which they began. */
     public synchronized List<RecordedCall> calls() {
         return List.copyOf(calls);
     }
 
-    /** One call a line; lines that begin with # are remarks. */
+    /** Writes one call per line. {@link #load} skips lines that start with #. */
     public void save(Path file) throws IOException {
         Files.write(file, calls().stream().map(CallFormat::format).toList());
     }

@@ -7,7 +7,7 @@ import io.trivet.core.data.Stamp;
 import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
-/** How a call ended for its client. */
+/** The result of a call, as its client saw it. */
 public sealed interface CallResult {
     CallResult ABSENT = new Read(Optional.empty());
     CallResult UNKNOWN = new Unknown();
@@ -21,7 +21,6 @@ public sealed interface CallResult {
         return new Wrote(new WriteReply(kind, etag, version, number));
     }
 
-    /** What a read found, from the row that it was given. */
     static CallResult found(Optional<Row> row) {
         return new Read(row.map(found -> new Seen(
                 ((KeyState.Content.Value) found.state().content()).bytes(),
@@ -29,7 +28,6 @@ public sealed interface CallResult {
                 found.state().version())));
     }
 
-    /** What a read found. */
     record Seen(Bytes value, Stamp etag, long version) {
         @Override
         public String toString() {
@@ -37,7 +35,7 @@ public sealed interface CallResult {
         }
     }
 
-    /** A read was answered. */
+    /** A successful read, which is empty if the key was absent. */
     record Read(Optional<Seen> seen) implements CallResult {
         @Override
         public String toString() {
@@ -45,7 +43,7 @@ public sealed interface CallResult {
         }
     }
 
-    /** A write was answered: it was made, or declined for good. */
+    /** A write that was applied or definitely declined. */
     record Wrote(WriteReply reply) implements CallResult {
         @Override
         public String toString() {
@@ -54,7 +52,7 @@ public sealed interface CallResult {
         }
     }
 
-    /** It may have taken effect once, at any time from its invocation on, or never. */
+    /** The call takes effect at most once, at any time after its invocation. */
     record Unknown() implements CallResult {
         @Override
         public String toString() {
@@ -62,7 +60,7 @@ public sealed interface CallResult {
         }
     }
 
-    /** It did not happen and never will. */
+    /** The call did not take effect and never will. */
     record Failed() implements CallResult {
         @Override
         public String toString() {

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Numbers the ETags that the calls of a key mention, in their order. */
+/** Numbers the ETags in the calls of one key in ascending order. */
 final class EtagIndex {
-    /** There is no value. */
+    /** The key is absent. */
     static final int NONE = -1;
-    /** Some ETag that nobody ever mentions: that of a write of unknown outcome, most often. */
+    /** An ETag that no call mentions, usually from a write of unknown outcome. */
     static final int UNSEEN = -2;
-    /** Whatever it is. */
+    /** Matches every ETag. */
     static final int ANY = -3;
 
-    /** No real ballot is negative, so no condition names this one. */
+    /** Real ballots are never negative, so no precondition matches this stamp. */
     private static final Stamp NEVER_NAMED = new Stamp(new Ballot(-1), -1);
 
     private final List<Stamp> stamps;
@@ -39,7 +39,6 @@ final class EtagIndex {
         stamps.forEach(stamp -> numbers.put(stamp, numbers.size()));
     }
 
-    /** The ETag that a client learned from this. */
     static Stamp etagOf(CallResult result) {
         if (result instanceof CallResult.Wrote wrote) {
             return wrote.reply().etag();
@@ -49,7 +48,6 @@ final class EtagIndex {
                 : Stamp.NONE;
     }
 
-    /** Whether this call is the one that made the ETag that it shows. */
     static boolean createsEtag(CallResult result) {
         return result instanceof CallResult.Wrote wrote
                 && (wrote.reply().kind() == WriteReply.Kind.CREATED

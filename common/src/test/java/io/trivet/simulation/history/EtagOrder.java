@@ -2,7 +2,7 @@ package io.trivet.simulation.history;
 
 import java.util.Arrays;
 
-/** The ETags in their order, which writes must keep to if ETags are to rise; else this permits everything. */
+/** Restricts a search to orders in which ETags rise. If {@code rising} is false, it allows every order. */
 final class EtagOrder {
     static final long NOT_KNOWN = Long.MAX_VALUE;
 
@@ -36,7 +36,7 @@ final class EtagOrder {
         order = Arrays.copyOf(seen, count);
     }
 
-    /** Whether the ETag of the second state is the next in order, or the old one, or one that has no rank. */
+    /** Whether the new state's ETag is unchanged, unranked or the next in order. */
     boolean mayFollow(KeyModel from, KeyModel to) {
         return !rising || !isRanked(from, to) || next < order.length && order[next] == to.etag();
     }
@@ -51,12 +51,12 @@ final class EtagOrder {
         }
     }
 
-    /** The highest version that the key may have when the next ETag comes. */
+    /** Returns the highest version at which the next ETag can appear. */
     long nextVersion() {
         return rising && next < order.length ? firstVersion[order[next]] : NOT_KNOWN;
     }
 
-    /** Whether this call may come next once some calls of unknown outcome are placed. */
+    /** Whether this call could come next after placing only calls of unknown outcome. */
     boolean isInReach(KeyModel state, IndexedCall op) {
         if (!rising) {
             return true;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Changes a right history a little, so that it may be wrong. */
+/** Changes one call of a history at random, which may make the history invalid. */
 record HistoryCorruptor(Random random) {
     List<RecordedCall> corruptOneCall(List<RecordedCall> calls) {
         List<RecordedCall> changed = new ArrayList<>(calls);

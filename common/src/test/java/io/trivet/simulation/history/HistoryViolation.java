@@ -4,12 +4,12 @@ import io.trivet.core.data.Bytes;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Why a history is not taken as linearizable: the key, what is wrong, and the calls around that point. */
+/** Explains why a key's history failed the check, and lists the calls involved. */
 public record HistoryViolation(Kind kind, Bytes key, String explanation, List<RecordedCall> calls) {
     public enum Kind {
-        /** No order of the calls explains the answers. */
+        /** No order of the calls explains their results. */
         NOT_LINEARIZABLE,
-        /** There were too many orders to try: neither right nor wrong, and never to be taken as right. */
+        /** The search ran out of budget. Never treat this as a pass. */
         UNDECIDED
     }
 

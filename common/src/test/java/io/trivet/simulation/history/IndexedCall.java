@@ -4,15 +4,15 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 
 /**
- * A call made ready for the search.
+ * A call prepared for the search, with its value and ETags replaced by indexes.
  *
- * @param number those with an answer come first, in the order of their invocation
- * @param value the value it wrote, or the value it saw
- * @param etag the ETag that its answer shows
- * @param requiredEtag the ETag that the key must have had before it, or {@link EtagIndex#ANY}
- * @param requiredVersion the version that the key must have had before it, or {@link #ANY_PRESENT}
- * @param earliestExpiry from when on the value may expire that it gave a time to live
- * @param latestExpiry from when on that value must have expired
+ * @param number the call's index; answered calls come first, in order of invocation
+ * @param value the value written or read
+ * @param etag the ETag in the result
+ * @param requiredEtag the key's ETag before the call, or {@link EtagIndex#ANY}
+ * @param requiredVersion the key's version before the call, or {@link #ANY_PRESENT}
+ * @param earliestExpiry the first time at which this call's TTL may end
+ * @param latestExpiry the time by which this call's TTL must have ended
  */
 record IndexedCall(
         int number,
@@ -30,7 +30,7 @@ record IndexedCall(
                 && (requiredEtag == EtagIndex.ANY || requiredEtag == state.etag());
     }
 
-    /** It changed nothing: a read, or a write that was declined. */
+    /** Whether the call changed nothing: it is a read or a declined write. */
     boolean isObservation() {
         return call.isRead()
                 || call.result() instanceof CallResult.Wrote wrote
@@ -41,17 +41,16 @@ record IndexedCall(
         return call.action() instanceof Operation.Action.Delete;
     }
 
-    /** A delete without conditions. */
     boolean isPlainDelete() {
         return isDelete() && call.condition().equals(Precondition.NONE);
     }
 
-    /** It may have given the key a new value, and so a new ETag. */
+    /** Whether this kind of call gives the key a new value and ETag. */
     boolean writesValue() {
         return call.action() instanceof Operation.Action.Put || call.action() instanceof Operation.Action.Increment;
     }
 
-    /** How dear it is where any change of the version would do: what is good for little else is cheap. */
+    /** The cost of using this call only to raise the version. Calls with few other uses are cheap. */
     int cost() {
         int cost = call.action() instanceof Operation.Action.Touch
                 ? 2

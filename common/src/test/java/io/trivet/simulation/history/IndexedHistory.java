@@ -17,9 +17,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The calls of one key made ready for the search. Calls of unknown outcome stand in groups of such as do the same:
- * within a group only the first one left is ever tried, so that many of them do not multiply the orders. For this, all
- * values that nobody saw count as the same.
+ * Prepares the calls of one key for the search.
+ *
+ * <p>Calls of unknown outcome are grouped by effect, and all unseen values count as equal. The search tries only the
+ * first unused call of a group, so equivalent calls do not multiply the orders.
  */
 final class IndexedHistory {
     final List<IndexedCall> answered = new ArrayList<>();
@@ -37,7 +38,6 @@ final class IndexedHistory {
     private final Map<Integer, Integer> writers = new HashMap<>();
     private final Set<Bytes> seen = new HashSet<>();
 
-    /** What an unknown call does, and so which group it belongs to. */
     private record Effect(Object action, Object condition, int value, long earliest) {}
 
     IndexedHistory(Collection<RecordedCall> calls, CheckerLimits limits) {
@@ -83,12 +83,12 @@ final class IndexedHistory {
         return List.copyOf(byEffect.values());
     }
 
-    /** The group of a call of unknown outcome. */
+    /** Returns the group of a call of unknown outcome. */
     int group(IndexedCall op) {
         return groupOf[op.number() - answered.size()];
     }
 
-    /** How many groups of calls of unknown outcome may have written this value, or more. */
+    /** Returns 1 only if a single group of unknown calls could have written this value. */
     int writersOf(int value) {
         return writers.getOrDefault(value, 0);
     }
@@ -97,7 +97,7 @@ final class IndexedHistory {
         return !state.isPresent()
                 ? "absent"
                 : "at v" + state.version() + " with " + values.text(state.value()) + " and "
-                        + (state.etag() < 0 ? "an ETag nobody saw" : etags.stamp(state.etag()));
+                        + (state.etag() < 0 ? "an unseen ETag" : etags.stamp(state.etag()));
     }
 
     private static long ttl(Operation.Action action) {
@@ -149,7 +149,7 @@ final class IndexedHistory {
                 RecordedCall.NEVER);
     }
 
-    /** What cannot be told from others: a value that nobody saw, and that cannot be counted up to one either. */
+    /** An unseen value needs its own index only if increments could turn it into a value that was seen. */
     private int unseen(Bytes value) {
         OptionalLong decimal = ValueIndex.parse(value);
         if (!hasIncrements || decimal.isEmpty()) {

@@ -1,10 +1,10 @@
 package io.trivet.simulation.history;
 
 /**
- * The state of a key as the checker imagines it; values and ETags are numbered by {@link ValueIndex} and {@link EtagIndex}.
+ * The checker's model of one key. Value and ETag are indexes into {@link ValueIndex} and {@link EtagIndex}.
  *
- * @param earliestExpiry from when on the value may expire, {@link RecordedCall#NEVER} if it has no time to live
- * @param latestExpiry from when on the value must have expired, {@link RecordedCall#NEVER} if nobody knows
+ * @param earliestExpiry the first time at which the value may expire, or {@link RecordedCall#NEVER} without a TTL
+ * @param latestExpiry the time by which the value must have expired, or {@link RecordedCall#NEVER} if unknown
  */
 record KeyModel(long version, int value, int etag, long earliestExpiry, long latestExpiry) {
     static final KeyModel ABSENT =
@@ -30,7 +30,7 @@ record KeyModel(long version, int value, int etag, long earliestExpiry, long lat
         return new KeyModel(version + 1, newValue, newEtag, earliestExpiry, latestExpiry);
     }
 
-    /** The same for all that comes after the given time: when it was that the value could first expire is over. */
+    /** Drops an earliest expiry that has passed, so that equivalent states compare as equal. */
     KeyModel normalizedAt(long time) {
         return earliestExpiry <= time ? new KeyModel(version, value, etag, Long.MIN_VALUE, latestExpiry) : this;
     }

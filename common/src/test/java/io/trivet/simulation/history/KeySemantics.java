@@ -12,11 +12,11 @@ import io.trivet.core.data.WriteReply.Kind;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What an operation does to a key, and what must be answered. */
+/** Specifies how each operation changes a key, and which result it must return. */
 record KeySemantics(ValueIndex values, EtagIndex etags) {
     private static final KeyState.Content ANY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
 
-    /** The state after an answered call, if the answer is the one that this state calls for. */
+    /** Returns the state after an answered call, or empty if its result is impossible in this state. */
     Optional<KeyModel> answered(KeyModel state, IndexedCall op) {
         if (!op.admits(state) || hasExpired(state, op)) {
             return Optional.empty();
@@ -41,14 +41,13 @@ record KeySemantics(ValueIndex values, EtagIndex etags) {
         return fits ? Optional.of(next) : Optional.empty();
     }
 
-    /** The state after a call of unknown outcome that took effect; empty if it would have been declined. */
+    /** Returns the state after applying a call of unknown outcome, or empty if it would be declined. */
     Optional<KeyModel> unanswered(KeyModel state, IndexedCall op, int etag) {
         return hasExpired(state, op) || kind(state, op).isDecline()
                 ? Optional.empty()
                 : Optional.of(after(state, op, etag));
     }
 
-    /** Whoever comes after the end of a value's time to live must find the key absent. */
     private static boolean hasExpired(KeyModel state, IndexedCall op) {
         return op.call().invoked() > state.latestExpiry();
     }
@@ -86,7 +85,7 @@ record KeySemantics(ValueIndex values, EtagIndex etags) {
                 : KeyModel.ABSENT;
     }
 
-    /** The value that it is counted up to, if it can be counted. */
+    /** Returns the index of the incremented value, or {@link ValueIndex#NONE} if the increment fails. */
     private int sum(KeyModel state, long by) {
         if (state.value() == ValueIndex.UNSEEN_NUMBER) {
             return ValueIndex.UNSEEN_NUMBER;

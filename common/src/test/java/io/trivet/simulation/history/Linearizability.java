@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that some order of the calls explains every answer: each key behaves as if its operations had been made one at
- * a time, each at some moment between its invocation and its return. Keys are independent of one another, and every
- * key is absent at first.
+ * Checks that each key behaves as if its calls ran one at a time, each between its invocation and its return. Keys are
+ * independent, and every key starts absent.
  */
 public final class Linearizability {
-    /** How many unseen writes of unknown outcome may follow one another: most often there are few. */
+    /** Limits on consecutive unseen writes, tried in turn. Most histories need only a few such writes. */
     private static final List<Integer> UNSEEN_WRITE_LIMITS = List.of(2, 16, Integer.MAX_VALUE);
 
     private Linearizability() {}
@@ -25,7 +24,7 @@ public final class Linearizability {
         return check(calls, CheckerLimits.DEFAULT);
     }
 
-    /** The first key that is wrong or, if none is, the first that is undecided; empty only if every key is right. */
+    /** Returns the first invalid key, or else the first undecided key. Returns empty only if all keys are valid. */
     public static Optional<HistoryViolation> check(Collection<RecordedCall> calls, CheckerLimits limits) {
         Map<Bytes, List<RecordedCall>> byKey = new LinkedHashMap<>();
         for (RecordedCall call : calls) {
@@ -48,8 +47,8 @@ public final class Linearizability {
     }
 
     /**
-     * The ETags of a correct store rise from write to write, so that is tried first: it leaves hardly a choice. Where
-     * no such order exists the store is broken, whatever the last search has the time to find out.
+     * Tries orders with rising ETags first, which leaves few choices. A correct store always has such an order. If none
+     * exists, the history is invalid even if the final, unrestricted search runs out of budget.
      */
     private static Optional<HistoryViolation> search(Bytes key, IndexedHistory history, long states) {
         List<OrderSearch> searches = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Small histories, one call a line: {@code invoked returned action condition result}; {@code e1} is an ETag. */
+/** Checks small histories. Each line is {@code invoked returned action condition result}; {@code e1} is an ETag. */
 class LinearizabilityTest {
     private static final String CREATED = "0 5 put:a:%:0 - CREATED:e1:1:0";
     private static final String REPLACED = "10 15 put:b:%:0 - REPLACED:e2:2:0";
@@ -186,7 +186,7 @@ class LinearizabilityTest {
         assertValid(CREATED, "6 - put:5000:%:0 - unknown", "9 10 increment:1 - REPLACED:e2:3:5001");
     }
 
-    /** Seed 100919615 had dozens of them for one key, and orders without number. */
+    /** Seed 100919615 had dozens of such numbers for one key, which made the search explode. */
     @Test
     void unseenNumbersAreInterchangeable() {
         List<String> lines = new ArrayList<>(List.of(CREATED));

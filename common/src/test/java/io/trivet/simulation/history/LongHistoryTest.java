@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Right histories of ten thousand calls on one key: a hot key of a chaos test. */
+/** Checks histories of 10,000 calls on one key, as a hot key in a chaos test produces. */
 class LongHistoryTest {
     private static final int CALLS = 10_000;
 

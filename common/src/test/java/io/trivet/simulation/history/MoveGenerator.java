@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The moves there are from a position. Left out is what cannot lead to the end, and what leads nowhere that a simpler
- * move does not: calls of unknown outcome need never be placed, so they only ever serve to make an answered call
- * possible, and the fewer of them are used up the better.
+ * Generates the moves from a search position, omitting dead ends and redundant moves.
+ *
+ * <p>Calls of unknown outcome are optional. They serve only to make an answered call possible, so the search uses as
+ * few of them as it can.
  */
 final class MoveGenerator {
     static final int STAGES = 5;
@@ -25,10 +26,12 @@ final class MoveGenerator {
     private final Set<Unseen> tried = new HashSet<>();
     private boolean omitted;
 
-    /** A write that nobody saw: two such are the same if they did the same and could do the same later. */
+    /** Identifies interchangeable writes whose effect no client saw. */
     private record Unseen(Object action, Precondition condition, KeyModel next) {}
 
-    /** Leaves out what would make a longer row of writes that nobody saw than there is patience for. */
+    /**
+     * @param maxUnseenWrites the limit on consecutive writes whose effect no client saw
+     */
     MoveGenerator(SearchPosition position, int maxUnseenWrites) {
         this.position = position;
         this.maxUnseenWrites = maxUnseenWrites;
@@ -37,12 +40,12 @@ final class MoveGenerator {
         boundVersions = !history.hasTtls && !history.hasConditionalUnknownDeletes;
     }
 
-    /** Whether anything was left out that may lead to the end. */
+    /** Whether the limit on unseen writes cut off a move that might have led to a solution. */
     boolean hasOmitted() {
         return omitted;
     }
 
-    /** A call that fits and changes nothing is placed at once: no order gains by placing it later. */
+    /** Returns a call that fits and changes nothing. Placing such a call later never helps. */
     Optional<SearchMove> forced() {
         UnplacedCalls pending = position.pending;
         for (int i = 0; i < pending.enabledCount(); i++) {
@@ -57,7 +60,7 @@ final class MoveGenerator {
         return Optional.empty();
     }
 
-    /** Versions only rise from here on, and some call needs one that has passed. */
+    /** Whether a call needs a version that has passed, while the version can no longer be reset. */
     boolean isDeadEnd() {
         if (position.mayReset()) {
             return false;
@@ -71,7 +74,7 @@ final class MoveGenerator {
         return deadEnd;
     }
 
-    /** The moves of one stage; later ones are seldom needed. The likeliest come first, and what costs least. */
+    /** Returns the moves of one stage. Likely and cheap moves come first, so later stages are rarely needed. */
     List<SearchMove> stage(int stage) {
         return switch (stage) {
             case 0 -> answered(false);
@@ -82,7 +85,7 @@ final class MoveGenerator {
         };
     }
 
-    /** Whether the write that seems to be next starts from a version that has passed. */
+    /** Whether the probable next write starts from a version that has passed. */
     private boolean needsReset() {
         long next = position.etagOrder.nextVersion();
         if (next == EtagOrder.NOT_KNOWN) {
@@ -98,7 +101,7 @@ final class MoveGenerator {
         return next <= position.state().version();
     }
 
-    /** Answered writes that fit, by ETag; or deletes, by return. */
+    /** Returns the answered writes that fit, sorted by ETag, or the deletes, sorted by return time. */
     private List<SearchMove> answered(boolean deletes) {
         List<SearchMove> moves = new ArrayList<>(2);
         KeyModel state = position.state();
@@ -119,7 +122,7 @@ final class MoveGenerator {
         return deletes ? withoutEquivalentDeletes(moves) : moves;
     }
 
-    /** Of several plain deletes the one that returned first goes first: the others can take its place later on. */
+    /** Keeps only the unconditional delete that returned first. The others can still be placed later. */
     private static List<SearchMove> withoutEquivalentDeletes(List<SearchMove> deletes) {
         List<SearchMove> moves = new ArrayList<>(deletes.size());
         boolean sawPlainDelete = false;
@@ -133,7 +136,7 @@ final class MoveGenerator {
         return moves;
     }
 
-    /** The value's time to live may have ended before the first of the pending calls returned. */
+    /** The value can expire now if its TTL may have ended before the first unplaced call returned. */
     private List<SearchMove> expiry() {
         KeyModel state = position.state();
         boolean may = state.mayExpire()
@@ -143,7 +146,7 @@ final class MoveGenerator {
         return may ? List.of(SearchMove.expiry()) : List.of();
     }
 
-    /** Writes of unknown outcome that take effect now: those that explain an ETag somebody saw, then the cheapest. */
+    /** Returns writes of unknown outcome: first those that explain an observed ETag, then the cheapest. */
     private List<SearchMove> unanswered(boolean deletes) {
         List<SearchMove> seen = new ArrayList<>();
         List<SearchMove> unseen = new ArrayList<>();
@@ -192,13 +195,13 @@ final class MoveGenerator {
         }
     }
 
-    /** Whether all ETags seen with its value can be made by others, so that its own may be one that nobody saw. */
+    /** Whether other calls can explain all ETags seen with this value, so that this call may stay unseen. */
     private boolean isSpare(IndexedCall op, int left) {
         boolean onlyWriter = op.value() >= 0 && history.writersOf(op.value()) == 1;
         return !onlyWriter || position.orphans.unassigned(op.value()) < left;
     }
 
-    /** The highest version that an enabled call can start from: no use in going beyond it. */
+    /** Returns the highest version that a candidate call can start from. */
     private long highestUsefulVersion() {
         long highest = 0;
         for (int i = 0; i < position.pending.enabledCount(); i++) {
@@ -218,8 +221,8 @@ final class MoveGenerator {
     }
 
     /**
-     * A delete that follows writes nobody saw, or a second one: the same state is had without those between. And a
-     * plain one where an answered one would do: that can only get scarcer.
+     * A delete of unknown outcome is redundant after unseen writes or another delete: fewer calls reach the same state.
+     * An unconditional one is also redundant if an answered delete fits.
      */
     private boolean isRedundantDelete(IndexedCall op) {
         return op.isDelete()

@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/** The numbers that somebody was shown, and how far counting can get from any other. */
+/** Collects the numbers that clients saw, and how far all increments together can move a number. */
 final class ObservedNumbers {
-    /** Beyond it counting may fail, and nothing is taken for granted. */
+    /** Increments may overflow beyond this bound, so the checker assumes nothing there. */
     private static final long LARGE = Long.MAX_VALUE / 4;
 
     private final TreeSet<Long> observed = new TreeSet<>();
@@ -37,7 +37,7 @@ final class ObservedNumbers {
                 : OptionalLong.empty();
     }
 
-    /** Whether a number, or what it may be counted up or down to, is among those that were shown. */
+    /** Whether this number was observed, or increments could turn it into an observed number. */
     boolean mayBecomeSeen(long number) {
         if (Math.abs(number) > LARGE || maxIncrease == LARGE || maxDecrease == -LARGE) {
             return true;

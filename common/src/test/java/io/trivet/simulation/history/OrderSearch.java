@@ -10,13 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks for an order of one key's calls in which every answer is right (Wing and Gong, with Lowe's memory of positions
- * that lead nowhere). Depth first, with a stack of its own, so that the length of a history does not matter.
+ * Searches for an order of one key's calls that explains every result. This is the algorithm of Wing and Gong, with
+ * Lowe's cache of dead ends. It runs depth first on an explicit stack, so histories can be long.
  *
- * <p>Answers tell version and ETag, so there is nearly always one way to go on, and the time is linear in the calls
- * times those that overlap. In the worst case it is exponential in the number of overlapping calls and of unlike calls
- * of unknown outcome: deletes without conditions among creations, and gaps in the versions that many could fill. A call
- * of unknown outcome wasted early on may be missed only thousands of calls later. The bound on positions is for that.
+ * <p>Results include version and ETag, so there is usually one way forward and the time is nearly linear. The worst
+ * case is exponential in the overlapping calls and the distinct calls of unknown outcome. For example, an unknown call
+ * used too early may be missed only thousands of calls later. The search therefore has a budget.
  */
 final class OrderSearch {
     private static final int MAX_REPORTED_CALLS = 8;
@@ -31,7 +30,7 @@ final class OrderSearch {
     private String explanation = "";
     private List<RecordedCall> relevantCalls = List.of();
 
-    /** A position with moves not yet tried. They are found in stages, as later ones are seldom needed. */
+    /** A position with untried moves, which are generated stage by stage. */
     private static final class Fork {
         private final int length;
         private int stage;
@@ -43,8 +42,8 @@ final class OrderSearch {
     }
 
     /**
-     * If ETags are to rise, only orders are looked at in which each write's ETag is above those of all before it; and
-     * only such as have no more than {@code patience} writes in a row that nobody saw.
+     * @param rising whether to consider only orders in which each write's ETag is above all earlier ones
+     * @param maxUnseenWrites the limit on consecutive writes whose effect no client saw
      */
     OrderSearch(IndexedHistory history, boolean rising, int maxUnseenWrites, long maxStates) {
         position = new SearchPosition(history, rising);
@@ -52,7 +51,7 @@ final class OrderSearch {
         maxVisits = maxStates + 2L * history.answered.size();
     }
 
-    /** Why there is no such order, or none was found in time. */
+    /** Returns empty if an order was found. */
     Optional<HistoryViolation.Kind> run() {
         while (!position.pending.isEmpty()) {
             if (++visits > maxVisits) {
@@ -67,7 +66,7 @@ final class OrderSearch {
         return Optional.empty();
     }
 
-    /** How many answered calls had no place in the order that went furthest. */
+    /** Returns the number of answered calls that the longest order left unplaced. */
     int fewestLeft() {
         return fewestLeft;
     }
@@ -109,7 +108,7 @@ final class OrderSearch {
         return true;
     }
 
-    /** Goes back to the last fork with a move left, and takes that. */
+    /** Returns to the last fork with an untried move, and makes that move. */
     private boolean backtrack() {
         recordDeadEnd();
         while (!forks.isEmpty()) {
@@ -126,7 +125,7 @@ final class OrderSearch {
         return false;
     }
 
-    /** Keeps the dead end with the most calls placed: what cannot be explained is most likely there. */
+    /** Keeps the deepest dead end for the report, because the faulty call is most likely there. */
     private void recordDeadEnd() {
         if (position.pending.remaining() >= fewestLeft) {
             return;
@@ -136,16 +135,16 @@ final class OrderSearch {
         List<RecordedCall> calls = new ArrayList<>(position.latest(MAX_REPORTED_CALLS));
         int placed = position.history.answered.size() - fewestLeft;
         explanation = "at most " + placed + " of " + position.history.answered.size()
-                + " answered calls can be put in an order, of"
-                + " which the last " + calls.size() + " are shown here; the key is then "
-                + position.history.describe(position.state()) + ", and none of those below may come next";
+                + " answered calls can be ordered."
+                + " The last " + calls.size() + " are listed first. The key is then "
+                + position.history.describe(position.state()) + ", and none of the other calls can come next";
         for (int i = 0; i < Math.min(MAX_REPORTED_CALLS, position.pending.enabledCount()); i++) {
             calls.add(position.pending.enabled(i).call());
         }
         List<RecordedCall> later =
                 position.pending.laterCallsRequiring(position.state().etag());
         if (!later.isEmpty()) {
-            explanation += "; the last one must still see this ETag";
+            explanation += ". The last call still requires this ETag";
             calls.add(later.get(0));
         }
         relevantCalls = List.copyOf(calls);

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ETags that no answered write made: each belongs to one write of unknown outcome, and no two to the same. Also
- * counts, for every ETag, the pending calls that must find it in place: while there are any, it cannot be written over.
+ * Tracks the ETags that no answered write created. Each must come from a different write of unknown outcome.
+ *
+ * <p>It also counts the unplaced calls that require each ETag. An ETag cannot be overwritten while any remain.
  */
 final class OrphanEtags {
     private static final long UNLIMITED = Long.MAX_VALUE;
@@ -58,7 +59,7 @@ final class OrphanEtags {
         }
     }
 
-    /** Whether a step from one state to the other leaves nobody behind who must still see the ETag of the first. */
+    /** Whether the step keeps the ETag, or no other unplaced call still requires it. */
     boolean mayLeave(KeyModel from, KeyModel to, IndexedCall by) {
         int etag = from.etag();
         return etag < 0 || etag == to.etag() || waiting[etag] == (by.requiredEtag() == etag ? 1 : 0);
@@ -68,7 +69,7 @@ final class OrphanEtags {
         return state.etag() < 0 || waiting[state.etag()] == 0;
     }
 
-    /** The ETags that a write of unknown outcome may have made that led to this state, from the likeliest on. */
+    /** Returns the ETags that an unknown write leading to this state could have created, most likely first. */
     List<Integer> candidates(KeyModel state) {
         List<Integer> found = new ArrayList<>();
         for (int etag : byValue.getOrDefault(state.value(), List.of())) {
@@ -87,7 +88,7 @@ final class OrphanEtags {
         }
     }
 
-    /** How many ETags were seen with this value and have no write yet. */
+    /** Counts the ETags that were seen with this value and have no write yet. */
     int unassigned(int value) {
         int count = 0;
         for (int etag : byValue.getOrDefault(value, List.of())) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What can be seen to be wrong with a key's answers without looking for an order. The search would find these too, but
- * could not name the reason.
+ * Finds violations that are visible without ordering the calls. The search would find them too, but could not name the
+ * cause.
  */
 final class PlausibilityCheck {
     private final Bytes key;
@@ -36,12 +36,12 @@ final class PlausibilityCheck {
     private Optional<HistoryViolation> check() {
         for (RecordedCall call : calls) {
             if (!isPossible(call)) {
-                return violation("such an answer is never given", call);
+                return violation("this result is impossible for this operation", call);
             }
             if (EtagIndex.createsEtag(call.result())) {
                 RecordedCall other = writers.put(EtagIndex.etagOf(call.result()), call);
                 if (other != null) {
-                    return violation("two writes bear the same ETag", other, call);
+                    return violation("two writes have the same ETag", other, call);
                 }
             }
         }
@@ -66,10 +66,10 @@ final class PlausibilityCheck {
         boolean isRead = call.isRead();
         RecordedCall first = (isRead ? readers : decliners).putIfAbsent(etag, call);
         if (writer == null && first == null && unknown.stream().noneMatch(other -> mayHaveMade(other, call))) {
-            return violation("no write can have made what was seen", withFailed(call));
+            return violation("no write explains this result", withFailed(call));
         }
         if (isRead && writer != null && !seen(call).equals(written(writer))) {
-            return violation("another value was seen than was written with this ETag", writer, call);
+            return violation("the value read differs from the one written with its ETag", writer, call);
         }
         if (isRead && first != null && !seen(call).equals(seen(first))) {
             return violation("two values were seen with one ETag", first, call);
@@ -97,7 +97,7 @@ final class PlausibilityCheck {
         return may && write.invoked() <= observer.returned();
     }
 
-    /** With the failed write of that very value, if there is one: the likely culprit. */
+    /** Adds any failed write of the observed value, since it is the likely cause. */
     private RecordedCall[] withFailed(RecordedCall observer) {
         List<RecordedCall> culprits = new ArrayList<>();
         for (RecordedCall call : calls) {

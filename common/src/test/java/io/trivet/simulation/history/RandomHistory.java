@@ -12,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 
-/** Histories of one key that are right, as clients of a perfect store would have seen them; and damaged ones. */
+/** Generates valid histories of one key by running random calls against a perfect store. */
 final class RandomHistory {
     private static final Bytes KEY = Bytes.utf8("k");
 
     private final Random random;
     private final Mixture mixture;
-    /** What clients were shown, and so may name in a condition. */
+    /** The ETags that clients have seen and can use in preconditions. */
     private final List<Stamp> etags = new ArrayList<>(List.of(new Stamp(Ballot.of(0, 1, 1), 1)));
 
     private Bytes value = Bytes.EMPTY;
@@ -28,7 +28,7 @@ final class RandomHistory {
     private int written;
     private int step;
 
-    /** Chances in percent; {@code values} 0 makes every value written another one. */
+    /** Chances are in percent. If {@code values} is 0, the number of distinct values is unlimited. */
     record Mixture(int clients, int duration, int unknown, int failed, int reads, int deletes, int ttls, int values) {
         static final Mixture DEFAULT = new Mixture(8, 20, 3, 2, 40, 8, 0, 0);
     }

@@ -6,11 +6,11 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 
 /**
- * One operation as its client saw it, with whatever retries were made under its id. One call came before another only
- * if it returned <em>before</em> the other was invoked: at the same instant they are concurrent.
+ * One operation as its client saw it, including all retries with the same id. A call precedes another only if it
+ * returned strictly before the other was invoked.
  *
- * @param invoked when it was sent, in the unit of {@link CheckerLimits}
- * @param returned when it was answered, {@link #NEVER} when nobody knows
+ * @param invoked the time of the request, in the unit of {@link CheckerLimits}
+ * @param returned the time of the response, or {@link #NEVER} if the outcome is unknown
  */
 public record RecordedCall(
         Bytes key,

@@ -3,9 +3,9 @@ package io.trivet.simulation.history;
 import java.util.Optional;
 
 /**
- * One step of the order that the search builds: a call takes effect, or, if there is none, the value expires.
+ * One step of the search: a call takes effect or, if {@code op} is empty, the value expires.
  *
- * @param orphan the ETag that the write of unknown outcome is taken to have made, or {@link EtagIndex#NONE}
+ * @param orphan the ETag assigned to a write of unknown outcome, or {@link EtagIndex#NONE}
  */
 record SearchMove(Optional<IndexedCall> op, KeyModel next, int orphan) {
     static SearchMove of(IndexedCall op, KeyModel next) {
@@ -16,12 +16,12 @@ record SearchMove(Optional<IndexedCall> op, KeyModel next, int orphan) {
         return new SearchMove(Optional.empty(), KeyModel.ABSENT, EtagIndex.NONE);
     }
 
-    /** What it uses up of the calls of unknown outcome, the more the more use there may be for it elsewhere. */
+    /** A move has a cost only if it uses up an unknown call without explaining an ETag. */
     int cost() {
         return orphan >= 0 || !op.isPresent() || isAnswered() ? 0 : op.get().cost();
     }
 
-    /** It places a call whose answer is known: progress, where all other moves are means to that end. */
+    /** Only a move that places an answered call makes progress. */
     boolean isAnswered() {
         return op.isPresent() && !op.get().call().isUnknown();
     }

@@ -3,9 +3,9 @@ package io.trivet.simulation.history;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the search stands: the calls placed so far, those that are left, and the state that the key is in. */
+/** Holds the state of a search: the calls placed so far, the remaining calls and the resulting key state. */
 final class SearchPosition {
-    /** Names a position: what was placed, in whatever order, and the state; in 128 bits, so that no two collide. */
+    /** A hash of the set of placed calls and the key state. With 128 bits, collisions are negligible. */
     record Key(long high, long low) {}
 
     private record Step(SearchMove move, KeyModel before, Key key) {}
@@ -51,17 +51,16 @@ final class SearchPosition {
         return trail.isEmpty() ? new Key(0, 0) : trail.get(trail.size() - 1).key();
     }
 
-    /** Whether the key may still become absent, and its version fall. */
+    /** Whether the key can still become absent, which resets its version. */
     boolean mayReset() {
         return resets > 0 || history.hasTtls;
     }
 
-    /** Whether an answered call was placed last, or nothing yet. */
+    /** Also true before the first move. */
     boolean isAfterAnswered() {
         return trail.isEmpty() || trail.get(trail.size() - 1).move().isAnswered();
     }
 
-    /** Whether the key was absent at some time since the last answered call. */
     boolean wasAbsentSinceAnswered() {
         for (int i = trail.size() - 1; i >= 0; i--) {
             if (trail.get(i).move().isAnswered()) {
@@ -74,7 +73,7 @@ final class SearchPosition {
         return false;
     }
 
-    /** How many writes whose effect nobody saw were placed since the last answered call. */
+    /** Counts the unseen writes placed since the last answered call. */
     int unseenInRow() {
         int count = 0;
         for (int i = trail.size() - 1; i >= 0 && !trail.get(i).move().isAnswered(); i--) {
@@ -83,12 +82,12 @@ final class SearchPosition {
         return count;
     }
 
-    /** How many of a group of equal calls of unknown outcome are placed. */
+    /** Counts the placed calls of a group of equivalent unknown calls. */
     int used(int group) {
         return used[group];
     }
 
-    /** Whether nothing but its own answer speaks against this next state. */
+    /** Whether the other calls allow this next state. The call's own result is not checked here. */
     boolean mayFollow(KeyModel next, IndexedCall op) {
         return orphans.mayLeave(state, next, op) && etagOrder.mayFollow(state, next);
     }
@@ -104,7 +103,7 @@ final class SearchPosition {
         trail.add(new Step(move, before, key));
     }
 
-    /** Takes back the last move; returns the position that it had led to. */
+    /** Reverts the last move, and returns the key of the position that it had reached. */
     Key undo() {
         Step step = trail.remove(trail.size() - 1);
         etagOrder.apply(step.before(), state, -1);
@@ -128,7 +127,6 @@ final class SearchPosition {
         }
     }
 
-    /** Marking twice is marking not at all. */
     private void toggleInHash(SearchMove move) {
         if (move.op().isPresent()) {
             long number = move.op().get().number();
@@ -142,7 +140,7 @@ final class SearchPosition {
         }
     }
 
-    /** The last calls placed, at most so many, in their order. */
+    /** Returns the most recently placed calls, in order. */
     List<RecordedCall> latest(int max) {
         return trail.subList(Math.max(0, trail.size() - max), trail.size()).stream()
                 .flatMap(step -> step.move().op().stream())

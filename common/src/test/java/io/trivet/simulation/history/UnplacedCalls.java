@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The answered calls that have no place in the order yet, as a list whose links are undone in the reverse order. Those
- * that may come next are the ones invoked before any of the pending ones returned.
+ * Keeps the answered calls that are not yet placed in a linked list. Removals must be undone in reverse order. A call
+ * is <em>enabled</em>, and may come next, if it was invoked before any unplaced call returned.
  */
 final class UnplacedCalls {
     private static final int LOOKAHEAD = 300;
@@ -54,7 +54,7 @@ final class UnplacedCalls {
         remaining++;
     }
 
-    /** Finds out which ones may come next. */
+    /** Recomputes the enabled calls. */
     void scan() {
         enabledCount = 0;
         earliestReturn = RecordedCall.NEVER;
@@ -76,12 +76,12 @@ final class UnplacedCalls {
         return enabled[i];
     }
 
-    /** When the first of the pending ones returned: whatever comes next took effect until then. */
+    /** The next call in the order must have taken effect by this time. */
     long earliestReturn() {
         return earliestReturn;
     }
 
-    /** Calls that must still see this ETag but were invoked later, if there are any among the next few hundred. */
+    /** Returns calls within the lookahead that require this ETag but are not yet enabled. */
     List<RecordedCall> laterCallsRequiring(int etag) {
         List<RecordedCall> found = new ArrayList<>();
         int i = next[end];

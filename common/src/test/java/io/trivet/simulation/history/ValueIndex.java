@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Numbers the values of a key, and knows which are decimal. */
+/** Numbers the values of a key, and parses those that are decimal numbers. */
 final class ValueIndex {
     static final int NONE = -1;
-    /** Stands for every value that nobody saw and that is no number: one is as good as another. */
+    /** Stands for all non-numeric values that no client saw. They are interchangeable. */
     static final int UNSEEN = -2;
-    /** For every number that nobody saw, nor any that could be counted up from it. */
+    /** Stands for all numbers that no client saw, not even after increments. */
     static final int UNSEEN_NUMBER = -3;
 
     private final Map<Bytes, Integer> numbers = new HashMap<>();
@@ -39,7 +39,7 @@ final class ValueIndex {
     }
 
     String text(int number) {
-        return number < 0 ? "a value nobody saw" : values.get(number).text();
+        return number < 0 ? "an unseen value" : values.get(number).text();
     }
 
     static OptionalLong parse(Bytes value) {

@@ -1,2 +1,2 @@
-/** What clients did and were told, and whether a linearizable store could have told them so. */
+/** Records client calls and checks that they are linearizable. Start with {@code Linearizability}. */
 package io.trivet.simulation.history;
