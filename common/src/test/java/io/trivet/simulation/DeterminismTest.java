@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same seed makes the same history, line by line; only so can one that went wrong be looked at again. */
+/** Tests that a seed always produces the same trace. Replaying a violation depends on it. */
 final class DeterminismTest {
     private static List<String> trace(long seed) {
         List<String> trace =
                 Simulation.run(seed, RunOptions.DEFAULT.withTrace()).trace();
-        assertTrue(trace.size() > 500, () -> "hardly anything happened: " + trace.size() + " lines");
+        assertTrue(trace.size() > 500, () -> "the trace is too short: " + trace.size() + " lines");
         return trace;
     }
 
@@ -67,7 +67,7 @@ final class DeterminismTest {
         }
     }
 
-    /** Hash codes of objects and the order of {@code Set.of} differ from process to process. */
+    /** Identity hash codes and the iteration order of {@code Set.of} differ between JVMs. */
     @Test
     void anotherProcessMakesTheSameTrace() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -10,9 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The seeds that once showed something, from kept-seeds.txt. */
+/** Runs the seeds in kept-seeds.txt, each of which once revealed a bug. */
 final class KeptSeeds {
-    /** @param description what it once showed */
     record KeptSeed(long seed, String description) {
         private static KeptSeed of(String line) {
             String[] parts = line.split("#", 2);

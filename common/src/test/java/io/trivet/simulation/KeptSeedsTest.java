@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What was wrong once does not come back. */
+/** Runs the kept seeds as regression tests. */
 final class KeptSeedsTest {
     static List<KeptSeeds.KeptSeed> kept() {
         return KeptSeeds.all();

@@ -13,29 +13,29 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
-/** Looks whether the simulation catches every mutant, from one fixed seed on: always with the same result. */
+/** Checks that the simulation catches every mutant. The seeds are fixed, so the result is reproducible. */
 final class MutantCampaign {
 
     private static final int CONTROL_SEEDS = 300;
 
     private final PrintStream out;
     private final SimulateOptions options;
-    private final long first;
+    private final long firstSeed;
     private final int times;
 
     MutantCampaign(PrintStream out, SimulateOptions options) {
         this.out = out;
         this.options = options;
-        this.first = options.number(SimulateOptions.FROM, options.has(SimulateOptions.WATCH) ? 0 : 1);
+        this.firstSeed = options.number(SimulateOptions.FROM, options.has(SimulateOptions.WATCH) ? 0 : 1);
         this.times = options.positiveNumber(SimulateOptions.TIMES, 1);
     }
 
-    /** Whether each was caught, and nothing was where there was nothing to catch. */
+    /** Returns true if every mutant was caught and the control was not. */
     boolean run() throws InterruptedException {
         int missed = 0;
         int all = options.mutants().size();
         for (Mutant mutant : options.mutants()) {
-            boolean caught = mutant.scenario().isPresent() ? isDirectlyCaught(mutant) : isCaught(mutant);
+            boolean caught = mutant.scenario().isPresent() ? isCaughtByScenario(mutant) : isCaughtBySeeds(mutant);
             missed += caught ? 0 : 1;
         }
         boolean clean = options.has(SimulateOptions.MUTANT) || isControlClean();
@@ -43,39 +43,39 @@ final class MutantCampaign {
         return missed == 0 && clean;
     }
 
-    private boolean isCaught(Mutant mutant) throws InterruptedException {
+    private boolean isCaughtBySeeds(Mutant mutant) throws InterruptedException {
         int seeds = options.positiveNumber(SimulateOptions.SEEDS, mutant.maxSeeds());
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         NavigableMap<Long, RunResult> violations = violations(mutant, seeds);
         if (violations.isEmpty()) {
             out.printf("NOT CAUGHT in %5d seeds: %s%n", seeds, mutant.name());
             return false;
         }
         RunResult earliest = violations.firstEntry().getValue();
-        long tried = earliest.seed() - first + 1;
+        long tried = earliest.seed() - firstSeed + 1;
         out.printf("caught after %5d seeds: %s -- %s%n", tried, mutant.name(), SeedReplay.summarize(earliest));
         if (times > 1) {
             Map<String, Integer> kinds = new TreeMap<>();
-            violations.values().forEach(outcome -> kinds.merge(outcome.profile(), 1, Integer::sum));
-            long span = violations.size() < times ? seeds : violations.lastKey() - first + 1;
-            double seconds = (System.nanoTime() - begun) / 1e9;
+            violations.values().forEach(result -> kinds.merge(result.profile(), 1, Integer::sum));
+            long span = violations.size() < times ? seeds : violations.lastKey() - firstSeed + 1;
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
             out.printf("    %d times in %d seeds and %.0f s: %s%n", violations.size(), span, seconds, kinds);
         }
         return true;
     }
 
-    /** The earliest so many violations. Whatever was begun is waited for, so that a quicker thread cannot decide. */
+    /** Returns the violations with the lowest seeds. All started runs finish, so thread timing has no effect. */
     private NavigableMap<Long, RunResult> violations(Mutant mutant, int seeds) throws InterruptedException {
         NavigableMap<Long, RunResult> found = new TreeMap<>();
         Simulator simulator = mutant.load();
         RunOptions runOptions = options.runOptions();
-        LongPredicate wanted = seed -> seed < first + seeds && found.size() < times;
+        LongPredicate wanted = seed -> seed < firstSeed + seeds && found.size() < times;
         new SeedRunner(
                         options.threads(),
-                        first,
+                        firstSeed,
                         wanted,
                         seed -> simulator.run(seed, runOptions),
-                        outcome -> outcome.violation().ifPresent(message -> found.put(outcome.seed(), outcome)))
+                        result -> result.violation().ifPresent(message -> found.put(result.seed(), result)))
                 .run(() -> {});
         while (found.size() > times) {
             found.pollLastEntry();
@@ -83,27 +83,29 @@ final class MutantCampaign {
         return found;
     }
 
-    private boolean isDirectlyCaught(Mutant mutant) {
+    private boolean isCaughtByScenario(Mutant mutant) {
         Scenario scenario = mutant.scenario().orElseThrow();
-        Optional<String> sound = scenario.run();
-        Optional<String> broken = mutant.load().runScenario(scenario.name());
-        if (sound.isPresent()) {
-            out.println("NOT CAUGHT, for its scenario fails without it too: " + mutant.name() + " -- " + sound.get());
-        } else if (broken.isEmpty()) {
+        Optional<String> original = scenario.run();
+        Optional<String> patched = mutant.load().runScenario(scenario.name());
+        if (original.isPresent()) {
+            out.println("NOT CAUGHT, the scenario also fails without the patch: " + mutant.name() + " -- "
+                    + original.get());
+        } else if (patched.isEmpty()) {
             out.println("NOT CAUGHT by its scenario: " + mutant.name());
         } else {
-            out.println("caught by its scenario: " + mutant.name() + " -- " + broken.get());
+            out.println("caught by its scenario: " + mutant.name() + " -- " + patched.get());
         }
-        return sound.isEmpty() && broken.isPresent();
+        return original.isEmpty() && patched.isPresent();
     }
 
     private boolean isControlClean() throws InterruptedException {
         NavigableMap<Long, RunResult> found = violations(Mutants.CONTROL, CONTROL_SEEDS);
         if (found.isEmpty()) {
-            out.println("control: " + CONTROL_SEEDS + " seeds without a mutation are clean");
+            out.println("control: " + CONTROL_SEEDS + " seeds pass with an empty patch");
         } else {
-            RunResult outcome = found.firstEntry().getValue();
-            out.println("control: seed " + outcome.seed() + " without a mutation: " + SeedReplay.summarize(outcome));
+            RunResult result = found.firstEntry().getValue();
+            out.println(
+                    "control: seed " + result.seed() + " fails with an empty patch: " + SeedReplay.summarize(result));
         }
         return found.isEmpty();
     }

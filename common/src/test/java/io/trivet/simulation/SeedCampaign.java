@@ -7,9 +7,8 @@ import io.trivet.simulation.cluster.Simulation;
 import java.io.PrintStream;
 import java.util.function.LongPredicate;
 
-/** So many seeds, or as many as there is time for; fresh ones, unless it is said where to begin. */
+/** Runs a given number of seeds, or as many as fit into a given time, and prints the violations. */
 final class SeedCampaign {
-    /** Of many violations the later ones say nothing new. */
     private static final int MAX_PRINTED_VIOLATIONS = 20;
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -29,18 +28,17 @@ final class SeedCampaign {
         this.limitSeconds = options.has(SimulateOptions.SEEDS) ? Double.POSITIVE_INFINITY : 60 * options.minutes();
     }
 
-    /** Ten for each millisecond: faster than they are used up, so that two campaigns hardly ever share one. */
+    /** Advances faster than a campaign uses seeds, so two campaigns rarely overlap. */
     private static long seedFromClock() {
         return 10 * Math.floorMod(System.currentTimeMillis(), 1_000_000_000L);
     }
 
-    /** Whether nothing was violated. */
+    /** Returns true if there was no violation. */
     boolean run() throws InterruptedException {
         boolean counted = options.has(SimulateOptions.SEEDS);
         long end = counted ? firstSeed + options.positiveNumber(SimulateOptions.SEEDS, 1) : Long.MAX_VALUE;
-        String range = counted
-                ? firstSeed + ".." + (end - 1)
-                : "from " + firstSeed + " on for " + formatDuration(limitSeconds);
+        String range =
+                counted ? firstSeed + ".." + (end - 1) : "from " + firstSeed + " for " + formatDuration(limitSeconds);
         out.println("seeds " + range + ", on " + options.threads() + " threads");
         LongPredicate wanted = seed -> seed < end && elapsedSeconds() < limitSeconds;
         RunOptions runOptions = options.runOptions();
@@ -51,16 +49,16 @@ final class SeedCampaign {
         return violations == 0;
     }
 
-    private void add(RunResult outcome) {
-        total.add(outcome.counters());
-        if (outcome.violation().isEmpty()) {
+    private void add(RunResult result) {
+        total.add(result.counters());
+        if (result.violation().isEmpty()) {
             return;
         }
         if (++violations <= MAX_PRINTED_VIOLATIONS) {
-            out.println("seed " + outcome.seed() + ": " + SeedReplay.summarize(outcome));
-            out.println("    replay it: " + options.replayCommand(outcome.seed()));
+            out.println("seed " + result.seed() + ": " + SeedReplay.summarize(result));
+            out.println("    replay it: " + options.replayCommand(result.seed()));
         } else if (violations == MAX_PRINTED_VIOLATIONS + 1) {
-            out.println("more violations are counted only");
+            out.println("further violations are counted but not printed");
         }
     }
 
@@ -68,7 +66,7 @@ final class SeedCampaign {
         double rate = total.runs / elapsedSeconds();
         double left = Math.min(limitSeconds - elapsedSeconds(), (end - firstSeed - total.runs) / rate);
         return String.format(
-                "  %d seeds, %.0f/s, %s gone, %s to go, %d violations",
+                "  %d seeds, %.0f/s, %s elapsed, %s to go, %d violations",
                 total.runs, rate, formatDuration(elapsedSeconds()), formatDuration(Math.max(0, left)), violations);
     }
 

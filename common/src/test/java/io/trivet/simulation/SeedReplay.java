@@ -8,11 +8,11 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 
-/** One seed again, with what happened in it. */
+/** Runs one seed again and prints its trace. */
 final class SeedReplay {
     private static final int MAX_SUMMARY_LENGTH = 200;
 
-    /** What most operations say of their conditions: nothing. */
+    /** Most operations have no precondition. Removing this text shortens their trace lines. */
     private static final String UNCONDITIONAL = ", precondition=" + Precondition.NONE;
 
     private final PrintStream out;
@@ -27,32 +27,30 @@ final class SeedReplay {
         this.options = options;
     }
 
-    /** Whether nothing was violated. The whole trace is printed if so asked, else what bears on the violation. */
+    /** Prints the whole trace, or only the lines related to the violation. Returns true if there was no violation. */
     boolean print(boolean all) {
         Simulator simulator = mutant.map(Mutant::load).orElseGet(Simulator.Direct::new);
-        RunResult outcome = simulator.run(seed, options.runOptions().withTrace());
-        Optional<String> violation = outcome.violation();
+        RunResult result = simulator.run(seed, options.runOptions().withTrace());
+        Optional<String> violation = result.violation();
         mutant.ifPresent(present -> out.println("mutant: " + present.name()));
         if (all) {
-            outcome.trace().forEach(out::println);
+            result.trace().forEach(out::println);
         } else if (violation.isPresent()) {
-            List<String> trace =
-                    TraceFilter.of(violation.get(), outcome.trace()).filter(outcome.trace());
+            List<String> trace = TraceFilter.of(violation.get(), result.trace()).filter(result.trace());
             trace.forEach(line -> out.println(line.replace(UNCONDITIONAL, "")));
-            out.println(trace.size() + " of " + outcome.trace().size() + " lines; " + SimulateOptions.ALL
+            out.println(trace.size() + " of " + result.trace().size() + " lines; " + SimulateOptions.ALL
                     + " shows the rest");
         }
-        out.println("seed " + seed + ", " + outcome.profile() + ": " + outcome.counters());
+        out.println("seed " + seed + ", " + result.profile() + ": " + result.counters());
         out.println(violation.map(message -> "violation: " + message).orElse("no violation"));
         return violation.isEmpty();
     }
 
-    /** One line for a run that went wrong. */
-    static String summarize(RunResult outcome) {
+    static String summarize(RunResult result) {
         String message =
-                outcome.violation().orElse("no violation").lines().findFirst().orElse("");
+                result.violation().orElse("no violation").lines().findFirst().orElse("");
         String cut =
                 message.length() <= MAX_SUMMARY_LENGTH ? message : message.substring(0, MAX_SUMMARY_LENGTH) + "...";
-        return outcome.profile() + ": " + cut;
+        return result.profile() + ": " + cut;
     }
 }

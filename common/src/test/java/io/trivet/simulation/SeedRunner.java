@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
-/** Runs one seed after the other, without a gap, on several threads: each run is one thread's own from its start on. */
+/** Runs consecutive seeds on several threads. Each run stays on one thread. */
 final class SeedRunner {
     private static final int TICK_SECONDS = 5;
 
@@ -18,7 +18,7 @@ final class SeedRunner {
     private final Consumer<RunResult> onResult;
     private long next;
 
-    /** @param shouldRun asked before each seed is begun; like {@code outcomes} it is called by one thread at a time */
+    /** {@code shouldRun} and {@code onResult} are called by one thread at a time. */
     SeedRunner(
             int threads,
             long first,
@@ -32,7 +32,7 @@ final class SeedRunner {
         this.onResult = onResult;
     }
 
-    /** Returns when every seed that was begun is done; ticks every few seconds meanwhile. */
+    /** Returns when all started runs have finished. Calls {@code tick} every few seconds until then. */
     void run(Runnable tick) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(threads);
         for (int i = 0; i < threads; i++) {
@@ -61,7 +61,7 @@ final class SeedRunner {
         return shouldRun.test(next) ? OptionalLong.of(next++) : OptionalLong.empty();
     }
 
-    private synchronized void report(RunResult outcome) {
-        onResult.accept(outcome);
+    private synchronized void report(RunResult result) {
+        onResult.accept(result);
     }
 }

@@ -4,7 +4,7 @@ import io.trivet.simulation.mutant.Mutant;
 import java.io.PrintStream;
 import java.util.Optional;
 
-/** The command behind deploy/simulate, which says how it is used. */
+/** Implements deploy/simulate. That script contains the help text. */
 public final class SimulateCommand {
     private static final int EXIT_CLEAN = 0;
     private static final int EXIT_VIOLATION = 1;
@@ -46,7 +46,7 @@ public final class SimulateCommand {
         }
         KeptSeeds kept = new KeptSeeds(out);
         if (options.has(SimulateOptions.MUTANTS)) {
-            // Both, so that one run shows all that is wrong.
+            // Run the kept seeds even if a mutant was missed, so that one run shows all problems.
             boolean caught = new MutantCampaign(out, options).run();
             return kept.runAll() & caught;
         }

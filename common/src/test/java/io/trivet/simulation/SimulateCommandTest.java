@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command: what it prints, and with which code it ends. */
+/** Tests the output and exit codes of deploy/simulate. */
 final class SimulateCommandTest {
     private static final String MUTANT = "an acceptor takes a lower ballot";
 

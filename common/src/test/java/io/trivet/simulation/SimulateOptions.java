@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What was asked for on the command line. */
+/** Parses the command line of deploy/simulate. */
 final class SimulateOptions {
     static final String SEED = "--seed";
     static final String SEEDS = "--seeds";
@@ -27,7 +27,6 @@ final class SimulateOptions {
     private static final Set<String> WITH_VALUE =
             Set.of(SEED, SEEDS, MINUTES, FROM, MUTANT, TIMES, THREADS, OPERATIONS);
 
-    /** Nothing sensible was asked for. */
     static final class UsageException extends RuntimeException {
         UsageException(String message) {
             super(message);
@@ -45,7 +44,7 @@ final class SimulateOptions {
             if (FLAGS.contains(name)) {
                 options.values.put(name, "");
             } else if (!WITH_VALUE.contains(name)) {
-                throw new UsageException("there is no option " + name);
+                throw new UsageException("unknown option " + name);
             } else if (++i == arguments.length) {
                 throw new UsageException(name + " needs a value");
             } else {
@@ -53,7 +52,7 @@ final class SimulateOptions {
             }
         }
         if (options.has(SEEDS) && options.has(MINUTES)) {
-            throw new UsageException("either " + SEEDS + " or " + MINUTES);
+            throw new UsageException("use either " + SEEDS + " or " + MINUTES + ", not both");
         }
 
         return options;
@@ -90,12 +89,12 @@ final class SimulateOptions {
     int positiveNumber(String name, long defaultValue) {
         long number = number(name, defaultValue);
         if (number < 1 || number > Integer.MAX_VALUE) {
-            throw new UsageException(name + " needs a number from 1 on");
+            throw new UsageException(name + " needs a positive number");
         }
         return (int) number;
     }
 
-    /** All, or those whose names contain what was given. */
+    /** Returns the mutants whose names contain the text of {@code --mutant}, or all of them. */
     List<Mutant> mutants() {
         String part = values.getOrDefault(MUTANT, "");
         List<Mutant> candidates = has(WATCH) ? Mutants.watch() : Mutants.protocol();
@@ -112,7 +111,6 @@ final class SimulateOptions {
         return new RunOptions(operations(), has(WATCH), false, false);
     }
 
-    /** What replays this seed as it was run here. */
     String replayCommand(long seed) {
         int operations = operations();
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " " + OPERATIONS + " " + operations;

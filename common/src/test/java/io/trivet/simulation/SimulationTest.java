@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A few hundred histories, always the same: deploy/simulate runs others. */
+/** Runs a few hundred fixed seeds. Use deploy/simulate to try new ones. */
 final class SimulationTest {
     private static final int SEEDS = 250;
 
@@ -43,12 +43,12 @@ final class SimulationTest {
 
     static List<Arguments> requiredEvents() {
         return List.of(
-                event("leaderships that change hands", counters -> counters.elections),
-                event("leaders that succeed themselves", counters -> counters.ballotRenewals),
-                event("rows stamped anew", counters -> counters.restamps),
-                event("orphans buried", counters -> counters.orphansOverwritten),
+                event("elections", counters -> counters.elections),
+                event("ballot renewals", counters -> counters.ballotRenewals),
+                event("restamped rows", counters -> counters.restamps),
+                event("orphans overwritten", counters -> counters.orphansOverwritten),
                 event("tombstones purged", counters -> counters.purges),
-                event("changes of replicas", counters -> counters.configs),
+                event("replica changes", counters -> counters.configs),
                 event("changes synced", counters -> counters.synced),
                 event("rows wiped", counters -> counters.wipes),
                 event("leaderships verified", counters -> counters.verified),
@@ -62,7 +62,7 @@ final class SimulationTest {
         return Arguments.of(name, counter);
     }
 
-    /** A fault that never happens is a fault that nothing is tested against. */
+    /** The simulation proves nothing about an event that never occurs. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("requiredEvents")
     void occursAtLeastOnce(String name, ToLongFunction<RunCounters> counter) {

@@ -8,18 +8,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a violation is about, as far as it says so, and which lines of a trace bear on that: those of the key and of its
- * partition, and all that are about no partition, as faults are.
+ * Selects the trace lines related to a violation. It keeps lines about the violation's key or partition, and lines
+ * about no partition, such as faults.
  */
 final class TraceFilter {
     private static final Pattern REGISTER = Pattern.compile("\\bp(-?\\d+)/(\\w+)");
     private static final Pattern KEY = Pattern.compile("\\bkey[ =](\\w+)");
     private static final Pattern PARTITION = Pattern.compile("(?:\\bp|partition=)(-?\\d+)\\b");
     private static final Pattern ANY_KEY = Pattern.compile("\\bk\\d+\\b");
-    private static final Pattern CLIENT = Pattern.compile("\\bclient (\\d+) (at|is)\\b");
+    private static final Pattern CLIENT = Pattern.compile("\\bclient (\\d+) (at|receives)\\b");
 
-    /** A lane that was lost says this again and again. */
-    private static final String NOISE = "could not remember";
+    /** A disconnected lane repeats this line constantly. */
+    private static final String NOISE = "could not save its state";
 
     private final Optional<String> key;
     private final Optional<String> partition;
@@ -55,7 +55,7 @@ final class TraceFilter {
         return trace.stream().filter(this::includes).toList();
     }
 
-    /** Lines come in their order: the answer to a client does not name the key, but what it asked did. */
+    /** Must see the lines in order, because only a client's request names the key, not its result. */
     private boolean includes(String line) {
         Matcher client = CLIENT.matcher(line);
         if (client.find()) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Clients that watch come to what is there, whatever happens; and would not if one of the rules were another. */
+/** Tests that watch clients converge on the cluster's state despite faults. */
 final class WatchSimulationTest {
     private static final int SEEDS = 150;
 
@@ -28,6 +28,6 @@ final class WatchSimulationTest {
         assertEquals(List.of(), violations);
         assertTrue(
                 total.watchEvents > 0 && total.resumed > 0 && total.resets > 0,
-                () -> "something never happens: " + total);
+                () -> "a kind of watch event never occurred: " + total);
     }
 }

@@ -5,7 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.watch.ChangeFeed;
 
-/** A witness that tells those who watch, as a worker's lane does. */
+/** Passes consensus events on to the change feed, as a real worker's lane does. */
 final class ChangeFeedForwarder extends SimulationListener {
 
     private final ChangeFeed changeFeed;

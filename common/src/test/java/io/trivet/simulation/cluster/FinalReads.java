@@ -8,7 +8,7 @@ import io.trivet.core.routing.OperationResult;
 import io.trivet.simulation.history.CallResult;
 import java.util.Optional;
 
-/** Reads every key once more, through every gateway, until it is answered. */
+/** Reads every key through every gateway at the end of a run, retrying until each read succeeds. */
 final class FinalReads {
     private final SimCluster cluster;
     private int remaining;
@@ -46,7 +46,7 @@ final class FinalReads {
     Optional<String> violation() {
         return remaining == 0
                 ? Optional.empty()
-                : Optional.of("stuck: " + remaining + " keys are not readable after all was mended: "
+                : Optional.of("stuck: " + remaining + " keys are unreadable after healing: "
                         + cluster.workers().stream().map(SimWorker::describe).toList()
                         + cluster.workers().stream()
                                 .flatMap(node -> node.process().flatMap(SimWorkerProcess::map).stream())

@@ -16,14 +16,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Watches a run from above, event by event, with what no node can know: which rows each database has ever stored, and
- * so which were chosen. Notes the first thing that must never happen.
+ * Checks the protocol's safety invariants after every event, and records the first violation. Unlike any node, this
+ * class sees every row that any database ever stored, so it knows which rows were chosen.
  */
 public final class Invariants {
-    /** One register. */
     private record Register(int partition, Bytes key) {}
 
-    /** One row as it was first sent. */
+    /** A proposed row, and the workers that have stored it. */
     private static final class SentRow {
         private final Row row;
         private WorkerSet stored = WorkerSet.empty();
@@ -54,7 +53,7 @@ public final class Invariants {
         }
     }
 
-    /** Invariant 1: no two rows with one stamp differ. */
+    /** Invariant 1: two rows of a key with the same stamp are equal. */
     void onRowSent(int partition, Bytes key, Row row) {
         Map<Stamp, SentRow> stamps = rows.computeIfAbsent(new Register(partition, key), r -> new HashMap<>());
         SentRow before = stamps.putIfAbsent(row.stamp(), new SentRow(row));
@@ -63,11 +62,10 @@ public final class Invariants {
         }
     }
 
-    /** A database has committed this. */
     public void onCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
         write.acceptorState().ifPresent(state -> onStateStored(worker, write.partition(), state));
         if (result.hasConflict()) {
-            report("invariant 1: worker " + worker + " holds another row with the stamp of one in " + write.rows());
+            report("invariant 1: worker " + worker + " stores a different row with the same stamp as " + write.rows());
         }
         for (int i = 0; i < write.rows().size(); i++) {
             if (result.rows().get(i) == ReplicaStorage.RowStatus.STORED) {
@@ -88,18 +86,20 @@ public final class Invariants {
         PartitionConfig before =
                 configs.computeIfAbsent(partition, p -> new TreeMap<>()).putIfAbsent(config.epoch(), config);
         if (before != null && !before.equals(config)) {
-            report("two configs of one epoch of p" + partition + ": " + before + " and " + config);
+            report("two configs for one epoch of p" + partition + ": " + before + " and " + config);
         }
     }
 
     /**
-     * Invariant 3: a row below a member's promise is stored only if it was chosen already. Invariant 8: whoever has
-     * seen that it is a member no more stores nothing, for it has dropped its rows and nobody would drop that one.
+     * Invariant 3: a replica stores a row below its promise only if that row is already chosen.
+     *
+     * <p>Invariant 8: a replica that knows it was removed stores nothing. It has dropped its rows, so a new row would
+     * stay forever.
      */
     private void onRowStored(int worker, int partition, Row.Entry entry) {
         PartitionConfig last = configsByWorker.getOrDefault(partition, Map.of()).get(worker);
         if (last != null && !last.isReplica(worker)) {
-            report("invariant 8: worker " + worker + ", no member by " + last + ", stored " + entry + " of p"
+            report("invariant 8: worker " + worker + ", removed by " + last + ", stored " + entry + " of p"
                     + partition);
         }
         Register register = new Register(partition, entry.key());
@@ -122,8 +122,8 @@ public final class Invariants {
     }
 
     /**
-     * A quorum of a later config holds it, though perhaps not of the one that its ballot was made by, because that
-     * change was aborted: every later quorum will meet it all the same.
+     * After an aborted replica change, a row may have a quorum in a later config but not in its own. Every later quorum
+     * still finds the row, so it counts as chosen.
      */
     private boolean isHeldByLaterQuorum(int partition, SentRow sent, Ballot promised) {
         int epoch = sent.row.stamp().ballot().epoch();
@@ -147,9 +147,8 @@ public final class Invariants {
     }
 
     /**
-     * Invariants 2, 5 and 7: what was chosen is, or is followed by, what every later leader knows; and what one knows
-     * counts as chosen from then on. (It may have been accepted by a quorum of the present config only, not of the one
-     * that its ballot was made by, when a change was aborted: that is as good.)
+     * Invariants 2, 5 and 7: every later leader learns a chosen row or a newer one, and purged values never return. A
+     * learned row counts as chosen from then on; see {@link #isHeldByLaterQuorum}.
      */
     void onRowLearned(int partition, Ballot ballot, Bytes key, Optional<Row> known) {
         Register register = new Register(partition, key);
@@ -174,7 +173,7 @@ public final class Invariants {
                 && !ballot.isBelow(purgedUnder.get(register))
                 && !known.get().state().etag().isAbove(purged.get(register));
         if (resurrected) {
-            report("invariant 5: " + name(partition, key) + " " + known.get() + " is of before a purge");
+            report("invariant 5: " + name(partition, key) + " " + known.get() + " reappeared after a purge");
         }
     }
 
@@ -185,7 +184,7 @@ public final class Invariants {
                 .isPresent();
     }
 
-    /** What every later leader will know; nothing when it was purged, or never was. */
+    /** Returns empty if the key was purged or never written. */
     Optional<Row> newestChosenRow(int partition, Bytes key) {
         return Optional.ofNullable(newestChosen.get(new Register(partition, key)));
     }
@@ -197,7 +196,7 @@ public final class Invariants {
         newestChosen.computeIfPresent(register, (r, row) -> isPurged(register, row) ? null : row);
     }
 
-    /** Invariant 4: after a config is prepared, no quorum of the one it replaced can be formed. */
+    /** Invariant 4: once a leader is elected under a config, the previous config can no longer form a quorum. */
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         recordConfig(partition, config);
         Map.Entry<Integer, PartitionConfig> before = configs.get(partition).lowerEntry(config.epoch());
@@ -211,12 +210,12 @@ public final class Invariants {
             open = sealed ? open : open.with(worker);
         }
         if (Quorum.of(before.getValue()).verdict(open, WorkerSet.empty()) == Quorum.Verdict.WON) {
-            report("invariant 4: " + ballot + " leads p" + partition + " by " + config + ", while " + open
-                    + " can still choose by " + before.getValue());
+            report("invariant 4: " + ballot + " leads p" + partition + " with config " + config + ", while " + open
+                    + " can still form a quorum of " + before.getValue());
         }
     }
 
-    /** A map is chosen once. */
+    /** Each version of the cluster map is chosen only once. */
     void onMapChosen(ClusterMap map) {
         ClusterMap before = maps.putIfAbsent(map.version(), map);
         if (before != null && !before.equals(map)) {
@@ -225,6 +224,6 @@ public final class Invariants {
     }
 
     private static String name(int partition, Bytes key) {
-        return "p" + partition + "/" + (key.equals(PurgeWatermark.KEY) ? "floor" : key);
+        return "p" + partition + "/" + (key.equals(PurgeWatermark.KEY) ? "watermark" : key);
     }
 }

@@ -6,7 +6,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Stamp;
 import java.util.Map;
 
-/** Chooses what a client does next. Values are numbers, each written once, so that increments work on all of them. */
+/** Chooses a client's next operation. Every value put is a unique number, so every value can be incremented. */
 final class RandomOperations {
     private RandomOperations() {}
 

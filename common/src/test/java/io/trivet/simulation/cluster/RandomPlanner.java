@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Plans changes at random: begins, completes, aborts and redirects them, the electors' among them. */
+/** Starts, completes, aborts and redirects replica changes at random, including changes of the map voters. */
 final class RandomPlanner {
     private static final long DOWN_AFTER_MILLIS = 400;
 
@@ -64,7 +64,7 @@ final class RandomPlanner {
         boolean changed = false;
         int next = map.nextWorkerNumber();
         for (SimWorker node : cluster.workers()) {
-            if (node.number() == next && process.heard().containsKey(node.identity())) {
+            if (node.number() == next && process.heartbeats().containsKey(node.identity())) {
                 change.worker(worker(node));
                 next++;
                 changed = true;
@@ -102,15 +102,13 @@ final class RandomPlanner {
         return Optional.empty();
     }
 
-    /** It waits for one that is gone for good, and no copies are looked after meanwhile. The real planner sees it. */
+    /** Such a change never completes and blocks anti-entropy meanwhile. The real planner detects this too. */
     private boolean waitsForRetiredWorker(PartitionConfig config) {
         return config.joiningReplicas().stream()
-                .anyMatch(joiner -> cluster.worker(joiner).isRetired());
+                .anyMatch(joining -> cluster.worker(joining).isRetired());
     }
 
-    /**
-     * Mostly one voter is replaced: rather one that is down, and by one that is up. At times two, or the size changes.
-     */
+    /** Usually replaces one voter that is down by a worker that is up. Sometimes replaces two, or changes the size. */
     private Optional<WorkerSet> target(ClusterMap map, PartitionConfig config) {
         WorkerSet target = config.voters();
         int changes = random.oneIn(4) ? 2 : 1;
@@ -129,7 +127,7 @@ final class RandomPlanner {
         return target.equals(config.voters()) || target.size() < 3 ? Optional.empty() : Optional.of(target);
     }
 
-    /** Not always: a worker that is away may be asked to join, and the leader may be asked to go. */
+    /** Sometimes ignores the preference, so that workers that are down get added and healthy leaders get removed. */
     private int prefer(int[] numbers, boolean up) {
         int maxTries = random.oneIn(3) ? 0 : 4;
         for (int tries = 0; tries < maxTries; tries++) {
@@ -142,7 +140,8 @@ final class RandomPlanner {
     }
 
     private boolean isUp(int number) {
-        LastHeartbeat heard = process.heard().get(cluster.workers().get(number).identity());
-        return heard != null && process.time().nowMillis() - heard.at() < DOWN_AFTER_MILLIS;
+        LastHeartbeat heartbeat =
+                process.heartbeats().get(cluster.workers().get(number).identity());
+        return heartbeat != null && process.time().nowMillis() - heartbeat.at() < DOWN_AFTER_MILLIS;
     }
 }

@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * When all is mended every voter has to come to the same rows, and whoever is a member no more to none. Reads would not
- * show it if one did not: they are right as long as a quorum is.
+ * Checks that, after healing, all voters converge on the same rows and removed replicas store none. Reads cannot show
+ * this, because they are correct as long as a quorum is.
  */
 final class ReplicaConvergence {
     private static final int COMPARE_INTERVAL_MILLIS = 20;
-    /** A worker's host sees to partitions that nobody leads ({@code Vacancies}); here it is done by this. */
+    /** Real workers start elections for leaderless partitions. In the simulation, this class does. */
     private static final int ELECTION_INTERVAL_MILLIS = 500;
 
     private final SimCluster cluster;
     private long nextComparisonAt;
     private long nextElectionAt;
-    private Optional<String> difference = Optional.of("nobody has looked");
+    private Optional<String> difference = Optional.of("the replicas were never compared");
 
     ReplicaConvergence(SimCluster cluster) {
         this.cluster = cluster;
@@ -56,9 +56,8 @@ final class ReplicaConvergence {
         return node.process().flatMap(process -> process.lane(partition).replicas());
     }
 
-    /** What is left of a difference after all that time. */
     Optional<String> difference() {
-        return difference.map(message -> "not repaired: " + message);
+        return difference.map(message -> "replicas did not converge: " + message);
     }
 
     private ClusterMap newestMap() {
@@ -81,14 +80,14 @@ final class ReplicaConvergence {
             }
             Optional<SimWorker> removed = findRemovedReplicaWithRows(map, partition);
             if (removed.isPresent()) {
-                return Optional.of(removed.get() + ", no member of p" + partition + " by " + map.config(partition)
+                return Optional.of(removed.get() + ", removed from p" + partition + " by " + map.config(partition)
                         + ", still stores " + rows(removed.get().number(), partition));
             }
         }
         return Optional.empty();
     }
 
-    /** The other half of invariant 8: who has seen that it is no member has dropped what it stored. */
+    /** The second half of invariant 8: a replica that knows it was removed has dropped its rows. */
     private Optional<SimWorker> findRemovedReplicaWithRows(ClusterMap map, int partition) {
         return cluster.workers().stream()
                 .filter(node -> !map.config(partition).isReplica(node.number()))
@@ -97,7 +96,6 @@ final class ReplicaConvergence {
                 .findFirst();
     }
 
-    /** One whose process or store is away, or has not heard of it yet, will see it later. */
     private static boolean hasSeen(SimWorker node, ClusterMap map, int partition) {
         return replica(node, partition)
                 .flatMap(LaneReplicas::map)

@@ -11,11 +11,11 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Which restored databases the protocol promises to notice and to survive. No others are restored here. */
+/** Limits database restores to those that the protocol promises to detect and survive. */
 final class RestorePolicy {
     private RestorePolicy() {}
 
-    /** Whether a worker that lost its identity is still a replica of anything: two at once could be a majority. */
+    /** Whether a restored worker is still a replica of any partition. Two such workers could be a majority. */
     static boolean isReplacing(SimCluster cluster) {
         Optional<ClusterMap> newest = Stream.concat(
                         cluster.workers().stream()
@@ -25,15 +25,15 @@ final class RestorePolicy {
         List<SimWorker> lost =
                 cluster.workers().stream().filter(SimWorker::wasRestored).toList();
         boolean tooMany = 2 * (lost.size() + 1) >= cluster.workers().size() - lost.size();
-        return newest.isEmpty() || tooMany || lost.stream().anyMatch(node -> isMember(newest.get(), node));
+        return newest.isEmpty() || tooMany || lost.stream().anyMatch(node -> isReplica(newest.get(), node));
     }
 
-    private static boolean isMember(ClusterMap map, SimWorker node) {
+    private static boolean isReplica(ClusterMap map, SimWorker node) {
         return IntStream.range(ClusterMap.MAP_PARTITION, map.partitions().size())
                 .anyMatch(partition -> map.config(partition).isReplica(node.number()));
     }
 
-    /** So many have heard of later beats, and remember, that one of them is among those that will be asked. */
+    /** Whether so many workers remember later commits that the lineage check must reach one of them. */
     static boolean isDetectable(SimCluster cluster, SimWorker worker, SimNodeRow backup) {
         if (backup.map.isEmpty()) {
             return false;
@@ -45,8 +45,8 @@ final class RestorePolicy {
         return informed > others.size() - DatabaseLineage.requiredReports(others.size());
     }
 
-    private static boolean hasSeenLaterCommit(SimWorker node, UUID identity, long beat) {
+    private static boolean hasSeenLaterCommit(SimWorker node, UUID identity, long commits) {
         DatabaseLineage seen = node.database().node().seenLineages.get(identity);
-        return seen != null && seen.commitCount() > beat;
+        return seen != null && seen.commitCount() > commits;
     }
 }

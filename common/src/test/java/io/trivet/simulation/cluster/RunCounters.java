@@ -1,6 +1,6 @@
 package io.trivet.simulation.cluster;
 
-/** What a run, or many, went through: so that it shows whether the faults that it was made for did happen. */
+/** Counts the events of one or more runs, to show that the intended faults really occurred. */
 public final class RunCounters {
     public long runs;
     public long operations;
@@ -53,10 +53,14 @@ public final class RunCounters {
     @Override
     public String toString() {
         return "operations " + operations + " (unknown " + unknown + ", failed " + failed + ", declined " + declined
-                + "), chosen " + chosen + ", takeovers " + elections + ", successions " + ballotRenewals + ", restamps "
-                + restamps + ", orphans buried " + orphansOverwritten + ", purges " + purges + ", verified " + verified
+                + "), chosen " + chosen + ", elections " + elections + ", ballot renewals " + ballotRenewals
+                + ", restamps "
+                + restamps + ", orphans overwritten " + orphansOverwritten + ", purges " + purges + ", verified "
+                + verified
                 + ", configs " + configs + ", synced " + synced + ", wipes " + wipes + ", maps " + maps
                 + ", lanes lost " + lanesLost + ", restored " + restored + ", events " + events
-                + (watchEvents == 0 ? "" : ", told " + watchEvents + ", resumed " + resumed + ", resets " + resets);
+                + (watchEvents == 0
+                        ? ""
+                        : ", watch events " + watchEvents + ", resumed " + resumed + ", resets " + resets);
     }
 }

@@ -4,34 +4,34 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.routing.GatewaySettings;
 
 /**
- * What kind of bad day a run has. Drawn from its seed, so that each seed aims at something: rare flaws hide from runs
- * that do a little of everything.
+ * The cluster size, workload and fault mix of a run, all drawn from its seed. Most runs focus on one kind of fault,
+ * because an even mix misses rare bugs.
  */
 public record RunProfile(
         Kind kind, Shape shape, Network network, Faults faults, Load load, ConsensusSettings settings) {
     public enum Kind {
-        /** A little of everything. */
+        /** A mix of all faults. */
         GENERAL,
-        /** One replica is away for long, is removed and comes back; tombstones are purged meanwhile. */
+        /** A replica is down for a long time, is removed and returns. Tombstones are purged meanwhile. */
         REJOIN,
-        /** Leaderships change hands all the time. */
+        /** Leaders change constantly. */
         FAILOVERS,
-        /** Replicas change all the time. */
+        /** Replicas change constantly. */
         REPLICA_CHANGES,
-        /** Databases break, stall and come back. */
+        /** Databases fail, stall and restart. */
         DATABASE_FAULTS,
-        /** Processes are replaced while they are frozen; databases are restored from backups. */
+        /** Paused processes are replaced, and databases are restored from backups. */
         STALE_WORKERS,
-        /** The cluster is founded under faults; several controllers fight for the map. */
+        /** Faults start before the bootstrap, and two controllers compete for the cluster map. */
         CONTROLLER_FAULTS
     }
 
     record Shape(int workers, int replicas, int partitions, int keys, int lanes, int gateways, int controllers) {}
 
-    /** Probabilities of each message, and the delays. */
+    /** The probabilities that a message is lost, late or duplicated, and its normal latency. */
     record Network(double loss, double late, double duplication, int maxLatencyMillis) {}
 
-    /** Mean milliseconds between two of a kind; 0 for never. */
+    /** The intervals are averages. A change interval of 0 disables replica changes. */
     record Faults(int faultIntervalMillis, int changeIntervalMillis, double stallChance, boolean forcedElections) {}
 
     record Load(int operations, int clients, int thinkMillis, boolean expiry, int clientIdQuarters) {}
@@ -73,20 +73,20 @@ public record RunProfile(
 
     private static ConsensusSettings settings(Kind kind, SeededRandom random) {
         long grace = kind == Kind.REJOIN || random.oneIn(2) ? random.between(0, 60) : 100_000;
-        ConsensusSettings.Retention horizons = new ConsensusSettings.Retention(60_000, 3_600_000, grace);
-        int background = kind == Kind.REJOIN ? random.between(20, 60) : random.between(20, 200);
-        ConsensusSettings.Maintenance passes = ConsensusSettings.Maintenance.withoutCooldown(background);
+        ConsensusSettings.Retention retention = new ConsensusSettings.Retention(60_000, 3_600_000, grace);
+        int maintenanceMillis = kind == Kind.REJOIN ? random.between(20, 60) : random.between(20, 200);
+        ConsensusSettings.Maintenance maintenance = ConsensusSettings.Maintenance.withoutCooldown(maintenanceMillis);
         ConsensusSettings.Times times =
-                new ConsensusSettings.Times(random.between(15, 40), 200, 6, 300, 2_500, 50, passes, horizons);
+                new ConsensusSettings.Times(random.between(15, 40), 200, 6, 300, 2_500, 50, maintenance, retention);
         int ids = random.oneIn(3) ? random.between(1, 3) : random.between(4, 16);
-        int knownKeys = random.between(1, 6);
+        int cachedKeys = random.between(1, 6);
         int page = random.between(2, 6);
-        // In half of all runs there is room for one row or two; in the others what is not at hand is forgotten.
+        // Some runs have room for one or two packed rows. The others drop evicted rows at once.
         long packed = page % 2 == 0 ? 500 : 0;
         return new ConsensusSettings(
                 times,
                 new ConsensusSettings.Limits(
-                        ids, knownKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
+                        ids, cachedKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
     }
 
     GatewaySettings gateway() {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What happened in a run, line by line, if that was asked for. */
+/** Collects one line of text for each event of a run, if tracing is enabled. */
 final class RunTrace {
     private final VirtualTime time;
     private final boolean enabled;

@@ -3,7 +3,7 @@ package io.trivet.simulation.cluster;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** All chance of a run, from one seed. Each concern draws from its own fork, so that one does not disturb another. */
+/** Supplies all randomness of a run. A component with its own fork does not affect the numbers that others draw. */
 final class SeededRandom {
     private final SplittableRandom random;
 
@@ -27,7 +27,7 @@ final class SeededRandom {
         return random.nextInt(bound);
     }
 
-    /** From least to most, both included. */
+    /** Both bounds are inclusive. */
     int between(int min, int max) {
         return random.nextInt(min, max + 1);
     }

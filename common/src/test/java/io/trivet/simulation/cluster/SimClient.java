@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A client that does one operation after the other, and tries again elsewhere under the same id when it may. */
+/** Runs random operations one at a time, and sometimes retries them at a random gateway with the same id. */
 final class SimClient {
     private static final int TIMEOUT_MILLIS = 900;
 
@@ -40,7 +40,7 @@ final class SimClient {
         submit(new PendingOperation(choice), Optional.empty());
     }
 
-    /** One operation as the history has it, through however many submissions. */
+    /** One call in the history, which may take several submissions. */
     private final class PendingOperation {
         private final RandomOperations.Choice choice;
         private final int number;
@@ -78,7 +78,7 @@ final class SimClient {
         if (operation.ended || operation.submissions != submission) {
             return;
         }
-        cluster.trace().add(() -> "client " + operation.number + " is answered " + result);
+        cluster.trace().add(() -> "client " + operation.number + " receives " + result);
         cluster.digest().addClientResult(operation.number, result);
         if (result instanceof OperationResult.Unknown && operation.choice.action() instanceof Operation.Action.Get) {
             cluster.invariants().report("a read ends as unknown: " + operation.choice);
@@ -106,7 +106,7 @@ final class SimClient {
         }
     }
 
-    /** The outcome is unknown: tried again under the same id, if that is known and luck will have it. */
+    /** A retry is safe only if the client knows the operation's id. */
     private void retryOrGiveUp(PendingOperation operation, Optional<OperationId> id) {
         if (id.isPresent() && operation.submissions < 3 && random.oneIn(2)) {
             submit(operation, id);

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** The simulated world: nodes, network and time; and what watches it. Addresses of workers are their numbers. */
+/** Holds the nodes, network, clock and checkers of one run. A worker's network address is its number. */
 final class SimCluster {
     static final int FIRST_CONTROLLER = 1_000;
     static final int FIRST_GATEWAY = 2_000;
@@ -81,9 +81,7 @@ final class SimCluster {
         controllers.forEach(SimController::start);
     }
 
-    // ---------------------------------------------------------------- messages
-
-    /** A question to a worker's process, and its answer, both over the network. */
+    /** Sends a request to a worker, and its response back, over the simulated network. */
     <T> Future<T> call(int from, int to, SimScheduler caller, Function<SimWorkerProcess, Future<T>> body) {
         Promise<T> promise = Promise.promise();
         network.send(
@@ -96,7 +94,7 @@ final class SimCluster {
         return promise.future();
     }
 
-    /** The same, with the answering worker's life told along. */
+    /** Like {@link #call}, but the response also carries the lineage of the worker's database. */
     Future<ReplicaResponse> callReplica(SimWorkerProcess caller, int to, ReplicaRequest request) {
         Promise<ReplicaResponse> promise = Promise.promise();
         int from = caller.node().number();
@@ -105,8 +103,8 @@ final class SimCluster {
                 from,
                 to,
                 () -> worker(to)
-                        .deliver(process -> process.answer(request).onSuccess(answer -> {
-                            DatabaseLineage lineage = process.life();
+                        .deliver(process -> process.handle(request).onSuccess(answer -> {
+                            DatabaseLineage lineage = process.reportLineage();
                             digest.addReplicaResponse(to, from, answer);
                             network.send(
                                     to,
@@ -133,7 +131,9 @@ final class SimCluster {
         }
         for (SimController controller : controllers) {
             network.sendAtMostOnce(
-                    from.number(), controller.address(), () -> controller.deliver(process -> process.heard(from, map)));
+                    from.number(),
+                    controller.address(),
+                    () -> controller.deliver(process -> process.onHeartbeat(from, map)));
         }
         for (SimGateway gateway : gateways) {
             network.sendAtMostOnce(
@@ -149,16 +149,13 @@ final class SimCluster {
                 from, controller.address(), () -> controller.deliver(process -> process.onMap(map))));
     }
 
-    /** A leader reports that a change may be completed. */
+    /** Tells the controllers that a replica change may be completed. */
     void reportSynced(Object node, int partition, int epoch) {
         int from = node instanceof SimWorker worker ? worker.number() : ((SimController) node).address();
         controllers.forEach(controller -> network.send(
                 from, controller.address(), () -> controller.deliver(process -> process.onSynced(partition, epoch))));
     }
 
-    // ---------------------------------------------------------------- nodes
-
-    /** A worker whose database is not what it was joins under a new identity. */
     void addWorker() {
         SimWorker node = new SimWorker(this, workers.size(), newIdentity());
         workers.add(node);
@@ -193,8 +190,6 @@ final class SimCluster {
         return random.pick(gateways);
     }
 
-    // ---------------------------------------------------------------- clients
-
     int beginOperation(Bytes key, Operation.Action action, Precondition condition) {
         counters.operations++;
         return history.begin(key, OperationId.NONE, action, condition, nowMicros());
@@ -211,7 +206,7 @@ final class SimCluster {
         history.finish(number, result, nowMicros());
     }
 
-    /** In microseconds, of which an event takes one: so that what came before within a millisecond came before. */
+    /** Each event counts as one microsecond, so the history keeps the order of events within a millisecond. */
     private long nowMicros() {
         return time.now() * 1_000 + Math.min(999, time.executedNow());
     }
@@ -232,8 +227,6 @@ final class SimCluster {
         return clientsDone == profile.load().clients();
     }
 
-    // ---------------------------------------------------------------- what all share
-
     void heal() {
         healed = true;
         network.heal();
@@ -251,7 +244,6 @@ final class SimCluster {
         return SimStoreOptions.defaults(profile.shape().lanes());
     }
 
-    /** Nothing in runs in which nobody watches. */
     Optional<WatchWorkload> watchWorkload() {
         return watchWorkload;
     }

@@ -6,7 +6,7 @@ import io.trivet.simulation.world.SimWallClock;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A controller's machine: keeps nothing between one process and the next. */
+/** Models a controller's machine. No state survives a restart. */
 final class SimController {
     private final SimCluster cluster;
     private final int address;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** One run of a controller: founds the cluster, leads the map, changes replicas at random, publishes. */
+/** Models a controller process: bootstraps the cluster, changes replicas at random and publishes the maps. */
 final class SimControllerProcess {
     private final SimCluster cluster;
     private final SimController node;
@@ -35,7 +35,9 @@ final class SimControllerProcess {
     private long publishedAt;
     private boolean changing;
 
-    /** @param map the newest chosen map that the worker has seen */
+    /**
+     * @param map the newest cluster map that the worker has seen
+     */
     record LastHeartbeat(SimWorker worker, long at, Optional<ClusterMap> map) {}
 
     SimControllerProcess(SimCluster cluster, SimController node, SimScheduler time) {
@@ -51,7 +53,7 @@ final class SimControllerProcess {
         time.schedule(cluster.random().below(100), this::tick);
     }
 
-    void heard(SimWorker worker, Optional<ClusterMap> known) {
+    void onHeartbeat(SimWorker worker, Optional<ClusterMap> known) {
         heartbeats.put(worker.identity(), new LastHeartbeat(worker, time.nowMillis(), known));
         known.ifPresent(this::onMap);
     }
@@ -72,8 +74,8 @@ final class SimControllerProcess {
         time.schedule(40 + cluster.random().below(80), this::tick);
         replicatedMap = replicatedMap.filter(present -> !present.leader().hasEnded());
         if (replicatedMap.isEmpty()) {
-            boolean alone = time.nowMillis() - publishedAt > 300;
-            if (alone || cluster.random().oneIn(20)) {
+            boolean noActiveController = time.nowMillis() - publishedAt > 300;
+            if (noActiveController || cluster.random().oneIn(20)) {
                 tryToBecomeActive();
             }
         } else if (replicatedMap.get().leader().isLeading() && map.isPresent()) {
@@ -127,7 +129,7 @@ final class SimControllerProcess {
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 number,
                 cluster.random().nextLong() | 1,
-                this::ask,
+                this::send,
                 time,
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
@@ -135,12 +137,12 @@ final class SimControllerProcess {
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
         replicatedMap = Optional.of(attempt);
         attempt.elected()
-                .compose(led -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
+                .compose(elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
                 .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen));
     }
 
-    private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {
-        return cluster.call(node.address(), worker, time, process -> process.answer(request));
+    private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        return cluster.call(node.address(), worker, time, process -> process.handle(request));
     }
 
     private void onMapChosen(ClusterMap newest) {
@@ -183,7 +185,7 @@ final class SimControllerProcess {
         return map;
     }
 
-    Map<UUID, LastHeartbeat> heard() {
+    Map<UUID, LastHeartbeat> heartbeats() {
         return heartbeats;
     }
 

@@ -15,7 +15,7 @@ import io.vertx.core.Promise;
 import java.util.Map;
 import java.util.Optional;
 
-/** A gateway's machine, with the real gateway on it. */
+/** Runs the real {@link Gateway} on the simulated network. */
 final class SimGateway implements WorkerClient {
     private final SimCluster cluster;
     private final int address;
@@ -44,7 +44,7 @@ final class SimGateway implements WorkerClient {
         hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, this));
     }
 
-    /** Everything under way is lost; its clients hear nothing. */
+    /** Drops all operations in flight without answering their clients. */
     void restart() {
         time.kill();
         start();
@@ -76,11 +76,11 @@ final class SimGateway implements WorkerClient {
                                     request.failover(),
                                     process.time().nowMillis() + remainingMillis,
                                     request.mapVersion());
-                            process.perform(arrived)
+                            process.execute(arrived)
                                     .onSuccess(response ->
                                             cluster.digest().addOperationResponse(worker, address, response))
                                     .onSuccess(response -> cluster.trace()
-                                            .add(() -> this + " hears of "
+                                            .add(() -> this + " gets a response for "
                                                     + request.operation().key() + " from w" + worker + " " + response))
                                     .onSuccess(response -> cluster.network()
                                             .send(
@@ -113,14 +113,14 @@ final class SimGateway implements WorkerClient {
     void onHeartbeat(int worker, Map<Integer, Ballot> leads, Optional<ClusterMap> newest) {
         newest.ifPresent(this::onMap);
         time.deliver(() -> gateway.onHeartbeat(worker, leads));
-        time.deliver(() -> hub.ifPresent(current -> current.heard(leads)));
+        time.deliver(() -> hub.ifPresent(current -> current.onHeartbeat(leads)));
     }
 
     Optional<ClusterMap> map() {
         return map;
     }
 
-    /** Of this run of the process. */
+    /** Each restart creates a new hub. */
     SimWatchHub hub() {
         return hub.orElseThrow();
     }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** One lane of a worker's process: a store, and the replica over it. When the store is lost both are made anew. */
+/** Runs the real {@link LaneReplicas} on a simulated store, and recreates both when the connection is lost. */
 final class SimLane implements MonitoredStorage.Listener {
     private static final long STALL_LIMIT_MILLIS = 60;
     private static final long RECONNECT_MILLIS = 15;
@@ -59,7 +59,7 @@ final class SimLane implements MonitoredStorage.Listener {
                 .onFailure(cause -> process.time().schedule(RECONNECT_MILLIS, () -> connect(then)));
     }
 
-    /** Before anything is believed of a database that was connected to again. */
+    /** The database may have been restored or taken over while this lane was disconnected. */
     void checkLineage() {
         SimStore connected = store;
         connected
@@ -73,7 +73,7 @@ final class SimLane implements MonitoredStorage.Listener {
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 process.node().number(),
                 process.session(),
-                this::ask,
+                this::send,
                 process.time(),
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
@@ -95,9 +95,9 @@ final class SimLane implements MonitoredStorage.Listener {
         return index == EventBusAddresses.laneOf(partition, process.lanes().size());
     }
 
-    private Future<ReplicaResponse> ask(int worker, ReplicaRequest request) {
+    private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
         if (worker == process.node().number()) {
-            return process.answer(request);
+            return process.handle(request);
         }
         return cluster.callReplica(process, worker, request);
     }
@@ -121,26 +121,26 @@ final class SimLane implements MonitoredStorage.Listener {
     @Override
     public void onRecovered() {}
 
-    Future<ReplicaResponse> answer(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest request) {
         return replicas.map(open -> open.handle(request))
                 .orElseGet(() -> Promise.<ReplicaResponse>promise().future());
     }
 
-    Future<OperationResponse> perform(OperationRequest request) {
+    Future<OperationResponse> execute(OperationRequest request) {
         return replicas.filter(open -> !stalled)
                 .map(open -> open.execute(request))
                 .orElseGet(() -> Future.succeededFuture(new OperationResponse(Rejected.because(Reason.NOT_LEADER), 0)));
     }
 
-    Future<ChangeBatch> watch(String asker, ChangePoll poll) {
-        return changeFeed.orElseThrow().poll(asker, poll);
+    Future<ChangeBatch> watch(String pollerId, ChangePoll poll) {
+        return changeFeed.orElseThrow().poll(pollerId, poll);
     }
 
     void applyMap() {
         process.map().ifPresent(map -> replicas.ifPresent(open -> open.applyMap(map)));
     }
 
-    /** Writes down what the process has seen of the map and of others, now and then. */
+    /** Stores the newest cluster map and the lineages of the other workers. */
     void saveLastSeen() {
         if (replicas.isEmpty()) {
             return;
@@ -152,7 +152,7 @@ final class SimLane implements MonitoredStorage.Listener {
                     database.node().map = map;
                     return true;
                 })
-                .onFailure(cause -> cluster.trace().add(() -> process.node() + " could not remember"));
+                .onFailure(cause -> cluster.trace().add(() -> process.node() + " could not save its state"));
     }
 
     Map<Integer, Ballot> leads() {

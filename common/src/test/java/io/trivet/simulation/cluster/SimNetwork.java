@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The network between nodes: it loses, repeats, delays and overtakes; and it can be cut, one way or both. */
+/** Loses, duplicates, delays and reorders messages. Each direction of a link can be cut separately. */
 final class SimNetwork {
     private static final int MAX_DELAY_MILLIS = 3_000;
     private static final int RELEASE_WINDOW_MILLIS = 600;
@@ -24,7 +24,7 @@ final class SimNetwork {
         this.profile = profile;
     }
 
-    /** A message that may be delivered more than once. */
+    /** May deliver the message twice. */
     void send(int from, int to, Runnable deliver) {
         sendAtMostOnce(from, to, deliver);
         if (!healed && random.chance(profile.duplication())) {
@@ -32,7 +32,6 @@ final class SimNetwork {
         }
     }
 
-    /** A message that is delivered at most once. */
     void sendAtMostOnce(int from, int to, Runnable deliver) {
         if (healed || !random.chance(profile.loss())) {
             transmit(from, to, deliver, delay());
@@ -55,7 +54,7 @@ final class SimNetwork {
         }
     }
 
-    /** Mostly a few milliseconds, now and then up to seconds; rarely until all else is over, as if for minutes. */
+    /** Usually a few milliseconds, sometimes seconds. A delay above the maximum holds the message until healing. */
     private long delay() {
         if (!healed && random.chance(profile.late())) {
             return random.oneIn(25)
@@ -73,7 +72,7 @@ final class SimNetwork {
         cutLinks.clear();
     }
 
-    /** From now on the network is a good one; and what was under way for minutes arrives now. */
+    /** Ends all network faults, and delivers the messages that were held back. */
     void heal() {
         healed = true;
         restoreLinks();

@@ -18,9 +18,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A client that follows all keys as the documentation says: it watches, lists when it is told to, applies what came
- * since and what comes, and takes the stream up elsewhere with the last id it saw. What it has in the end must be what
- * is there. Each thing it is told must have been chosen, and never be older than one before.
+ * Mirrors all keys by following the documented watch protocol. It lists the keys after a reset, applies changes, and
+ * resumes at any gateway with its last event id.
+ *
+ * <p>Each change must have been chosen, and must not be older than the previous one. In the end, the mirror must equal
+ * the cluster's state.
  */
 final class SimWatchClient {
     private final SimCluster cluster;
@@ -43,7 +45,7 @@ final class SimWatchClient {
         this.gateway = random.below(cluster.gateways().size());
     }
 
-    /** A list in the making, and what was told since it was begun. */
+    /** A listing in progress, and the changes received since it started. */
     private static final class Listing {
         private final Map<Bytes, Optional<Stamp>> found = new TreeMap<>();
         private final Map<Bytes, Optional<Stamp>> since = new TreeMap<>();
@@ -54,9 +56,7 @@ final class SimWatchClient {
         maybeReconnect();
     }
 
-    // ---------------------------------------------------------------- connections
-
-    /** Now and then a connection breaks, and is made anew elsewhere. */
+    /** Reconnects if the connection was lost, and sometimes at random. */
     private void maybeReconnect() {
         cluster.time().schedule(20 + random.below(300), this::maybeReconnect);
         triggerElections();
@@ -70,7 +70,7 @@ final class SimWatchClient {
         }
     }
 
-    /** In the product somebody takes a partition that nobody leads, asked for or not; here it has to be asked for. */
+    /** Real workers elect missing leaders on their own. Simulated workers need a request to do so. */
     private void triggerElections() {
         if (cluster.isHealed()) {
             for (int key = 0; key < cluster.profile().shape().keys(); key++) {
@@ -97,12 +97,10 @@ final class SimWatchClient {
             }
         });
         if (since.isEmpty()) {
-            // What was listed under a stream that never became ready says nothing of this one.
+            // A listing made for the previous stream is not valid for a fresh one.
             listing = Optional.empty();
         }
     }
-
-    // ---------------------------------------------------------------- what it is told
 
     private void onEvent(WatchEvent event) {
         cluster.counters().watchEvents++;
@@ -124,12 +122,12 @@ final class SimWatchClient {
     }
 
     private void onCursor(String newId, boolean mustList) {
-        cluster.trace().add(() -> this + " is told " + parseCursor(newId).positions() + (mustList ? ", lists" : ""));
+        cluster.trace().add(() -> this + " receives " + parseCursor(newId).positions() + (mustList ? ", lists" : ""));
         cluster.digest().addWatchCursor(number, newId, mustList);
         if (mustList) {
             list();
         }
-        // An id taken up while a list is being made would stand for what the list is to bring.
+        // Do not resume from this id until the listing is complete. The id assumes that we have the listed keys.
         lastEventId = Optional.of(newId);
         if (listing.isEmpty()) {
             resumeId = lastEventId;
@@ -138,14 +136,14 @@ final class SimWatchClient {
 
     private void onChange(Change change) {
         int partition = node().map().orElseThrow().partitionOf(change.key().array());
-        cluster.trace().add(() -> this + " is told " + change);
+        cluster.trace().add(() -> this + " receives " + change);
         cluster.digest().addWatchChange(number, change);
         if (!cluster.invariants().isChosen(partition, change.key(), change.stamp())) {
-            cluster.invariants().report("watch: " + this + " is told what was not chosen: " + change);
+            cluster.invariants().report("watch: " + this + " received an unchosen change: " + change);
         }
         Stamp before = lastStamps.getOrDefault(change.key(), Stamp.NONE);
         if (before.isAbove(change.stamp())) {
-            cluster.invariants().report("watch: " + this + " is told " + change + " after " + before);
+            cluster.invariants().report("watch: " + this + " receives " + change + " after " + before);
         }
         lastStamps.put(change.key(), change.stamp());
         Optional<Stamp> state =
@@ -156,8 +154,6 @@ final class SimWatchClient {
     private void apply(Bytes key, Optional<Stamp> state) {
         state.ifPresentOrElse(etag -> localEtags.put(key, etag), () -> localEtags.remove(key));
     }
-
-    // ---------------------------------------------------------------- listing
 
     private void list() {
         Listing started = new Listing();
@@ -198,35 +194,30 @@ final class SimWatchClient {
         }
     }
 
-    // ---------------------------------------------------------------- the end
-
     Optional<String> difference() {
-        ClusterState expected = new ClusterState();
-        if (listing.isEmpty() && expected.etags.equals(localEtags)) {
+        Map<Bytes, Stamp> expected = chosenEtags();
+        if (listing.isEmpty() && expected.equals(localEtags)) {
             return Optional.empty();
         }
-        return Optional.of("watch: " + this + (listing.isPresent() ? ", which still lists," : "") + " has " + localEtags
-                + " in the end, but there is " + expected.etags);
+        return Optional.of("watch: " + this + (listing.isPresent() ? " (still listing)" : "") + " has " + localEtags
+                + " at the end, but the cluster has " + expected);
     }
 
-    /** What there is. */
-    private final class ClusterState {
-        private final Map<Bytes, Stamp> etags = new TreeMap<>();
-
-        ClusterState() {
-            for (int i = 0; i < cluster.profile().shape().keys(); i++) {
-                Bytes key = cluster.key(i);
-                int partition = node().map().orElseThrow().partitionOf(key.array());
-                cluster.invariants()
-                        .newestChosenRow(partition, key)
-                        .filter(row -> !row.isTombstone())
-                        .ifPresent(row -> etags.put(key, row.state().etag()));
-            }
+    private Map<Bytes, Stamp> chosenEtags() {
+        Map<Bytes, Stamp> etags = new TreeMap<>();
+        for (int i = 0; i < cluster.profile().shape().keys(); i++) {
+            Bytes key = cluster.key(i);
+            int partition = node().map().orElseThrow().partitionOf(key.array());
+            cluster.invariants()
+                    .newestChosenRow(partition, key)
+                    .filter(row -> !row.isTombstone())
+                    .ifPresent(row -> etags.put(key, row.state().etag()));
         }
+        return etags;
     }
 
     @Override
     public String toString() {
-        return "follower " + number;
+        return "watcher " + number;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The real hub of one run of a gateway's process, and its way to the workers. */
+/** Runs the real {@link WatchHub} of a gateway on the simulated network. */
 final class SimWatchHub implements ChangeSource {
     private static final WatchHub.Settings LIMITS = new WatchHub.Settings(1_000, 10_000);
     private static final long LEADER_EXPIRY_MILLIS = 1_000;
@@ -26,7 +26,7 @@ final class SimWatchHub implements ChangeSource {
     private final String pollerId;
     private final Map<Integer, KnownLeader> leaders = new TreeMap<>();
 
-    /** Of a partition, by the highest ballot that somebody said lately that he leads it by. */
+    /** The highest leader ballot of a partition in recent heartbeats. */
     private record KnownLeader(long at, Ballot ballot) {
         static final KnownLeader NOTHING = new KnownLeader(-LEADER_EXPIRY_MILLIS, Ballot.NONE);
     }
@@ -43,7 +43,7 @@ final class SimWatchHub implements ChangeSource {
         return hub;
     }
 
-    void heard(Map<Integer, Ballot> leads) {
+    void onHeartbeat(Map<Integer, Ballot> leads) {
         leads.forEach((partition, ballot) -> {
             if (!ballot.isBelow(leader(partition))) {
                 leaders.put(partition, new KnownLeader(time.nowMillis(), ballot));
@@ -89,13 +89,14 @@ final class SimWatchHub implements ChangeSource {
                                                 .sendAtMostOnce(
                                                         worker,
                                                         self,
-                                                        () -> time.deliver(() -> heard(address, changes, answer))))));
+                                                        () -> time.deliver(
+                                                                () -> onResponse(address, changes, answer))))));
         time.schedule(limitMillis, () -> answer.tryFail("no answer in time"));
         return answer.future();
     }
 
-    private void heard(String address, ChangeBatch changes, Promise<ChangeBatch> answer) {
-        cluster.trace().add(() -> gateway + " hears of changes from w" + address + ": " + changes);
+    private void onResponse(String address, ChangeBatch changes, Promise<ChangeBatch> answer) {
+        cluster.trace().add(() -> gateway + " receives changes from w" + address + ": " + changes);
         answer.tryComplete(changes);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** A worker: its database, and the processes over it, of which at most one is meant to run. */
+/** Models a worker's machine: a database that survives restarts, and the current process. */
 final class SimWorker {
     private final SimCluster cluster;
     private final int number;
@@ -35,7 +35,7 @@ final class SimWorker {
         });
     }
 
-    /** Starts a process; one that is there already, frozen perhaps, is left to find that out. */
+    /** Starts a new process. An existing process keeps running until it notices that it was replaced. */
     void start() {
         if (retired) {
             return;
@@ -68,12 +68,12 @@ final class SimWorker {
         }
     }
 
-    /** Something arrives: the process that runs now gets it, when it is not frozen. */
+    /** Delivers a message to the current process, as soon as that process is not paused. */
     void deliver(Consumer<SimWorkerProcess> body) {
         process.ifPresent(running -> running.time().deliver(() -> body.accept(running)));
     }
 
-    /** The database is not what it was: it joins under a new identity, and the old one never comes back. */
+    /** Retires this worker for good after a failed lineage check, and adds a worker with a new identity. */
     void startAsNew() {
         kill();
         if (!retired) {
@@ -82,7 +82,7 @@ final class SimWorker {
         }
     }
 
-    /** Its database was restored: it will find out when it starts. */
+    /** The worker must detect the restore at its next start. */
     void restore(SimDatabase.Snapshot backup) {
         kill();
         database.restore(backup);
@@ -121,11 +121,11 @@ final class SimWorker {
         return number;
     }
 
-    /** For whoever wonders why a run is stuck. */
+    /** Describes the worker for the report of a stuck run. */
     String describe() {
         return this
                 + (retired ? " retired" : "")
-                + process.map(running -> (running.time().isPaused() ? " frozen" : "")
+                + process.map(running -> (running.time().isPaused() ? " paused" : "")
                                 + (running.isServing() ? " serving" : " not serving")
                                 + running.lanes().stream()
                                         .map(SimLane::describe)

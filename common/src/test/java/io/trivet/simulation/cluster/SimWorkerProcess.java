@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** One run of a worker's process: lanes over its database, what it has seen of others, heartbeats. */
+/** Models a worker process: its start, lineage check, lanes and heartbeats. */
 final class SimWorkerProcess {
     private static final int HEARTBEAT_MILLIS = 200;
 
@@ -51,8 +51,8 @@ final class SimWorkerProcess {
     }
 
     /**
-     * In one transaction every lane's fence is raised, the start is counted, and what the database knows is read.
-     * Not one fence after the other: a former process could take one back in between, and go on raising the beat.
+     * Raises all fences, counts the start and reads the stored state in one transaction. With separate transactions, a
+     * previous process could retake a fence in between and keep committing.
      */
     private void runStartTransaction(SimLane first) {
         first.store()
@@ -69,7 +69,7 @@ final class SimWorkerProcess {
                 .onFailure(cause -> time.schedule(20, this::start));
     }
 
-    /** Nothing is served before a majority of the others has said what it saw of this database. */
+    /** The worker serves nothing until a majority of the others has reported what it saw of this database. */
     private void checkLineage(DatabaseLineage own) {
         if (map.isEmpty() || map.get().workers().size() < 2) {
             serve();
@@ -98,7 +98,7 @@ final class SimWorkerProcess {
         time.schedule(60, () -> requestLineages(responses, own));
     }
 
-    /** What is said once it serves is of its own doing. */
+    /** Ignores late reports, because they may include commits that this process has made since. */
     private void decide(DatabaseLineage own, List<Optional<DatabaseLineage>> responses, int others) {
         if (serving) {
             return;
@@ -107,10 +107,10 @@ final class SimWorkerProcess {
         if (verdict instanceof DatabaseLineage.Verdict.Serve) {
             serve();
         } else if (node.database().node().incarnation != own.incarnation()) {
-            // Started over while it was asking: the other process is the worker now.
+            // Another process started on this database during the check and has replaced this one.
             exit();
         } else if (verdict instanceof DatabaseLineage.Verdict.Mismatch rejected && time.isAlive()) {
-            cluster.trace().add(() -> node + " is not that worker: " + rejected.reason());
+            cluster.trace().add(() -> node + " fails the lineage check: " + rejected.reason());
             time.kill();
             node.startAsNew();
         }
@@ -124,25 +124,23 @@ final class SimWorkerProcess {
         }
     }
 
-    // ---------------------------------------------------------------- messages
-
-    Future<ReplicaResponse> answer(ReplicaRequest request) {
-        return serving ? lane(request.partition()).answer(request) : Future.failedFuture("not serving");
+    Future<ReplicaResponse> handle(ReplicaRequest request) {
+        return serving ? lane(request.partition()).handle(request) : Future.failedFuture("not serving");
     }
 
-    Future<OperationResponse> perform(OperationRequest request) {
+    Future<OperationResponse> execute(OperationRequest request) {
         return serving
-                ? lane(request.partition()).perform(request)
+                ? lane(request.partition()).execute(request)
                 : Promise.<OperationResponse>promise().future();
     }
 
-    Future<ChangeBatch> watch(int lane, String asker, ChangePoll poll) {
+    Future<ChangeBatch> watch(int lane, String pollerId, ChangePoll poll) {
         return serving
-                ? lanes.get(lane).watch(asker, poll)
+                ? lanes.get(lane).watch(pollerId, poll)
                 : Promise.<ChangeBatch>promise().future();
     }
 
-    /** Only once it has read what it remembers: before that it would say that it has seen nothing. */
+    /** Does not respond before the start transaction, because it would wrongly report that it has seen nothing. */
     Future<Optional<DatabaseLineage>> lastSeenLineage(UUID identity) {
         return incarnation == 0
                 ? Promise.<Optional<DatabaseLineage>>promise().future()
@@ -166,17 +164,17 @@ final class SimWorkerProcess {
         lanes.get(0).saveLastSeen();
         Map<Integer, Ballot> leads = new TreeMap<>();
         lanes.forEach(lane -> leads.putAll(lane.leads()));
-        DatabaseLineage now = life();
+        DatabaseLineage now = reportLineage();
         cluster.sendHeartbeat(node, now, leads, map);
     }
 
-    /** Told with every answer that somebody counts: this process' own start, and how far the database has lived. */
-    DatabaseLineage life() {
+    /** Returns the lineage to send with a heartbeat or replica response, and remembers how far it went. */
+    DatabaseLineage reportLineage() {
         reportedCommits = Math.max(reportedCommits, node.database().node().commits);
         return new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
     }
 
-    /** What a lane finds when it connects again must be the database that this process knows. */
+    /** Exits if the database no longer matches the lineage that this process has reported. */
     void onReconnected(SimLane lane, DatabaseLineage found) {
         DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
         if (DatabaseLineage.checkOnReconnect(known, found).isPresent()) {
@@ -222,7 +220,7 @@ final class SimWorkerProcess {
         return node;
     }
 
-    /** It finds that it must not go on; whoever supervises it starts another, unless there is one. */
+    /** The machine starts a new process, unless another one is already running. */
     private void exit() {
         kill();
         node.onProcessExit(this);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** One run, from one seed: the same seed makes the same run. */
+/** Runs one seed: starts a cluster, injects faults under load, heals it and checks the result. */
 public final class Simulation {
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;
     private static final int SETTLE_MILLIS = 700;
@@ -20,7 +20,7 @@ public final class Simulation {
     private final RunProfile profile;
     private final Optional<WatchWorkload> watchWorkload;
     private final SimCluster cluster;
-    private final Nemesis nemesis;
+    private final SimNemesis nemesis;
 
     private Simulation(long seed, RunOptions options) {
         this.seed = seed;
@@ -30,7 +30,7 @@ public final class Simulation {
         this.watchWorkload =
                 options.watched() ? Optional.of(new WatchWorkload(new SeededRandom(~seed))) : Optional.empty();
         this.cluster = new SimCluster(world, profile, options.traced(), watchWorkload);
-        this.nemesis = new Nemesis(cluster, random.fork());
+        this.nemesis = new SimNemesis(cluster, random.fork());
     }
 
     public static RunResult run(long seed, RunOptions options) {
@@ -50,14 +50,14 @@ public final class Simulation {
                 simulation.cluster.digest().finish(violation.isPresent()));
     }
 
-    /** What is thrown is a violation too, and its trace is wanted. */
+    /** Reports an exception as a violation, so that the trace is kept. */
     private Optional<String> runCatching() {
         try {
             return run();
         } catch (RuntimeException | Error e) {
             StringWriter text = new StringWriter();
             e.printStackTrace(new PrintWriter(text));
-            return Optional.of("thrown: " + text);
+            return Optional.of("exception: " + text);
         }
     }
 
@@ -92,11 +92,11 @@ public final class Simulation {
                 && cluster.invariants().violation().isEmpty()
                 && !done.getAsBoolean()
                 && cluster.time().step()) {
-            // each step is one event
+            // Each step runs one event.
         }
     }
 
-    /** When all is mended every key must be readable at every gateway; and what is read belongs to the history. */
+    /** After healing, every key must be readable at every gateway. These reads become part of the history. */
     private Optional<String> checkKeysReadable() {
         FinalReads reads = new FinalReads(cluster);
         reads.start();
@@ -104,7 +104,6 @@ public final class Simulation {
         return cluster.invariants().violation().or(reads::violation);
     }
 
-    /** Whoever watches must have come to what is there. */
     private Optional<String> checkWatchersConverge() {
         watchWorkload.ifPresent(present -> runUntil(cluster.time().now() + 20_000, present::isDone));
         return cluster.invariants().violation().or(() -> watchWorkload.flatMap(WatchWorkload::difference));

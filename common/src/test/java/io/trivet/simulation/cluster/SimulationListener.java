@@ -9,7 +9,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
-/** Hears what one node's replicas and leaders do: for the invariants, the counters, the trace and the controllers. */
+/** Passes the consensus events of one node to the invariants, counters, trace and controllers. */
 class SimulationListener implements ConsensusListener {
     private final SimCluster cluster;
     private final Object node;
@@ -23,20 +23,20 @@ class SimulationListener implements ConsensusListener {
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         cluster.counters().elections++;
         cluster.invariants().onElected(partition, ballot, config);
-        cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " by " + config);
+        cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " with config " + config);
     }
 
     @Override
     public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
         cluster.counters().ballotRenewals++;
         cluster.trace()
-                .add(() -> node + " succeeds itself p" + partition + " " + from + " by " + to
-                        + (kept ? " and keeps what it knows" : " and forgets"));
+                .add(() -> node + " renews its ballot for p" + partition + " " + from + " to " + to
+                        + (kept ? " and keeps its cache" : " and clears its cache"));
     }
 
     @Override
     public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
-        cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " no more: " + reason);
+        cluster.trace().add(() -> node + " stops leading p" + partition + " " + ballot + ": " + reason);
     }
 
     @Override
@@ -64,18 +64,18 @@ class SimulationListener implements ConsensusListener {
     public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
         cluster.invariants().onRowLearned(partition, ballot, key, row);
         cluster.trace()
-                .add(() -> node + " knows p" + partition + "/" + name(key) + " "
+                .add(() -> node + " learns p" + partition + "/" + name(key) + " "
                         + row.map(Row::toString).orElse("absent") + " under " + ballot);
     }
 
     @Override
     public void onConflictingRows(int partition) {
-        cluster.invariants().report("invariant 1: " + node + " met two rows with one stamp in p" + partition);
+        cluster.invariants().report("invariant 1: " + node + " found two rows with one stamp in p" + partition);
     }
 
     @Override
     public void onInternalError(int partition, Throwable bug) {
-        cluster.invariants().report("a mistake at " + node + " in p" + partition + ": " + bug);
+        cluster.invariants().report("internal error at " + node + " in p" + partition + ": " + bug);
     }
 
     @Override
@@ -101,10 +101,10 @@ class SimulationListener implements ConsensusListener {
     static String describeCommit(ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
         StringBuilder text = new StringBuilder("p").append(write.partition());
         write.acceptorState()
-                .ifPresent(memory -> text.append(" promise ")
-                        .append(memory.promised())
+                .ifPresent(state -> text.append(" promise ")
+                        .append(state.promised())
                         .append(" config ")
-                        .append(memory.config().map(String::valueOf).orElse("-")));
+                        .append(state.config().map(String::valueOf).orElse("-")));
         text.append(write.clearRows() ? " and clears" : "");
         for (int i = 0; i < write.rows().size(); i++) {
             text.append(" ")
@@ -118,6 +118,6 @@ class SimulationListener implements ConsensusListener {
     }
 
     private static String name(Bytes key) {
-        return key.equals(PurgeWatermark.KEY) ? "floor" : key.toString();
+        return key.equals(PurgeWatermark.KEY) ? "watermark" : key.toString();
     }
 }

@@ -6,21 +6,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Clients that watch, and what they are promised. Bounds are small, so that rings overflow. */
+/** Adds watch clients to a run. The change buffers are tiny, so that they overflow. */
 final class WatchWorkload {
     private static final int CLIENTS = 3;
 
     private final SeededRandom random;
-    private final ChangeFeed.Limits bounds;
+    private final ChangeFeed.Limits limits;
     private final List<SimWatchClient> clients = new ArrayList<>();
 
     WatchWorkload(SeededRandom random) {
         this.random = random;
-        this.bounds = new ChangeFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
+        this.limits = new ChangeFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
     }
 
     ChangeFeed newChangeFeed(Scheduler scheduler) {
-        return new ChangeFeed(scheduler, bounds);
+        return new ChangeFeed(scheduler, limits);
     }
 
     void start(SimCluster cluster) {
@@ -35,7 +35,7 @@ final class WatchWorkload {
         return difference().isEmpty();
     }
 
-    /** How what somebody has in the end differs from what is there. */
+    /** Describes the first client whose mirror differs from the cluster's state. */
     Optional<String> difference() {
         return clients.stream().flatMap(client -> client.difference().stream()).findFirst();
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Whom the leader A compares itself with, while C is away and when it is back. */
+/** Tests which replicas leader A compares its rows with, while C is unreachable and after C returns. */
 class AntiEntropyScenarioTest {
     private static final Cooldown NEVER_AGAIN = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
     private static final Cooldown NONE = new Cooldown(0, 0);
@@ -43,10 +43,10 @@ class AntiEntropyScenarioTest {
 
         isolateC(cluster, true);
         cluster.run(2_000);
-        assertEquals(Set.of(B), compared, "and nobody spends a turn on C");
+        assertEquals(Set.of(B), compared, "no comparison is wasted on C");
     }
 
-    /** A has led only since C is away, and knows nothing of what C missed before. */
+    /** A was elected while C was unreachable, so A does not know which writes C missed before. */
     @Test
     void aReturningReplicaIsComparedAtOnce() {
         ScriptedCluster cluster = new ScriptedCluster(
@@ -64,7 +64,7 @@ class AntiEntropyScenarioTest {
         assertTrue(compared.contains(C));
     }
 
-    /** Under the former config A asks C, to compare itself with it. That fails, and the next pass must come soon. */
+    /** A probes C under the old config. The probe fails, and the next pass must start without the usual pause. */
     @Test
     void aReplicaChangeDoesNotWaitForTheRunningPass() {
         ScriptedCluster cluster = new ScriptedCluster(new Maintenance(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));

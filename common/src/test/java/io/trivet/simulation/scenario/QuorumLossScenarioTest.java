@@ -15,7 +15,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A and B are gone for good, and C goes on alone, until D and E have what it has. */
+/** Tests recovery after A and B are lost for good: C serves alone until D and E have its rows. */
 class QuorumLossScenarioTest {
     private final ScriptedCluster cluster = new ScriptedCluster();
 

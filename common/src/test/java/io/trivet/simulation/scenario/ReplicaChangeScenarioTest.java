@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is sent when A, which led, is gone for good, and B takes over and fills D in its place. */
+/** Tests the messages sent when leader A is lost for good, B becomes leader and D replaces A. */
 class ReplicaChangeScenarioTest {
     private final ScriptedCluster cluster = new ScriptedCluster();
     private final Set<Integer> compared = new TreeSet<>();

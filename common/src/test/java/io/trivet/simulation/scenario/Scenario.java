@@ -17,7 +17,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Schedules for mistakes that random ones meet too rarely. Each says what went wrong, if anything did. */
+/** Scripted schedules for bugs that random schedules reach too rarely. */
 public enum Scenario {
     STALE_CONFIRMATION(Scenario::staleConfirmation),
     LATE_PROMISES(Scenario::latePromises),
@@ -41,8 +41,8 @@ public enum Scenario {
     }
 
     /**
-     * A leads. A read asks B for confirmation, and C since B is late; they say yes, and the answers are late. B takes
-     * over with C and writes. A second read comes to A: the late answers must not count for it.
+     * Leader A confirms a read with B and C, but their responses are delayed. B becomes leader with C and writes. A
+     * second read reaches A, and the delayed responses must not confirm it.
      */
     private static Optional<String> staleConfirmation() {
         ScriptedCluster cluster = new ScriptedCluster();
@@ -66,13 +66,13 @@ public enum Scenario {
         boolean stale =
                 ScriptedWorker.isDone(written) && ScriptedWorker.valueOf(read).equals(Optional.of(old));
         return stale
-                ? Optional.of("a read answered " + old + " after something newer was acknowledged")
+                ? Optional.of("a read returned " + old + " after a newer write was acknowledged")
                 : Optional.empty();
     }
 
     /**
-     * A leads, and has not noticed that B took over with C and wrote. Told of a new config it prepares again. The
-     * promises, which name B's ballot, are late; that B goes by A's new ballot is no reason to answer a read.
+     * A has not noticed that B became leader with C and wrote. A renews its ballot for a new config, and the promises
+     * that reveal B's ballot are delayed. B already confirms A's new ballot, but A must not answer a read yet.
      */
     private static Optional<String> latePromises() {
         ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
@@ -91,9 +91,9 @@ public enum Scenario {
     }
 
     /**
-     * A brings two partitions to D, which is slow, and so it rests after the first of two large rows. Meanwhile C takes
-     * over, and writes the second one where it is not chosen: in its own store and in A's. A has not noticed, prepares
-     * again for a new config, and must not go on with the fill, for it would bring D what C wrote.
+     * A copies two partitions to D. D is slow, so A pauses after the first of two large rows. Meanwhile C becomes
+     * leader and overwrites the second row on C and A only, so the write is not chosen. A then renews its ballot. It
+     * must not continue the old sync, which would copy C's unchosen row to D.
      */
     private static Optional<String> pausedTransfer() {
         ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
@@ -117,8 +117,8 @@ public enum Scenario {
     }
 
     /**
-     * A leads. B is frozen, and another process takes its database over; C and the new B choose something newer. Then
-     * the old B, thawed, is asked by A whether it still goes by A's ballot.
+     * A leads. B is paused, and a new process takes over its database. C and the new B choose a newer row. The old B
+     * then resumes, and must not confirm A's ballot.
      */
     private static Optional<String> replacedProcess() {
         ScriptedCluster cluster = new ScriptedCluster();
@@ -140,8 +140,8 @@ public enum Scenario {
     }
 
     /**
-     * D was a member once and still stores a value that has been purged since. It joins again; A's accept reaches it
-     * before A's prepare. When it is a voter, a leader that reads from it must not find the value.
+     * D is a former replica and still stores a value that has been purged since. D joins again, and A's accept arrives
+     * before A's prepare. Once D is a voter, no leader may find the old value.
      */
     private static Optional<String> acceptBeforePrepare() {
         ScriptedCluster cluster = new ScriptedCluster();
@@ -156,8 +156,8 @@ public enum Scenario {
     }
 
     /**
-     * The same, but A's prepare comes first, as it should. The change is completed before any comparison of digests has
-     * found what D should not have.
+     * Like {@link #acceptBeforePrepare}, but the prepare arrives first. The change completes before anti-entropy can
+     * find the stale row.
      */
     private static Optional<String> prepareBeforeAccept() {
         ScriptedCluster cluster = new ScriptedCluster();
@@ -168,7 +168,7 @@ public enum Scenario {
         return completeChangeAndRead(cluster, 2_000);
     }
 
-    /** The same, but D is away during the whole change. */
+    /** Like {@link #acceptBeforePrepare}, but D is unreachable during the whole change. */
     private static Optional<String> unreachableJoiningReplica() {
         ScriptedCluster cluster = new ScriptedCluster();
         cluster.plantStaleRow(D, "k", "ghost");
@@ -178,7 +178,7 @@ public enum Scenario {
         return completeChangeAndRead(cluster, 2_000);
     }
 
-    /** When A says that the change may be completed, it is; then B leads with D alone, and reads. */
+    /** Completes the change if A reports it as synced. B then reads with D as the only other reachable voter. */
     private static Optional<String> completeChangeAndRead(ScriptedCluster cluster, long waitMillis) {
         for (int i = 0; i < waitMillis && !cluster.worker(A).hasSynced(); i++) {
             cluster.run(1);
@@ -192,12 +192,12 @@ public enum Scenario {
         Future<OperationResponse> read = cluster.worker(B).get("k");
         cluster.run(300);
         boolean back = ScriptedWorker.valueOf(read).equals(Optional.of("ghost"));
-        return back ? Optional.of("a value that was purged is back") : Optional.empty();
+        return back ? Optional.of("a purged value reappeared") : Optional.empty();
     }
 
     /**
-     * B writes with C while A is away. Then A, D and E are three of the five members of a change from A, B, C to A, D,
-     * E, but no quorum: not one of them knows of the write.
+     * B writes with C while A is unreachable. A change from A, B, C to A, D, E follows. A, D and E are three of five
+     * replicas, but must not count as a quorum: none of them has the write.
      */
     private static Optional<String> majorityOfTheUnion() {
         ScriptedCluster cluster = new ScriptedCluster();
@@ -215,8 +215,8 @@ public enum Scenario {
     }
 
     /**
-     * B leads in the first epoch and is cut off from A and D, who change the replicas to A, B, D. C, a member no more,
-     * drops its rows. If it drops its promise and config too, B and C can still choose by the first epoch.
+     * Leader B is cut off while the others change the replicas to A, B, D. The removed replica C drops its rows. If C
+     * also dropped its promise and config, B and C could still choose rows in the old epoch.
      */
     private static Optional<String> forgottenPromise() {
         ScriptedCluster cluster = new ScriptedCluster();

@@ -27,9 +27,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Five workers, a partition, and a schedule written by hand: for mistakes that a random schedule meets too rarely.
- * Messages take a millisecond, unless the script drops them or holds them back. There is another partition, which
- * nobody leads before a script writes there.
+ * Runs five workers under the control of a script. A message takes one millisecond, unless the script drops or holds
+ * it. Scripts use partition 0. Partition 1 has no leader until a script writes to it.
  */
 final class ScriptedCluster {
     static final int A = 0;
@@ -40,7 +39,7 @@ final class ScriptedCluster {
 
     static final long MAINTENANCE_PAUSE_MILLIS = 20;
 
-    /** A question under way, or its answer. */
+    /** A request in flight, or its response. */
     record Message(int from, int to, ReplicaRequest request, Optional<ReplicaResponse> response) {
         boolean isRequest(Class<? extends ReplicaRequest> kind) {
             return response.isEmpty() && kind.isInstance(request);
@@ -61,7 +60,7 @@ final class ScriptedCluster {
     private Predicate<Message> delayed = message -> false;
     private ClusterMap map;
 
-    /** All five know a first map, by which the first three are the replicas. */
+    /** Starts with A, B and C as the replicas. */
     ScriptedCluster() {
         this(ConsensusSettings.Maintenance.withoutCooldown(MAINTENANCE_PAUSE_MILLIS));
     }
@@ -82,8 +81,6 @@ final class ScriptedCluster {
         run(50);
     }
 
-    // ---------------------------------------------------------------- what the script says
-
     void run(long millis) {
         time.runUntil(time.now() + millis);
     }
@@ -97,12 +94,12 @@ final class ScriptedCluster {
         run(50);
     }
 
-    /** The next map has this config; these workers hear of it. */
+    /** Sends the recipients a new map in which partition 0 has this config. */
     void change(PartitionConfig config, int preferredLeader, int... recipients) {
         change(map.withPartition(0, config, preferredLeader), recipients);
     }
 
-    /** The same for both partitions. */
+    /** Changes the config of both partitions. */
     void changeBoth(PartitionConfig config, int preferredLeader, int... recipients) {
         change(map.withPartition(0, config, preferredLeader).withPartition(1, config, preferredLeader), recipients);
     }
@@ -123,7 +120,7 @@ final class ScriptedCluster {
         dropped = filter;
     }
 
-    /** Nothing passes between this worker and the others. */
+    /** Matches every message from or to this worker. */
     static Predicate<Message> isolate(int number) {
         return message -> message.from() == number || message.to() == number;
     }
@@ -140,7 +137,7 @@ final class ScriptedCluster {
         run(50);
     }
 
-    /** What a worker still stores from a time when it was a member; the others have purged it since. */
+    /** Gives a worker a row left over from an earlier epoch, which the other replicas have purged. */
     void plantStaleRow(int number, String key, String value) {
         Stamp stamp = new Stamp(Ballot.of(0, 1, C), 1);
         RecentOperations recent = RecentOperations.droppedUpTo(OperationId.NONE);
@@ -159,14 +156,12 @@ final class ScriptedCluster {
         return invariants.violation();
     }
 
-    // ---------------------------------------------------------------- what the workers use
-
-    Future<ReplicaResponse> ask(int from, int to, ReplicaRequest request) {
+    Future<ReplicaResponse> send(int from, int to, ReplicaRequest request) {
         Promise<ReplicaResponse> promise = Promise.promise();
         transmit(
                 new Message(from, to, request, Optional.empty()),
                 () -> worker(to)
-                        .answer(request)
+                        .handle(request)
                         .onSuccess(response -> transmit(
                                 new Message(to, from, request, Optional.of(response)),
                                 () -> promise.tryComplete(response))));
@@ -192,8 +187,8 @@ final class ScriptedCluster {
     }
 
     ConsensusSettings settings() {
-        ConsensusSettings.Retention horizons = new ConsensusSettings.Retention(60_000, 3_600_000, 100_000);
-        ConsensusSettings.Times times = new ConsensusSettings.Times(20, 200, 8, 300, 2_000, 40, maintenance, horizons);
+        ConsensusSettings.Retention retention = new ConsensusSettings.Retention(60_000, 3_600_000, 100_000);
+        ConsensusSettings.Times times = new ConsensusSettings.Times(20, 200, 8, 300, 2_000, 40, maintenance, retention);
         return new ConsensusSettings(
                 times, new ConsensusSettings.Limits(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 100, 10));
     }

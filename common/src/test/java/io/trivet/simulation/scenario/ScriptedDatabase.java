@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Rows that are durable at once, for whoever connected last. */
+/** Stores rows without latency. Each new connection fences off the previous ones. */
 final class ScriptedDatabase {
     private final InMemoryRows rows;
     private int fence;
@@ -44,7 +44,7 @@ final class ScriptedDatabase {
         private <T> Future<T> fenced(Supplier<T> body) {
             return ownFence == fence
                     ? Future.succeededFuture(body.get())
-                    : Future.failedFuture("another one connected");
+                    : Future.failedFuture("fenced by a newer connection");
         }
 
         @Override

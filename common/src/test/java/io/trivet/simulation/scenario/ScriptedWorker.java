@@ -24,7 +24,7 @@ import io.trivet.simulation.world.SimWallClock;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** A worker on a {@link ScriptedCluster}: its rows, and the process over them that gets the messages. */
+/** Models one worker of a {@link ScriptedCluster}: its database and the process that receives its messages. */
 final class ScriptedWorker {
     private final ScriptedCluster cluster;
     private final int number;
@@ -46,7 +46,7 @@ final class ScriptedWorker {
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 number,
                 cluster.time().now() + 1,
-                (to, request) -> cluster.ask(number, to, request),
+                (to, request) -> cluster.send(number, to, request),
                 time,
                 () -> 0,
                 cluster.settings(),
@@ -60,7 +60,7 @@ final class ScriptedWorker {
                 .result();
     }
 
-    /** Another process takes the worker over; messages go on to the old one until {@link #switchOver}. */
+    /** Starts a second process on the database. The old process gets the messages until {@link #switchOver}. */
     LaneReplicas startAnother() {
         return startProcess();
     }
@@ -81,7 +81,7 @@ final class ScriptedWorker {
         replica.tryToLead(0);
     }
 
-    Future<ReplicaResponse> answer(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest request) {
         return replica.handle(request);
     }
 
@@ -93,28 +93,26 @@ final class ScriptedWorker {
         return synced;
     }
 
-    // ---------------------------------------------------------------- clients
-
     Future<OperationResponse> put(String key, String value) {
         return put(0, key, value);
     }
 
     Future<OperationResponse> put(int partition, String key, String value) {
-        return perform(partition, key, new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL));
+        return execute(partition, key, new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL));
     }
 
     Future<OperationResponse> get(String key) {
-        return perform(0, key, new Operation.Action.Get());
+        return execute(0, key, new Operation.Action.Get());
     }
 
-    private Future<OperationResponse> perform(int partition, String key, Operation.Action action) {
+    private Future<OperationResponse> execute(int partition, String key, Operation.Action action) {
         OperationId id = OperationId.of(SimWallClock.START + cluster.time().now(), number, ++operations);
         Operation operation =
                 new Operation(id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE);
         return replica.execute(new OperationRequest(partition, operation, false, false, Long.MAX_VALUE, 0));
     }
 
-    /** What a read found, if it was answered: the value, or "absent". */
+    /** Returns the value read or "absent". Returns empty if the read has not succeeded. */
     static Optional<String> valueOf(Future<OperationResponse> read) {
         if (!read.succeeded() || !(read.result().outcome() instanceof OperationOutcome.Found found)) {
             return Optional.empty();

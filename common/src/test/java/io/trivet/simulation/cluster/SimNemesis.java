@@ -5,15 +5,15 @@ import io.trivet.simulation.world.SimDatabase;
 import java.util.List;
 import java.util.Optional;
 
-/** Does harm, at random moments, until it is told to stop; then mends everything. */
-final class Nemesis {
+/** Injects random faults until it is stopped, and then heals the cluster. */
+final class SimNemesis {
     private final SimCluster cluster;
     private final SeededRandom random;
     private final RunProfile.Kind kind;
     private Optional<SimWorker> absentWorker = Optional.empty();
     private boolean stopped;
 
-    Nemesis(SimCluster cluster, SeededRandom random) {
+    SimNemesis(SimCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
         this.kind = cluster.profile().kind();
@@ -53,8 +53,6 @@ final class Nemesis {
         }
     }
 
-    // ---------------------------------------------------------------- processes
-
     private void workerFault(SimWorker worker) {
         switch (random.below(8)) {
             case 0, 1, 2 -> pause(worker);
@@ -68,7 +66,7 @@ final class Nemesis {
     private void pause(SimWorker worker) {
         int millis = random.oneIn(5) ? random.between(200, 1_500) : random.between(10, 250);
         worker.process().ifPresent(process -> {
-            cluster.trace().add(() -> worker + " is frozen for " + millis + " ms");
+            cluster.trace().add(() -> worker + " is paused for " + millis + " ms");
             process.time().pause(cluster.time().now() + millis);
         });
     }
@@ -108,11 +106,9 @@ final class Nemesis {
                 .flatMap(process -> process.lane(partition).replicas());
     }
 
-    // ---------------------------------------------------------------- databases
-
     private void databaseFault(SimWorker worker) {
         int millis = random.oneIn(4) ? random.between(200, 1_500) : random.between(10, 150);
-        cluster.trace().add(() -> worker + ": its database is in trouble");
+        cluster.trace().add(() -> worker + ": database fault");
         switch (random.below(6)) {
             case 0, 1 ->
                 worker.process()
@@ -128,7 +124,7 @@ final class Nemesis {
         }
     }
 
-    /** A process is replaced while it is frozen; or a database comes back as it was before others counted on it. */
+    /** Starts a second process for a paused worker, or rolls a database back to a backup. */
     private void identityFault(SimWorker worker) {
         switch (random.below(5)) {
             case 0, 1 -> replace(worker);
@@ -151,7 +147,7 @@ final class Nemesis {
         }
     }
 
-    /** Only one that others can tell: so many have heard of later beats that one of them will be asked. */
+    /** Restores a backup only if {@link RestorePolicy} says that the protocol must survive it. */
     private void restore(SimWorker worker) {
         List<SimDatabase.Snapshot> backups = worker.backups();
         if (worker.isRetired() || backups.isEmpty() || RestorePolicy.isReplacing(cluster)) {
@@ -166,8 +162,6 @@ final class Nemesis {
         worker.restore(backup);
         cluster.time().schedule(random.below(100), worker::startIfStopped);
     }
-
-    // ---------------------------------------------------------------- the rest
 
     private void controllerFault() {
         var controller = random.pick(cluster.controllers());
@@ -225,7 +219,7 @@ final class Nemesis {
                 : cluster.controllers().get(rest - cluster.gateways().size()).address();
     }
 
-    /** One worker goes away for long; meanwhile it is replaced, and then comes back. */
+    /** Stops one worker long enough for it to be replaced, and then restarts it. */
     private void longOutage() {
         if (absentWorker.isEmpty() && random.chance(0.6)) {
             SimWorker away = randomWorker();

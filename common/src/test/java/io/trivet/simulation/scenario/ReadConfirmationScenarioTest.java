@@ -16,9 +16,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A read is confirmed by no more members than it takes, until one of them is slow. A leads; B and C are the others. */
-class ReadIndexScenarioTest {
-    /** Other work of a leader asks members, too; there is none of it here. */
+/** Tests that leader A confirms a read with as few voters as possible, until one of B and C is slow. */
+class ReadConfirmationScenarioTest {
+    /** The long interval keeps maintenance requests out of this test. */
     private final ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
 
     private final List<Integer> asked = new ArrayList<>();

@@ -12,8 +12,8 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.topology.WorkerSet;
 import org.junit.jupiter.api.Test;
 
-/** A key that is written while D is filled, and that D is slow to tell of. */
-class SlowTransferScenarioTest {
+/** Tests a key that is overwritten while D joins, when D is slow to answer reads of that key. */
+class SlowSyncScenarioTest {
     private final ScriptedCluster cluster = new ScriptedCluster();
     private int pages;
 
@@ -24,13 +24,13 @@ class SlowTransferScenarioTest {
     }
 
     @Test
-    void doesNotRestartTheTransfer() {
+    void doesNotRestartTheSync() {
         cluster.lead(A);
         for (int i = 0; i < 5; i++) {
             cluster.worker(A).put("k" + i, "v");
         }
         cluster.run(300);
-        cluster.hold(SlowTransferScenarioTest::isPage);
+        cluster.hold(SlowSyncScenarioTest::isPage);
         cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
         cluster.worker(A).put("k3", "newer");
         cluster.run(50);

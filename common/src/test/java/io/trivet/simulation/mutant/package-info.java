@@ -1,0 +1,2 @@
+/** Deliberate bugs, applied as source patches, that the simulation must catch. Start with {@code Mutants}. */
+package io.trivet.simulation.mutant;
