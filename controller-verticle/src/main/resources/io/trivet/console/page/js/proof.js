@@ -12,8 +12,8 @@ export async function proof(root) {
   const { made_at: at, commit, verdicts } = await response.json();
   show(root,
     h("p", { class: "soft" }, `Recorded on ${new Date(at).toLocaleDateString([], { dateStyle: "long" })}, from commit `, h("code", {}, commit), "."),
-    h("div", { class: "test-results" }, verdicts.map(({ what, passed, said, again }) => h("section", { class: "card" },
-      h("h2", {}, what, " ", h("span", { class: `pill ${passed ? "ok" : "error"}` }, passed ? "passed" : "failed")),
-      h("pre", { tabindex: "0" }, said),
-      command(again)))));
+    h("div", { class: "test-results" }, verdicts.map(({ title, passed, output, command: commandLine }) => h("section", { class: "card" },
+      h("h2", {}, title, " ", h("span", { class: `pill ${passed ? "ok" : "error"}` }, passed ? "passed" : "failed")),
+      h("pre", { tabindex: "0" }, output),
+      command(commandLine)))));
 }
