@@ -138,7 +138,7 @@ final class MapMaintenance {
                         seen.identity(),
                         reported.name(),
                         seen.incarnation(),
-                        seen.beat(),
+                        seen.commitCount(),
                         seen.state(),
                         reported.address(),
                         reported.zone()));

@@ -73,7 +73,7 @@ final class MapMaintenanceTest {
         startWorker(2, 2, "w2", 4);
         advance(3_000);
         assertEquals(4, worker(2).incarnation());
-        assertEquals(10, worker(2).beat());
+        assertEquals(10, worker(2).commitCount());
         long version = map().version();
         advance(20_000);
         assertEquals(version, map().version(), "further heartbeats do not change the map");

@@ -148,7 +148,7 @@ final class ReplicaBalancer {
      * worker lacks. Only the cap justifies a move that worsens the spread over the zones.
      */
     private void evenOutLoad() {
-        candidates.workers().forEach(worker -> pullReplicas(worker, replica -> bounds.cap()));
+        candidates.workers().forEach(worker -> pullReplicas(worker, donor -> bounds.cap()));
         candidates.workers().forEach(this::enforceCap);
         int before;
         do {

@@ -159,7 +159,7 @@ public final class ClusterMapCodec {
         out.writeUuid(worker.identity());
         out.writeString(worker.name());
         out.writeVarint(worker.incarnation());
-        out.writeVarint(worker.beat());
+        out.writeVarint(worker.commitCount());
         out.writeByte(STATES.indexOf(worker.state()));
         out.writeString(worker.address());
         out.writeString(worker.zone());

@@ -12,11 +12,18 @@ import java.util.UUID;
  * @param identity created with the worker's database. A worker whose database was lost or restored must join as a new
  *     worker.
  * @param incarnation the highest start count that the worker has reported
- * @param beat the highest commit count that the worker has reported. A database with a lower count was restored from a
- *     backup.
+ * @param commitCount the highest commit count that the worker has reported. A database with a lower count was
+ *     restored from a backup.
  */
 public record WorkerInfo(
-        int number, UUID identity, String name, long incarnation, long beat, State state, String address, String zone) {
+        int number,
+        UUID identity,
+        String name,
+        long incarnation,
+        long commitCount,
+        State state,
+        String address,
+        String zone) {
 
     /** The administrative state, which is independent of health. */
     public enum State {
@@ -35,8 +42,9 @@ public record WorkerInfo(
         if (number < 0 || number > WorkerSet.MAX_NUMBER || WorkerSet.isController(number)) {
             throw new IllegalArgumentException("invalid worker number: " + number);
         }
-        if (incarnation < 0 || beat < 0) {
-            throw new IllegalArgumentException("negative incarnation or commit count: " + incarnation + ", " + beat);
+        if (incarnation < 0 || commitCount < 0) {
+            throw new IllegalArgumentException(
+                    "negative incarnation or commit count: " + incarnation + ", " + commitCount);
         }
         requireText(name);
         requireText(address);
@@ -44,13 +52,14 @@ public record WorkerInfo(
     }
 
     public WorkerInfo withState(State newState) {
-        return new WorkerInfo(number, identity, name, incarnation, beat, newState, address, zone);
+        return new WorkerInfo(number, identity, name, incarnation, commitCount, newState, address, zone);
     }
 
     /** Records the counters that the worker has reported. Neither counter ever decreases. */
-    public WorkerInfo withLineage(long seenIncarnation, long seenBeat) {
+    public WorkerInfo withLineage(long seenIncarnation, long seenCommitCount) {
         long newest = Math.max(incarnation, seenIncarnation);
-        return new WorkerInfo(number, identity, name, newest, Math.max(beat, seenBeat), state, address, zone);
+        return new WorkerInfo(
+                number, identity, name, newest, Math.max(commitCount, seenCommitCount), state, address, zone);
     }
 
     private static void requireText(String text) {

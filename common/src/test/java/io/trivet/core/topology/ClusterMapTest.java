@@ -74,7 +74,7 @@ class ClusterMapTest {
         WorkerInfo worker = SampleClusterMaps.worker(1).withLineage(4, 70).withLineage(3, 60);
 
         assertEquals(4, worker.incarnation());
-        assertEquals(70, worker.beat());
+        assertEquals(70, worker.commitCount());
         assertEquals(worker, map.withWorker(worker).worker(1).orElseThrow());
     }
 

@@ -86,7 +86,7 @@ class WatchSessionTest {
         assertEquals(List.of(new ChangePoll.PartitionPosition(0, at(OLD, 8))), session.positionsToPoll());
         client.room = 1;
         session.onMissedChanges(changes(at(OLD, 8), at(OLD, 9), "b"), at(OLD, 9));
-        assertFalse(session.canBeReady(), "there is no room for the id");
+        assertFalse(session.canBeReady(), "the client is not writable");
         session.markReady("id");
         deliverLive(changes(at(OLD, 9), at(OLD, 10), "c"));
         assertEquals(List.of("a", "b", "ready true", "c"), events);
