@@ -21,7 +21,7 @@ public final class AdminCommandPlanner {
     /**
      * Returns the next map, or {@code map} itself if the command changes nothing.
      *
-     * @throws RefusedException if the command is invalid or unsafe
+     * @throws AdminCommand.RefusedException if the command is invalid or unsafe
      */
     public static ClusterMap apply(AdminCommand command, ClusterMap map, ClusterHealth health) {
         AdminCommandPlanner planner = new AdminCommandPlanner(map, health);

@@ -1,5 +1,6 @@
 package io.trivet.core.routing;
 
+import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.data.Ballot;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ final class LeaderCache {
     }
 
     /**
-     * @param hint the leader that the worker named, or {@link Rejected#NO_HINT}
+     * @param hint the leader that the worker named, or {@link OperationOutcome.Rejected#NO_HINT}
      */
     void onNotLeader(int partition, int worker, int hint) {
         Hint known = hintFor(partition);

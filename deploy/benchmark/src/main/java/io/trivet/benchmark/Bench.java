@@ -10,16 +10,16 @@ public final class Bench {
     private Bench() {}
 
     public static void main(String[] arguments) {
-        Cancellation interruption = Cancellation.onShutdown();
+        Cancellation cancellation = Cancellation.onShutdown();
         String program = System.getProperty("trivet.command", "deploy/bench");
         Path root = Path.of(System.getProperty("trivet.root", "."));
         int exitCode = 1;
         try {
             Screen screen = new Screen(Terminal.standard());
-            exitCode = new BenchCommand(program, root, screen, interruption).run(List.of(arguments));
+            exitCode = new Benchmark(program, root, screen, cancellation).run(List.of(arguments));
         } finally {
             // Also when this program is at fault itself: nobody is to wait for it then.
-            interruption.cleanupFinished();
+            cancellation.cleanupFinished();
         }
         System.exit(exitCode);
     }

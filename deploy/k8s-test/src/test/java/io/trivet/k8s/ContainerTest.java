@@ -32,21 +32,21 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(60)
 final class ContainerTest {
-    private static final Path PROGRAMS =
-            Kustomize.TREE.resolve("deploy/container").toAbsolutePath();
+    private static final Path SCRIPTS =
+            Kustomize.REPOSITORY_ROOT.resolve("deploy/container").toAbsolutePath();
     private static final String REFUSAL = "Without this worker 6 partitions would not be served.";
 
     @TempDir
     Path directory;
 
-    private final BlockingQueue<String> asked = new LinkedBlockingQueue<>();
-    private final Queue<Integer> answers = new ConcurrentLinkedQueue<>();
+    private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+    private final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
     private HttpServer server;
 
     @BeforeEach
     void listen() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -56,19 +56,19 @@ final class ContainerTest {
     }
 
     /** As told, the last of it again and again. */
-    private void answer(HttpExchange call) throws IOException {
-        asked.add(call.getRequestMethod() + " " + call.getRequestURI() + " "
-                + call.getRequestHeaders().getOrDefault("Authorization", List.of()));
-        int code = answers.size() > 1 ? answers.remove() : answers.element();
+    private void respond(HttpExchange exchange) throws IOException {
+        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
+                + exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
+        int code = statuses.size() > 1 ? statuses.remove() : statuses.element();
         byte[] text = code == 204 ? new byte[0] : REFUSAL.getBytes(StandardCharsets.UTF_8);
-        call.sendResponseHeaders(code, text.length == 0 ? -1 : text.length);
-        call.getResponseBody().write(text);
-        call.close();
+        exchange.sendResponseHeaders(code, text.length == 0 ? -1 : text.length);
+        exchange.getResponseBody().write(text);
+        exchange.close();
     }
 
     private Process start(Map<String, String> environment, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.command().set(0, PROGRAMS.resolve(command[0]).toString());
+        builder.command().set(0, SCRIPTS.resolve(command[0]).toString());
         builder.environment().put("TMPDIR", directory.toString());
         builder.environment()
                 .put("TRIVET_HTTP_PORT", Integer.toString(server.getAddress().getPort()));
@@ -76,28 +76,28 @@ final class ContainerTest {
         return builder.start();
     }
 
-    private static String said(Process process) throws IOException {
+    private static String output(Process process) throws IOException {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     private String run(String... command) throws IOException, InterruptedException {
         Process process = start(Map.of(), command);
-        String said = said(process);
-        return process.waitFor() + ": " + said;
+        String output = output(process);
+        return process.waitFor() + ": " + output;
     }
 
     // ---------------------------------------------------------------- leave
 
     @Test
     void whoIsNeededIsAskedAgain() throws Exception {
-        answers.addAll(List.of(409, 503, 204));
+        statuses.addAll(List.of(409, 503, 204));
         assertEquals("0: ", run("leave", "60", "0"));
-        assertEquals(List.of("POST /v1/leave []", "POST /v1/leave []", "POST /v1/leave []"), List.copyOf(asked));
+        assertEquals(List.of("POST /v1/leave []", "POST /v1/leave []", "POST /v1/leave []"), List.copyOf(requests));
     }
 
     @Test
     void whoIsNeededForTooLongIsEndedAndItIsSaidWhy() throws Exception {
-        answers.add(409);
+        statuses.add(409);
         assertEquals("0: It is ended although it had better stay: " + REFUSAL + "\n", run("leave", "1"));
     }
 
@@ -109,19 +109,19 @@ final class ContainerTest {
 
     @Test
     void theTokenIsShown() throws Exception {
-        answers.add(204);
+        statuses.add(204);
         assertEquals(
                 0, start(Map.of("TRIVET_TOKEN", "secret"), "leave", "60", "0").waitFor());
-        assertEquals("POST /v1/leave [Bearer secret]", asked.remove());
+        assertEquals("POST /v1/leave [Bearer secret]", requests.remove());
     }
 
     // ---------------------------------------------------------------- alive
 
     @Test
     void aliveIsWhoAnswersAtAll() throws Exception {
-        answers.add(200);
+        statuses.add(200);
         assertEquals("0: ", run("alive"));
-        assertEquals("GET /health/live []", asked.remove());
+        assertEquals("GET /health/live []", requests.remove());
         server.stop(0);
         assertNotEquals("0", run("alive").split(":")[0]);
     }
@@ -129,7 +129,7 @@ final class ContainerTest {
     // ---------------------------------------------------------------- run
 
     /** In place of Java's. */
-    private Map<String, String> java(String script) throws IOException {
+    private Map<String, String> fakeJava(String script) throws IOException {
         Path program = directory.resolve("java");
         Files.writeString(program, "#!/usr/bin/env bash\n" + script + "\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -138,13 +138,13 @@ final class ContainerTest {
 
     @Test
     void whatEndsForItselfEndsTheContainerWithItsCode() throws Exception {
-        assertEquals(42, start(java("exit 42"), "run", "worker").waitFor());
+        assertEquals(42, start(fakeJava("exit 42"), "run", "worker").waitFor());
     }
 
     @Test
     void whoMustNotBeStartedAgainWaitsAndCountsAsAlive() throws Exception {
         server.stop(0);
-        Process container = start(java("exit 3"), "run", "worker");
+        Process container = start(fakeJava("exit 3"), "run", "worker");
         try (var lines = container.inputReader()) {
             assertTrue(lines.readLine().contains("until somebody has looked why"));
             assertEquals("0: ", run("alive"));
@@ -153,13 +153,13 @@ final class ContainerTest {
         }
         assertEquals(3, container.exitValue());
         // Started again, it is alive only if it is.
-        assertEquals(1, start(java("exit 1"), "run", "worker").waitFor());
+        assertEquals(1, start(fakeJava("exit 1"), "run", "worker").waitFor());
         assertNotEquals("0", run("alive").split(":")[0]);
     }
 
     @Test
     void theProcessIsToldToEndAndWaitedFor() throws Exception {
-        Process container = start(java("""
+        Process container = start(fakeJava("""
                 sleep 60 &
                 trap 'kill "$!"; echo ending; exit 5' TERM
                 echo "$TRIVET_HTTP_HOST $*"

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /** What {@code kubectl apply -k} would send: rendered by kubectl, or by kustomize itself; neither asks any cluster. */
 final class Kustomize {
     /** From this module's directory, in which its tests run. */
-    static final Path TREE = Path.of("..", "..");
+    static final Path REPOSITORY_ROOT = Path.of("..", "..");
 
     private static final List<List<String>> PROGRAMS =
             List.of(List.of("kubectl", "kustomize"), List.of("kustomize", "build"));
-    private static final long LIMIT_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private Kustomize() {}
 
@@ -41,11 +41,11 @@ final class Kustomize {
             Process process =
                     new ProcessBuilder(command).redirectError(errors.toFile()).start();
             String rendered = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
-            String said = Files.readString(errors);
+            boolean exited = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            String stderr = Files.readString(errors);
             Files.delete(errors);
-            if (!ended || process.exitValue() != 0 || !said.isEmpty()) {
-                throw new AssertionError(command + " said: " + said);
+            if (!exited || process.exitValue() != 0 || !stderr.isEmpty()) {
+                throw new AssertionError(command + " said: " + stderr);
             }
             return rendered;
         } catch (IOException e) {

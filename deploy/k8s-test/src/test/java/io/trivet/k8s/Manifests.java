@@ -12,21 +12,21 @@ import java.util.stream.Stream;
 
 /** All that one overlay sends, and what the checks ask of it. */
 record Manifests(List<HasMetadata> objects) {
-    <T extends HasMetadata> List<T> all(Class<T> type) {
+    <T extends HasMetadata> List<T> ofType(Class<T> type) {
         return objects.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
-        return all(type).stream()
+        return ofType(type).stream()
                 .filter(object -> object.getMetadata().getName().equals(name))
                 .findFirst();
     }
 
     /** What makes pods, of whichever kind. */
-    List<Workload> workloads() {
+    List<KubernetesWorkload> workloads() {
         return Stream.concat(
-                        all(Deployment.class).stream().map(Workload::of),
-                        all(StatefulSet.class).stream().map(Workload::of))
+                        ofType(Deployment.class).stream().map(KubernetesWorkload::of),
+                        ofType(StatefulSet.class).stream().map(KubernetesWorkload::of))
                 .toList();
     }
 
@@ -34,17 +34,17 @@ record Manifests(List<HasMetadata> objects) {
         return find(StatefulSet.class, "worker").orElseThrow();
     }
 
-    List<Workload> selectedBy(Map<String, String> labels) {
+    List<KubernetesWorkload> selectedBy(Map<String, String> labels) {
         return workloads().stream()
                 .filter(workload -> workload.labels().entrySet().containsAll(labels.entrySet()))
                 .toList();
     }
 
-    List<Workload> selectedBy(LabelSelector selector) {
+    List<KubernetesWorkload> selectedBy(LabelSelector selector) {
         return selectedBy(labels(selector));
     }
 
-    List<Workload> selectedBy(Service service) {
+    List<KubernetesWorkload> selectedBy(Service service) {
         return selectedBy(service.getSpec().getSelector());
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every overlay of deploy/k8s as it would be applied; and that each check would find a mistake, by making some. */
 @EnabledIf("io.trivet.k8s.Kustomize#isThere")
 final class ManifestsTest {
-    private static final List<Check> CHECKS = List.of(
+    private static final List<ManifestCheck> CHECKS = List.of(
             new SelectorCheck(),
             new PortCheck(),
             new EnvironmentCheck(),
@@ -31,7 +31,7 @@ final class ManifestsTest {
             new VolumeCheck(),
             new SecurityCheck(),
             new MemoryCheck(),
-            new LifeCheck(),
+            new LifecycleCheck(),
             new SpreadCheck(),
             new NetworkCheck());
 
@@ -43,8 +43,8 @@ final class ManifestsTest {
     }
 
     private static List<String> problems(String manifests) {
-        Manifests all = StrictReader.read(manifests);
-        return CHECKS.stream().flatMap(check -> check.problems(all).stream()).toList();
+        Manifests parsed = StrictManifestReader.read(manifests);
+        return CHECKS.stream().flatMap(check -> check.problems(parsed).stream()).toList();
     }
 
     @ParameterizedTest
@@ -52,20 +52,23 @@ final class ManifestsTest {
     void everythingFitsTogetherAndFitsTheProduct(String overlay) {
         assertEquals(List.of(), problems(rendered.get(overlay)));
         assertEquals(
-                1, StrictReader.read(rendered.get(overlay)).all(Namespace.class).size());
+                1,
+                StrictManifestReader.read(rendered.get(overlay))
+                        .ofType(Namespace.class)
+                        .size());
     }
 
-    static Stream<Mistake> mistakes() {
-        return Mistake.all();
+    static Stream<ManifestMistake> mistakes() {
+        return ManifestMistake.all();
     }
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aMistakeIsFound(Mistake mistake) {
-        String right = rendered.get(mistake.overlay());
-        String wrong = right.replace(mistake.instead(), mistake.of());
-        assertFalse(wrong.equals(right), "nothing to be replaced: " + mistake.instead());
-        List<String> found = problems(wrong);
+    void aMistakeIsFound(ManifestMistake mistake) {
+        String valid = rendered.get(mistake.overlay());
+        String broken = valid.replace(mistake.original(), mistake.replacement());
+        assertFalse(broken.equals(valid), "nothing to be replaced: " + mistake.original());
+        List<String> found = problems(broken);
         assertTrue(
                 found.stream().anyMatch(problem -> problem.contains(mistake.problem())),
                 () -> "not found: " + mistake.problem() + ", but " + found);
@@ -73,22 +76,23 @@ final class ManifestsTest {
 
     @Test
     void whatKubernetesDoesNotKnowIsAnError() {
-        String right = rendered.get("minikube");
-        for (String wrong : List.of(
-                right.replaceFirst("minReadySeconds:", "minReadySecond:"),
-                right.replaceFirst("periodSeconds: 2", "periodSeconds: two"),
-                right.replaceFirst("kind: StatefulSet", "kind: StateSet"))) {
-            assertThrows(IllegalArgumentException.class, () -> StrictReader.read(wrong));
+        String valid = rendered.get("minikube");
+        for (String broken : List.of(
+                valid.replaceFirst("minReadySeconds:", "minReadySecond:"),
+                valid.replaceFirst("periodSeconds: 2", "periodSeconds: two"),
+                valid.replaceFirst("kind: StatefulSet", "kind: StateSet"))) {
+            assertThrows(IllegalArgumentException.class, () -> StrictManifestReader.read(broken));
         }
     }
 
     @Test
     void eachWorkerHasItsOwnPostgresOrOneOutside() {
-        assertTrue(Workload.of(StrictReader.read(rendered.get("production")).workers())
+        assertTrue(KubernetesWorkload.of(
+                        StrictManifestReader.read(rendered.get("production")).workers())
                 .postgres()
                 .isPresent());
-        Manifests outside = StrictReader.read(rendered.get("production-outside"));
-        Workload workers = Workload.of(outside.workers());
+        Manifests outside = StrictManifestReader.read(rendered.get("production-outside"));
+        KubernetesWorkload workers = KubernetesWorkload.of(outside.workers());
         assertTrue(workers.postgres().isEmpty());
         assertEquals(List.of(), workers.claims());
         assertEquals(
@@ -98,7 +102,7 @@ final class ManifestsTest {
 
     @Test
     void theDashboardsAreThoseOfCompose() throws Exception {
-        Manifests monitored = StrictReader.read(rendered.get("monitored"));
+        Manifests monitored = StrictManifestReader.read(rendered.get("monitored"));
         String dashboard = monitored
                 .find(ConfigMap.class, "trivet-dashboards")
                 .orElseThrow()
@@ -106,8 +110,9 @@ final class ManifestsTest {
                 .get("trivet.json");
         ObjectMapper json = new ObjectMapper();
         assertEquals(
-                json.readTree(Files.readString(Kustomize.TREE.resolve("deploy/monitoring/dashboards/trivet.json"))),
+                json.readTree(Files.readString(
+                        Kustomize.REPOSITORY_ROOT.resolve("deploy/monitoring/dashboards/trivet.json"))),
                 json.readTree(dashboard));
-        assertEquals(1, monitored.all(ServiceMonitor.class).size());
+        assertEquals(1, monitored.ofType(ServiceMonitor.class).size());
     }
 }

@@ -8,20 +8,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a program takes fits into what its container may have, and that is what it is promised. */
-final class MemoryCheck implements Check {
+final class MemoryCheck implements ManifestCheck {
     private static final long MEGABYTE = 1 << 20;
     /** So much is left for classes, compiled code and threads, as it is by the limit of compose.yaml. */
-    private static final long REST = 200;
+    private static final long JVM_OVERHEAD_MEGABYTES = 200;
 
-    private static final Pattern SHARED = Pattern.compile("shared_buffers=(\\d+)MB");
+    private static final Pattern SHARED_BUFFERS = Pattern.compile("shared_buffers=(\\d+)MB");
 
     @Override
-    public void look(Manifests all, Problems problems) {
-        all.workloads().forEach(workload -> {
+    public void check(Manifests manifests, Problems problems) {
+        manifests.workloads().forEach(workload -> {
             workload.containers().forEach(container -> {
                 Map<String, Quantity> limits = container.getResources().getLimits();
                 Map<String, Quantity> requests = container.getResources().getRequests();
-                problems.unless(
+                problems.require(
                         limits.containsKey("memory")
                                 && limits.get("memory").equals(requests.get("memory"))
                                 && limits.containsKey("cpu")
@@ -29,24 +29,24 @@ final class MemoryCheck implements Check {
                         "%s may be promised less memory than it takes",
                         container.getName());
             });
-            java(workload.trivet(), problems);
-            workload.postgres().ifPresent(postgres -> postgres(postgres, problems));
+            checkJvm(workload.trivet(), problems);
+            workload.postgres().ifPresent(postgres -> checkPostgres(postgres, problems));
         });
     }
 
-    private static long megabytes(Container container) {
+    private static long limitMegabytes(Container container) {
         return Optional.ofNullable(container.getResources().getLimits().get("memory"))
                 .map(limit -> Quantity.getAmountInBytes(limit).longValue() / MEGABYTE)
                 .orElse(0L);
     }
 
-    private static void java(Container trivet, Problems problems) {
-        long limit = megabytes(trivet);
-        long heap = limit * Product.heapPercentage() / 100;
-        long direct =
-                Product.directMegabytes(Workload.value(trivet, "JAVA_OPTS").orElse(""));
-        problems.unless(
-                heap + direct + REST <= limit,
+    private static void checkJvm(Container trivet, Problems problems) {
+        long limit = limitMegabytes(trivet);
+        long heap = limit * ProductFacts.heapPercentage() / 100;
+        long direct = ProductFacts.directMegabytes(
+                KubernetesWorkload.envValue(trivet, "JAVA_OPTS").orElse(""));
+        problems.require(
+                heap + direct + JVM_OVERHEAD_MEGABYTES <= limit,
                 "%s may take a heap of %s MB, %s MB of buffers and more, and has %s MB",
                 trivet.getName(),
                 heap,
@@ -54,9 +54,9 @@ final class MemoryCheck implements Check {
                 limit);
     }
 
-    private static void postgres(Container postgres, Problems problems) {
-        Matcher shared = SHARED.matcher(String.join(" ", postgres.getArgs()));
+    private static void checkPostgres(Container postgres, Problems problems) {
+        Matcher shared = SHARED_BUFFERS.matcher(String.join(" ", postgres.getArgs()));
         long buffers = shared.find() ? Long.parseLong(shared.group(1)) : 128;
-        problems.unless(buffers <= megabytes(postgres) / 2, "PostgreSQL's shared buffers do not fit its memory");
+        problems.require(buffers <= limitMegabytes(postgres) / 2, "PostgreSQL's shared buffers do not fit its memory");
     }
 }

@@ -14,84 +14,94 @@ import java.util.stream.Stream;
  * By whom a port is reached: HTTP by everybody, the cluster's by its members, and nothing else by anybody. A pod
  * reaches members and name servers, and PostgreSQL if that is outside.
  */
-final class NetworkCheck implements Check {
-    private static final Set<String> FOR_ALL = Set.of("TCP 8000");
-    private static final Set<String> FOR_MEMBERS = Set.of("TCP 5701", "TCP 5702");
-    private static final Set<String> OF_MEMBERS = Set.of("TCP 5701", "TCP 5702", "TCP 8000");
-    private static final Set<String> NAMES = Set.of("UDP 53", "TCP 53");
-    private static final Set<String> NAMES_AND_POSTGRES = Set.of("UDP 53", "TCP 53", "TCP 5432");
+final class NetworkCheck implements ManifestCheck {
+    private static final Set<String> PUBLIC_INGRESS = Set.of("TCP 8000");
+    private static final Set<String> CLUSTER_INGRESS = Set.of("TCP 5701", "TCP 5702");
+    private static final Set<String> CLUSTER_EGRESS = Set.of("TCP 5701", "TCP 5702", "TCP 8000");
+    private static final Set<String> DNS = Set.of("UDP 53", "TCP 53");
+    private static final Set<String> DNS_AND_POSTGRES = Set.of("UDP 53", "TCP 53", "TCP 5432");
 
     /** One way through a policy: to or from whom, and at which ports. */
     private record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
-        private static Stream<Rule> in(NetworkPolicy policy) {
+        private static Stream<Rule> ingress(NetworkPolicy policy) {
             return policy.getSpec().getIngress().stream().map(rule -> new Rule(rule.getFrom(), rule.getPorts()));
         }
 
-        private static Stream<Rule> out(NetworkPolicy policy) {
+        private static Stream<Rule> egress(NetworkPolicy policy) {
             return policy.getSpec().getEgress().stream().map(rule -> new Rule(rule.getTo(), rule.getPorts()));
         }
 
-        boolean isForMembers(Manifests all) {
+        boolean isClusterOnly(Manifests manifests) {
             return !peers.isEmpty()
                     && peers.stream()
                             .allMatch(peer -> peer.getNamespaceSelector() == null
                                     && peer.getIpBlock() == null
-                                    && all.selectedBy(peer.getPodSelector()).equals(all.workloads()));
+                                    && manifests
+                                            .selectedBy(peer.getPodSelector())
+                                            .equals(manifests.workloads()));
         }
 
-        Stream<String> open() {
+        Stream<String> openPorts() {
             return ports.isEmpty() ? Stream.of("all") : ports.stream().map(Rule::text);
         }
 
         private static String text(NetworkPolicyPort port) {
-            boolean isOne = port.getPort() != null && port.getEndPort() == null;
-            return port.getProtocol() + " " + (isOne ? port.getPort().getValue() : "many");
+            boolean isSinglePort = port.getPort() != null && port.getEndPort() == null;
+            return port.getProtocol() + " " + (isSinglePort ? port.getPort().getValue() : "many");
         }
     }
 
     @Override
-    public void look(Manifests all, Problems problems) {
-        all.workloads().forEach(workload -> {
-            List<NetworkPolicy> policies = all.all(NetworkPolicy.class).stream()
-                    .filter(policy ->
-                            all.selectedBy(policy.getSpec().getPodSelector()).contains(workload))
+    public void check(Manifests manifests, Problems problems) {
+        manifests.workloads().forEach(workload -> {
+            List<NetworkPolicy> policies = manifests.ofType(NetworkPolicy.class).stream()
+                    .filter(policy -> manifests
+                            .selectedBy(policy.getSpec().getPodSelector())
+                            .contains(workload))
                     .toList();
             String name = workload.name();
-            problems.unless(policies.stream().anyMatch(NetworkCheck::isClosed), "%s is open to everybody", name);
+            problems.require(policies.stream().anyMatch(NetworkCheck::isDefaultDeny), "%s is open to everybody", name);
 
-            Set<String> byAll = open(policies, Rule::in, false, all);
-            problems.unless(byAll.equals(FOR_ALL), "of %s everybody reaches the ports %s", name, byAll);
-            Set<String> byMembers = open(policies, Rule::in, true, all);
-            problems.unless(byMembers.equals(FOR_MEMBERS), "of %s members reach the ports %s", name, byMembers);
+            Set<String> publicIngress = openPorts(policies, Rule::ingress, false, manifests);
+            problems.require(
+                    publicIngress.equals(PUBLIC_INGRESS), "of %s everybody reaches the ports %s", name, publicIngress);
+            Set<String> clusterIngress = openPorts(policies, Rule::ingress, true, manifests);
+            problems.require(
+                    clusterIngress.equals(CLUSTER_INGRESS), "of %s members reach the ports %s", name, clusterIngress);
 
-            Set<String> ofAll = open(policies, Rule::out, false, all);
-            problems.unless(ofAll.equals(needed(workload)), "%s reaches the ports %s of everybody", name, ofAll);
-            Set<String> ofMembers = open(policies, Rule::out, true, all);
-            problems.unless(ofMembers.equals(OF_MEMBERS), "%s reaches the ports %s of members", name, ofMembers);
+            Set<String> publicEgress = openPorts(policies, Rule::egress, false, manifests);
+            problems.require(
+                    publicEgress.equals(expectedPublicEgress(workload)),
+                    "%s reaches the ports %s of everybody",
+                    name,
+                    publicEgress);
+            Set<String> clusterEgress = openPorts(policies, Rule::egress, true, manifests);
+            problems.require(
+                    clusterEgress.equals(CLUSTER_EGRESS), "%s reaches the ports %s of members", name, clusterEgress);
         });
     }
 
-    private static boolean isClosed(NetworkPolicy policy) {
+    private static boolean isDefaultDeny(NetworkPolicy policy) {
         return policy.getSpec().getPolicyTypes().containsAll(List.of("Ingress", "Egress"))
                 && policy.getSpec().getIngress().isEmpty()
                 && policy.getSpec().getEgress().isEmpty();
     }
 
-    private static Set<String> needed(Workload workload) {
-        boolean isOutside =
+    private static Set<String> expectedPublicEgress(KubernetesWorkload workload) {
+        boolean usesExternalPostgres =
                 workload.name().equals("worker") && workload.postgres().isEmpty();
-        return isOutside ? NAMES_AND_POSTGRES : NAMES;
+        return usesExternalPostgres ? DNS_AND_POSTGRES : DNS;
     }
 
-    private static Set<String> open(
+    private static Set<String> openPorts(
             List<NetworkPolicy> policies,
             Function<NetworkPolicy, Stream<Rule>> direction,
-            boolean forMembers,
-            Manifests all) {
+            boolean clusterOnly,
+            Manifests manifests) {
         return policies.stream()
                 .flatMap(direction)
-                .filter(rule -> rule.isForMembers(all) == forMembers)
-                .flatMap(Rule::open)
+                .filter(rule -> rule.isClusterOnly(manifests) == clusterOnly)
+                .flatMap(Rule::openPorts)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

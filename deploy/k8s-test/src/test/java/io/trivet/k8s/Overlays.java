@@ -22,7 +22,7 @@ final class Overlays {
 
     static Map<String, String> rendered() {
         Map<String, String> rendered = new TreeMap<>();
-        Path k8s = Kustomize.TREE.resolve("deploy/k8s/overlays");
+        Path k8s = Kustomize.REPOSITORY_ROOT.resolve("deploy/k8s/overlays");
         for (String overlay : new String[] {"minikube", "production", "production-outside"}) {
             rendered.put(overlay, Kustomize.render(k8s.resolve(overlay)));
         }

@@ -13,38 +13,44 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Every port that is named is one at which somebody listens, and every path one that is served. */
-final class PortCheck implements Check {
+final class PortCheck implements ManifestCheck {
     private static final int DNS = 53;
     private static final int POSTGRES = 5432;
 
     @Override
-    public void look(Manifests all, Problems problems) {
-        all.all(Service.class)
+    public void check(Manifests manifests, Problems problems) {
+        manifests
+                .ofType(Service.class)
                 .forEach(service -> service.getSpec()
                         .getPorts()
-                        .forEach(port -> all.selectedBy(service)
-                                .forEach(workload -> problems.unless(
+                        .forEach(port -> manifests
+                                .selectedBy(service)
+                                .forEach(workload -> problems.require(
                                         workload.hasPort(
                                                 port.getTargetPort().getValue().toString()),
                                         "Service %s goes to port %s, which %s has not",
                                         service.getMetadata().getName(),
                                         port.getTargetPort().getValue(),
                                         workload.name()))));
-        all.workloads().forEach(workload -> workload(workload, problems));
-        all.all(NetworkPolicy.class).stream()
+        manifests.workloads().forEach(workload -> checkWorkload(workload, problems));
+        manifests.ofType(NetworkPolicy.class).stream()
                 .flatMap(PortCheck::ports)
                 .map(port -> port.getPort().getIntVal())
                 .filter(port -> port != DNS && port != POSTGRES)
-                .forEach(port -> all.workloads()
-                        .forEach(workload -> problems.unless(
+                .forEach(port -> manifests
+                        .workloads()
+                        .forEach(workload -> problems.require(
                                 workload.hasPort("" + port),
                                 "a NetworkPolicy speaks of port %s, at which nobody listens",
                                 port)));
-        all.all(ServiceMonitor.class)
+        manifests
+                .ofType(ServiceMonitor.class)
                 .forEach(monitor -> monitor.getSpec()
                         .getEndpoints()
-                        .forEach(endpoint -> problems.unless(
-                                Product.serves(endpoint.getPath()), "nothing is served at %s", endpoint.getPath())));
+                        .forEach(endpoint -> problems.require(
+                                ProductFacts.serves(endpoint.getPath()),
+                                "nothing is served at %s",
+                                endpoint.getPath())));
     }
 
     private static Stream<NetworkPolicyPort> ports(NetworkPolicy policy) {
@@ -53,16 +59,16 @@ final class PortCheck implements Check {
                 policy.getSpec().getEgress().stream().flatMap(rule -> rule.getPorts().stream()));
     }
 
-    private static void workload(Workload workload, Problems problems) {
+    private static void checkWorkload(KubernetesWorkload workload, Problems problems) {
         workload.containers()
                 .forEach(container -> probes(container)
                         .map(Probe::getHttpGet)
                         .filter(Objects::nonNull)
-                        .forEach(get -> probe(workload, get, problems)));
-        Map<String, String> scraped = workload.template().getMetadata().getAnnotations();
-        problems.unless(
-                workload.hasPort(scraped.get("prometheus.io/port"))
-                        && Product.serves(scraped.get("prometheus.io/path")),
+                        .forEach(get -> checkProbe(workload, get, problems)));
+        Map<String, String> annotations = workload.template().getMetadata().getAnnotations();
+        problems.require(
+                workload.hasPort(annotations.get("prometheus.io/port"))
+                        && ProductFacts.serves(annotations.get("prometheus.io/path")),
                 "%s is scraped where there are no figures",
                 workload.name());
     }
@@ -72,10 +78,12 @@ final class PortCheck implements Check {
                 .filter(Objects::nonNull);
     }
 
-    private static void probe(Workload workload, HTTPGetAction get, Problems problems) {
-        List<String> is =
+    private static void checkProbe(KubernetesWorkload workload, HTTPGetAction get, Problems problems) {
+        List<String> details =
                 List.of(workload.name(), get.getPath(), get.getPort().getValue().toString());
-        problems.unless(Product.serves(get.getPath()), "%s is probed at %s, where nothing is served", is.toArray());
-        problems.unless(workload.hasPort(is.get(2)), "%s is probed at %s on port %s, which it has not", is.toArray());
+        problems.require(
+                ProductFacts.serves(get.getPath()), "%s is probed at %s, where nothing is served", details.toArray());
+        problems.require(
+                workload.hasPort(details.get(2)), "%s is probed at %s on port %s, which it has not", details.toArray());
     }
 }

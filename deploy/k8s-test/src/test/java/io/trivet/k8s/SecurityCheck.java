@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Nothing has a right that it does not need. */
-final class SecurityCheck implements Check {
+final class SecurityCheck implements ManifestCheck {
     @Override
-    public void look(Manifests all, Problems problems) {
-        problems.unless(
-                all.all(Namespace.class).stream()
-                        .allMatch(space -> "restricted"
-                                .equals(space.getMetadata().getLabels().get("pod-security.kubernetes.io/enforce"))),
+    public void check(Manifests manifests, Problems problems) {
+        problems.require(
+                manifests.ofType(Namespace.class).stream()
+                        .allMatch(namespace -> "restricted"
+                                .equals(namespace.getMetadata().getLabels().get("pod-security.kubernetes.io/enforce"))),
                 "the namespace takes pods with more rights");
-        all.workloads().forEach(workload -> {
+        manifests.workloads().forEach(workload -> {
             var pod = workload.pod();
-            problems.unless(
+            problems.require(
                     Boolean.FALSE.equals(pod.getAutomountServiceAccountToken()),
                     "%s is given rights on the API server",
                     workload.name());
-            problems.unless(
+            problems.require(
                     Boolean.TRUE.equals(pod.getSecurityContext().getRunAsNonRoot())
                             && "RuntimeDefault"
                                     .equals(pod.getSecurityContext()
@@ -29,25 +29,26 @@ final class SecurityCheck implements Check {
                                             .getType()),
                     "%s may run as root, or make any system call",
                     workload.name());
-            workload.containers().forEach(container -> container(container, problems));
-            problems.unless(
-                    workload.trivet().getSecurityContext().getRunAsUser() == Product.user(),
+            workload.containers().forEach(container -> checkContainer(container, problems));
+            problems.require(
+                    workload.trivet().getSecurityContext().getRunAsUser() == ProductFacts.imageUserId(),
                     "%s does not run as the image's user",
                     workload.name());
         });
     }
 
-    private static void container(Container container, Problems problems) {
+    private static void checkContainer(Container container, Problems problems) {
         Optional<SecurityContext> security = Optional.ofNullable(container.getSecurityContext());
-        problems.unless(
-                security.filter(has -> Boolean.TRUE.equals(has.getReadOnlyRootFilesystem()))
+        problems.require(
+                security.filter(context -> Boolean.TRUE.equals(context.getReadOnlyRootFilesystem()))
                         .isPresent(),
                 "%s may write to its image",
                 container.getName());
-        problems.unless(
-                security.filter(has -> Boolean.FALSE.equals(has.getAllowPrivilegeEscalation())
-                                && List.of("ALL").equals(has.getCapabilities().getDrop())
-                                && has.getCapabilities().getAdd().isEmpty())
+        problems.require(
+                security.filter(context -> Boolean.FALSE.equals(context.getAllowPrivilegeEscalation())
+                                && List.of("ALL")
+                                        .equals(context.getCapabilities().getDrop())
+                                && context.getCapabilities().getAdd().isEmpty())
                         .isPresent(),
                 "%s has capabilities",
                 container.getName());

@@ -15,53 +15,59 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whatever selects pods, or refers to an object by its name, finds it. */
-final class SelectorCheck implements Check {
+final class SelectorCheck implements ManifestCheck {
     @Override
-    public void look(Manifests all, Problems problems) {
-        all.workloads().forEach(workload -> workload(workload, problems));
-        all.all(Service.class).forEach(service -> finds(all.selectedBy(service), service, problems));
-        all.all(PodDisruptionBudget.class).forEach(budget -> {
-            List<Workload> found = all.selectedBy(budget.getSpec().getSelector());
-            finds(found, budget, problems);
-            problems.unless(
+    public void check(Manifests manifests, Problems problems) {
+        manifests.workloads().forEach(workload -> checkWorkload(workload, problems));
+        manifests
+                .ofType(Service.class)
+                .forEach(service -> requireMatch(manifests.selectedBy(service), service, problems));
+        manifests.ofType(PodDisruptionBudget.class).forEach(budget -> {
+            List<KubernetesWorkload> found =
+                    manifests.selectedBy(budget.getSpec().getSelector());
+            requireMatch(found, budget, problems);
+            problems.require(
                     found.size() == 1,
                     "%s is of more than one workload",
                     budget.getMetadata().getName());
         });
-        all.all(NetworkPolicy.class)
-                .forEach(policy -> finds(all.selectedBy(policy.getSpec().getPodSelector()), policy, problems));
-        all.all(HorizontalPodAutoscaler.class).forEach(scaler -> {
+        manifests
+                .ofType(NetworkPolicy.class)
+                .forEach(policy ->
+                        requireMatch(manifests.selectedBy(policy.getSpec().getPodSelector()), policy, problems));
+        manifests.ofType(HorizontalPodAutoscaler.class).forEach(scaler -> {
             String target = scaler.getSpec().getScaleTargetRef().getName();
-            problems.unless(isThere(all, target), "nothing is called %s, which is to be scaled", target);
+            problems.require(exists(manifests, target), "nothing is called %s, which is to be scaled", target);
         });
-        all.all(ServiceMonitor.class).forEach(monitor -> monitor(all, monitor, problems));
-        String governing = all.workers().getSpec().getServiceName();
-        problems.unless(
-                all.find(Service.class, governing)
+        manifests.ofType(ServiceMonitor.class).forEach(monitor -> checkMonitor(manifests, monitor, problems));
+        String governing = manifests.workers().getSpec().getServiceName();
+        problems.require(
+                manifests
+                        .find(Service.class, governing)
                         .filter(service -> "None".equals(service.getSpec().getClusterIP()))
                         .isPresent(),
                 "the workers' Service %s is not there, or has an address of its own",
                 governing);
     }
 
-    private static void workload(Workload workload, Problems problems) {
-        problems.unless(
+    private static void checkWorkload(KubernetesWorkload workload, Problems problems) {
+        problems.require(
                 workload.labels()
                         .entrySet()
                         .containsAll(Manifests.labels(workload.selector()).entrySet()),
                 "%s does not select its own pods",
                 workload.name());
         Stream.concat(antiAffinity(workload), spread(workload))
-                .forEach(selector -> problems.unless(
+                .forEach(selector -> problems.require(
                         Manifests.labels(selector).equals(Manifests.labels(workload.selector())),
                         "%s keeps its pods apart from others than its own",
                         workload.name()));
     }
 
-    private static Stream<LabelSelector> antiAffinity(Workload workload) {
-        Optional<PodAntiAffinity> apart =
+    private static Stream<LabelSelector> antiAffinity(KubernetesWorkload workload) {
+        Optional<PodAntiAffinity> antiAffinity =
                 Optional.ofNullable(workload.pod().getAffinity()).map(Affinity::getPodAntiAffinity);
-        return apart.stream()
+        return antiAffinity.stream()
                 .flatMap(terms -> Stream.concat(
                         terms.getRequiredDuringSchedulingIgnoredDuringExecution().stream(),
                         terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
@@ -69,33 +75,34 @@ final class SelectorCheck implements Check {
                 .map(PodAffinityTerm::getLabelSelector);
     }
 
-    private static Stream<LabelSelector> spread(Workload workload) {
+    private static Stream<LabelSelector> spread(KubernetesWorkload workload) {
         return workload.pod().getTopologySpreadConstraints().stream().map(each -> each.getLabelSelector());
     }
 
-    private static void finds(List<Workload> found, io.fabric8.kubernetes.api.model.HasMetadata by, Problems problems) {
-        problems.unless(
+    private static void requireMatch(
+            List<KubernetesWorkload> found, io.fabric8.kubernetes.api.model.HasMetadata owner, Problems problems) {
+        problems.require(
                 !found.isEmpty(),
                 "%s %s selects nothing",
-                by.getKind(),
-                by.getMetadata().getName());
+                owner.getKind(),
+                owner.getMetadata().getName());
     }
 
-    private static boolean isThere(Manifests all, String workload) {
-        return all.workloads().stream().anyMatch(each -> each.name().equals(workload));
+    private static boolean exists(Manifests manifests, String workload) {
+        return manifests.workloads().stream().anyMatch(each -> each.name().equals(workload));
     }
 
-    private static void monitor(Manifests all, ServiceMonitor monitor, Problems problems) {
+    private static void checkMonitor(Manifests manifests, ServiceMonitor monitor, Problems problems) {
         var wanted = Manifests.labels(monitor.getSpec().getSelector()).entrySet();
-        List<Service> services = all.all(Service.class).stream()
+        List<Service> services = manifests.ofType(Service.class).stream()
                 .filter(service -> Optional.ofNullable(service.getMetadata().getLabels())
                         .filter(labels -> labels.entrySet().containsAll(wanted))
                         .isPresent())
                 .toList();
-        problems.unless(services.size() == 1, "the ServiceMonitor selects %s Services", services.size());
+        problems.require(services.size() == 1, "the ServiceMonitor selects %s Services", services.size());
         services.forEach(service -> monitor.getSpec()
                 .getEndpoints()
-                .forEach(endpoint -> problems.unless(
+                .forEach(endpoint -> problems.require(
                         service.getSpec().getPorts().stream()
                                 .anyMatch(port -> endpoint.getPort().equals(port.getName())),
                         "the ServiceMonitor wants a port %s, which its Service has not",

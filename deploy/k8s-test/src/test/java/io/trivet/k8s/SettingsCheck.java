@@ -15,63 +15,64 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a process would be told: the product itself reads it, and it fits the other objects. */
-final class SettingsCheck implements Check {
+final class SettingsCheck implements ManifestCheck {
     /** What Kubernetes puts in, as it might be. */
-    private static final Map<String, String> DOWNWARD = Map.of(
+    private static final Map<String, String> DOWNWARD_API = Map.of(
             "metadata.namespace", "trivet",
             "metadata.labels['topology.kubernetes.io/zone']", "europe-west1-b",
             "status.podIP", "10.1.2.3");
 
     @Override
-    public void look(Manifests all, Problems problems) {
-        for (Workload workload : all.workloads()) {
-            Map<String, String> environment = environment(all, workload);
+    public void check(Manifests manifests, Problems problems) {
+        for (KubernetesWorkload workload : manifests.workloads()) {
+            Map<String, String> environment = environment(manifests, workload);
             try {
-                Configuration.read(new JsonObject(), environment, Product.settings(workload.name()));
+                Configuration.read(new JsonObject(), environment, ProductFacts.settings(workload.name()));
             } catch (InvalidSettingsException bad) {
-                bad.problems().forEach(problem -> problems.unless(false, "%s: %s", workload.name(), problem));
+                bad.problems().forEach(problem -> problems.require(false, "%s: %s", workload.name(), problem));
             }
-            port(workload, "http", environment.getOrDefault("TRIVET_HTTP_PORT", "8000"), problems);
-            port(workload, "cluster", environment.getOrDefault("TRIVET_CLUSTER_PORT", "5701"), problems);
-            port(workload, "bus", environment.getOrDefault("TRIVET_BUS_PORT", "any"), problems);
-            problems.unless(
+            checkPort(workload, "http", environment.getOrDefault("TRIVET_HTTP_PORT", "8000"), problems);
+            checkPort(workload, "cluster", environment.getOrDefault("TRIVET_CLUSTER_PORT", "5701"), problems);
+            checkPort(workload, "bus", environment.getOrDefault("TRIVET_BUS_PORT", "any"), problems);
+            problems.require(
                     "10.1.2.3".equals(environment.get("TRIVET_CLUSTER_HOST"))
                             && "0.0.0.0".equals(environment.get("TRIVET_HTTP_HOST")),
                     "%s does not listen where others reach it",
                     workload.name());
-            members(all, environment, problems);
-            hosts(workload, environment, problems);
+            checkSeedNodes(manifests, environment, problems);
+            checkAllowedHosts(workload, environment, problems);
         }
-        electors(all, problems);
+        checkBootstrap(manifests, problems);
     }
 
-    static Map<String, String> environment(Manifests all, Workload workload) {
+    static Map<String, String> environment(Manifests manifests, KubernetesWorkload workload) {
         Map<String, String> environment = new LinkedHashMap<>();
         workload.trivet().getEnvFrom().stream()
                 .flatMap(source ->
-                        all.find(ConfigMap.class, source.getConfigMapRef().getName()).stream())
+                        manifests.find(ConfigMap.class, source.getConfigMapRef().getName()).stream())
                 .forEach(map -> environment.putAll(map.getData()));
         for (EnvVar variable : workload.trivet().getEnv()) {
             String value = Optional.ofNullable(variable.getValue())
-                    .map(text -> EnvironmentCheck.resolved(text, environment))
-                    .orElseGet(() -> given(variable.getValueFrom(), workload, environment));
+                    .map(text -> EnvironmentCheck.expand(text, environment))
+                    .orElseGet(() -> resolve(variable.getValueFrom(), workload, environment));
             environment.put(variable.getName(), value);
         }
         return environment;
     }
 
-    private static String given(EnvVarSource from, Workload workload, Map<String, String> shared) {
+    private static String resolve(EnvVarSource from, KubernetesWorkload workload, Map<String, String> shared) {
         if (from.getConfigMapKeyRef() != null) {
             return shared.getOrDefault(from.getConfigMapKeyRef().getKey(), "there is no such key");
         }
         return Optional.ofNullable(from.getFieldRef())
                 .map(field -> field.getFieldPath().equals("metadata.name")
                         ? workload.name() + "-0"
-                        : DOWNWARD.getOrDefault(field.getFieldPath(), "there is no " + field.getFieldPath()))
+                        : DOWNWARD_API.getOrDefault(field.getFieldPath(), "there is no " + field.getFieldPath()))
                 .orElse("a secret");
     }
 
-    private static void hosts(Workload workload, Map<String, String> environment, Problems problems) {
+    private static void checkAllowedHosts(
+            KubernetesWorkload workload, Map<String, String> environment, Problems problems) {
         List<String> hosts =
                 List.of(environment.getOrDefault("TRIVET_ALLOWED_HOSTS", "").split(","));
         List<String> wanted = Stream.of("", ".trivet", ".trivet.svc", ".trivet.svc.cluster.local")
@@ -79,9 +80,9 @@ final class SettingsCheck implements Check {
                         ? Stream.of("trivet" + domain, "worker-0.workers" + domain)
                         : Stream.of("trivet" + domain))
                 .toList();
-        problems.unless(
+        problems.require(
                 hosts.containsAll(wanted), "%s refuses who asks for it by the name of its Service", workload.name());
-        problems.unless(
+        problems.require(
                 workload.trivet().getEnv().stream()
                         .anyMatch(variable -> variable.getName().equals("TRIVET_ALLOWED_HOSTS")
                                 && variable.getValue().contains("$(MORE_HOSTS)")),
@@ -89,8 +90,8 @@ final class SettingsCheck implements Check {
                 workload.name());
     }
 
-    private static void port(Workload workload, String name, String number, Problems problems) {
-        problems.unless(
+    private static void checkPort(KubernetesWorkload workload, String name, String number, Problems problems) {
+        problems.require(
                 workload.trivet().getPorts().stream()
                         .anyMatch(port -> port.getName().equals(name)
                                 && number.equals(port.getContainerPort().toString())),
@@ -101,37 +102,38 @@ final class SettingsCheck implements Check {
     }
 
     /** One name for the addresses of all pods, be they ready or not: they are ready only when they have met. */
-    private static void members(Manifests all, Map<String, String> environment, Problems problems) {
-        String[] members =
+    private static void checkSeedNodes(Manifests manifests, Map<String, String> environment, Problems problems) {
+        String[] seed =
                 environment.getOrDefault("TRIVET_SEED_NODES", "nobody:0").split(":");
-        Optional<Service> service = all.find(Service.class, members[0])
+        Optional<Service> service = manifests
+                .find(Service.class, seed[0])
                 .filter(found -> "None".equals(found.getSpec().getClusterIP())
                         && Boolean.TRUE.equals(found.getSpec().getPublishNotReadyAddresses())
-                        && all.selectedBy(found).equals(all.workloads()));
-        problems.unless(
+                        && manifests.selectedBy(found).equals(manifests.workloads()));
+        problems.require(
                 service.isPresent()
                         && service.get().getSpec().getPorts().stream()
-                                .anyMatch(
-                                        port -> members[1].equals(port.getPort().toString())),
+                                .anyMatch(port -> seed[1].equals(port.getPort().toString())),
                 "SEED_NODES is not the headless Service of all pods");
     }
 
-    private static void electors(Manifests all, Problems problems) {
-        Workload controller = all.workloads().stream()
+    private static void checkBootstrap(Manifests manifests, Problems problems) {
+        KubernetesWorkload controller = manifests.workloads().stream()
                 .filter(workload -> workload.name().equals("controller"))
                 .findFirst()
                 .orElseThrow();
-        Map<String, String> told = environment(all, controller);
-        int workers = Optional.ofNullable(all.workers().getSpec().getReplicas())
-                .orElseGet(() -> all.find(HorizontalPodAutoscaler.class, "worker")
+        Map<String, String> settings = environment(manifests, controller);
+        int workers = Optional.ofNullable(manifests.workers().getSpec().getReplicas())
+                .orElseGet(() -> manifests
+                        .find(HorizontalPodAutoscaler.class, "worker")
                         .map(scaler -> scaler.getSpec().getMinReplicas())
                         .orElse(1));
-        for (String elector : told.getOrDefault("TRIVET_MAP_VOTERS", "").split(",")) {
-            int ordinal = elector.matches("worker-\\d+") ? Integer.parseInt(elector.substring(7)) : workers;
-            problems.unless(ordinal < workers, "there is no worker %s to be an elector", elector);
+        for (String voter : settings.getOrDefault("TRIVET_MAP_VOTERS", "").split(",")) {
+            int ordinal = voter.matches("worker-\\d+") ? Integer.parseInt(voter.substring(7)) : workers;
+            problems.require(ordinal < workers, "there is no worker %s to be an elector", voter);
         }
-        problems.unless(
-                ("" + workers).equals(told.get("TRIVET_BOOTSTRAP_WORKERS")),
+        problems.require(
+                ("" + workers).equals(settings.get("TRIVET_BOOTSTRAP_WORKERS")),
                 "the first map is not made of the %s workers that there are",
                 workers);
     }

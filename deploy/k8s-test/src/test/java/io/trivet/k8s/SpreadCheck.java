@@ -11,32 +11,32 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Pods that do the same do not fail together: they are on several machines and in several zones, and know the zone. */
-final class SpreadCheck implements Check {
+final class SpreadCheck implements ManifestCheck {
     private static final String MACHINE = "kubernetes.io/hostname";
     private static final String ZONE = "topology.kubernetes.io/zone";
 
     @Override
-    public void look(Manifests all, Problems problems) {
-        Workload workers = Workload.of(all.workers());
-        problems.unless(
+    public void check(Manifests manifests, Problems problems) {
+        KubernetesWorkload workers = KubernetesWorkload.of(manifests.workers());
+        problems.require(
                 required(workers).anyMatch(MACHINE::equals)
-                        || !isForProduction(all) && preferred(workers).anyMatch(MACHINE::equals),
+                        || !isForProduction(manifests) && preferred(workers).anyMatch(MACHINE::equals),
                 "two workers may be put on one machine");
-        problems.unless(
+        problems.require(
                 workers.pod().getTopologySpreadConstraints().stream()
                         .anyMatch(each -> ZONE.equals(each.getTopologyKey()) && each.getMaxSkew() == 1 && isSoft(each)),
                 "workers are not spread over zones, or do not start where that cannot be");
-        problems.unless(
+        problems.require(
                 zone(workers)
                         .filter(("metadata.labels['" + ZONE + "']")::equals)
                         .isPresent(),
                 "workers do not know in which zone they are");
-        controllers(all, problems);
+        checkControllers(manifests, problems);
     }
 
     /** Where the number of workers is left to an autoscaler. */
-    private static boolean isForProduction(Manifests all) {
-        return !all.all(HorizontalPodAutoscaler.class).isEmpty();
+    private static boolean isForProduction(Manifests manifests) {
+        return !manifests.ofType(HorizontalPodAutoscaler.class).isEmpty();
     }
 
     /** A zone that is away must not keep its workers from starting elsewhere. */
@@ -44,7 +44,7 @@ final class SpreadCheck implements Check {
         return "ScheduleAnyway".equals(constraint.getWhenUnsatisfiable());
     }
 
-    private static Optional<String> zone(Workload workload) {
+    private static Optional<String> zone(KubernetesWorkload workload) {
         return workload.trivet().getEnv().stream()
                 .filter(variable -> variable.getName().equals("TRIVET_ZONE"))
                 .findFirst()
@@ -52,33 +52,35 @@ final class SpreadCheck implements Check {
                 .map(from -> from.getFieldRef().getFieldPath());
     }
 
-    private static void controllers(Manifests all, Problems problems) {
-        Deployment controllers = all.find(Deployment.class, "controller").orElseThrow();
+    private static void checkControllers(Manifests manifests, Problems problems) {
+        Deployment controllers = manifests.find(Deployment.class, "controller").orElseThrow();
         int replicas = controllers.getSpec().getReplicas();
-        problems.unless(replicas == (isForProduction(all) ? 2 : 1), "there are %s controllers", replicas);
-        problems.unless(
-                replicas == 1 || preferred(Workload.of(controllers)).anyMatch(MACHINE::equals),
+        problems.require(replicas == (isForProduction(manifests) ? 2 : 1), "there are %s controllers", replicas);
+        problems.require(
+                replicas == 1 || preferred(KubernetesWorkload.of(controllers)).anyMatch(MACHINE::equals),
                 "all controllers may be put on one machine");
-        problems.unless(
+        problems.require(
                 replicas == 1
-                        || all.find(PodDisruptionBudget.class, "controller").isPresent(),
+                        || manifests
+                                .find(PodDisruptionBudget.class, "controller")
+                                .isPresent(),
                 "all controllers may be evicted at the same time");
     }
 
     // ---------------------------------------------------------------- anti-affinity
 
-    private static Stream<PodAntiAffinity> apart(Workload workload) {
+    private static Stream<PodAntiAffinity> antiAffinity(KubernetesWorkload workload) {
         return Optional.ofNullable(workload.pod().getAffinity()).map(Affinity::getPodAntiAffinity).stream();
     }
 
-    private static Stream<String> required(Workload workload) {
-        return apart(workload)
+    private static Stream<String> required(KubernetesWorkload workload) {
+        return antiAffinity(workload)
                 .flatMap(terms -> terms.getRequiredDuringSchedulingIgnoredDuringExecution().stream())
                 .map(term -> term.getTopologyKey());
     }
 
-    private static Stream<String> preferred(Workload workload) {
-        return apart(workload)
+    private static Stream<String> preferred(KubernetesWorkload workload) {
+        return antiAffinity(workload)
                 .flatMap(terms -> terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream())
                 .map(term -> term.getPodAffinityTerm().getTopologyKey());
     }

@@ -8,19 +8,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Volumes and mounts fit, and each program may write where it has to, its root being read-only. */
-final class VolumeCheck implements Check {
+final class VolumeCheck implements ManifestCheck {
     private static final String DATA = "/var/lib/postgresql/data";
 
     @Override
-    public void look(Manifests all, Problems problems) {
-        all.workloads().forEach(workload -> {
-            mounts(workload, problems);
-            writes(workload.trivet(), List.of("/tmp"), problems);
-            workload.postgres().ifPresent(postgres -> postgres(workload, postgres, problems));
+    public void check(Manifests manifests, Problems problems) {
+        manifests.workloads().forEach(workload -> {
+            checkMounts(workload, problems);
+            checkWritable(workload.trivet(), List.of("/tmp"), problems);
+            workload.postgres().ifPresent(postgres -> checkPostgres(workload, postgres, problems));
         });
     }
 
-    private static void mounts(Workload workload, Problems problems) {
+    private static void checkMounts(KubernetesWorkload workload, Problems problems) {
         Set<String> volumes = workload.pod().getVolumes().stream()
                 .map(volume -> volume.getName())
                 .collect(Collectors.toSet());
@@ -31,17 +31,17 @@ final class VolumeCheck implements Check {
                 .flatMap(container -> container.getVolumeMounts().stream())
                 .map(VolumeMount::getName)
                 .collect(Collectors.toSet());
-        Set<String> there = Stream.concat(volumes.stream(), claims.stream()).collect(Collectors.toSet());
-        problems.unless(
-                mounted.equals(there) && there.size() == volumes.size() + claims.size(),
+        Set<String> declared = Stream.concat(volumes.stream(), claims.stream()).collect(Collectors.toSet());
+        problems.require(
+                mounted.equals(declared) && declared.size() == volumes.size() + claims.size(),
                 "%s mounts %s and has %s",
                 workload.name(),
                 mounted,
-                there);
+                declared);
     }
 
-    private static void writes(Container container, List<String> where, Problems problems) {
-        where.forEach(path -> problems.unless(
+    private static void checkWritable(Container container, List<String> paths, Problems problems) {
+        paths.forEach(path -> problems.require(
                 container.getVolumeMounts().stream()
                         .anyMatch(mount ->
                                 mount.getMountPath().equals(path) && !Boolean.TRUE.equals(mount.getReadOnly())),
@@ -51,22 +51,22 @@ final class VolumeCheck implements Check {
     }
 
     /** Where the image's program writes: its data, its socket and lock, and /tmp. */
-    private static void postgres(Workload workload, Container postgres, Problems problems) {
-        writes(postgres, List.of(DATA, "/var/run/postgresql", "/tmp"), problems);
+    private static void checkPostgres(KubernetesWorkload workload, Container postgres, Problems problems) {
+        checkWritable(postgres, List.of(DATA, "/var/run/postgresql", "/tmp"), problems);
         Set<String> claims = workload.claims().stream()
                 .map(claim -> claim.getMetadata().getName())
                 .collect(Collectors.toSet());
-        problems.unless(
+        problems.require(
                 postgres.getVolumeMounts().stream()
                         .anyMatch(mount -> mount.getMountPath().equals(DATA) && claims.contains(mount.getName())),
                 "the data of %s is lost with its pod",
                 workload.name());
-        problems.unless(
-                Workload.value(postgres, "PGDATA")
+        problems.require(
+                KubernetesWorkload.envValue(postgres, "PGDATA")
                         .filter(at -> at.startsWith(DATA + "/"))
                         .isPresent(),
                 "PGDATA is not below the mount, whose root may hold a lost+found");
-        problems.unless(
+        problems.require(
                 workload.pod().getSecurityContext().getFsGroup() != null
                         && workload.pod()
                                 .getSecurityContext()

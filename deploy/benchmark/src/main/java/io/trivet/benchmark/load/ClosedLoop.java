@@ -13,53 +13,53 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Clients of which each does its next operation when its last one has ended. */
-public record ClosedLoop(List<Client> clients, Cancellation end) {
-    private static final Duration GRACE = Duration.ofSeconds(60);
-    private static final long BETWEEN_LOOKS = 50;
+public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(60);
+    private static final long POLL_MILLIS = 50;
 
     /** An operation of one client; it never ends at once, and says what became of it. */
     public interface Client extends Supplier<CompletionStage<Verdict>> {}
 
     public enum Verdict {
-        DONE,
-        NOT_DONE,
+        APPLIED,
+        REJECTED,
         UNKNOWN
     }
 
     /** @param unknown operations that may or may not have been done; they are among the errors */
-    public record Outcome(Sample sample, long unknown) {}
+    public record Outcome(LoadSample sample, long unknown) {}
 
-    public Outcome run(Duration time) {
-        long begun = System.nanoTime();
-        List<Turns> all = clients.stream()
-                .map(client -> new Turns(client, begun + time.toNanos()))
+    public Outcome run(Duration duration) {
+        long startNanos = System.nanoTime();
+        List<ClientLoop> all = clients.stream()
+                .map(client -> new ClientLoop(client, startNanos + duration.toNanos()))
                 .toList();
-        await(all.stream().map(Turns::begin).toArray(CompletableFuture<?>[]::new), time.plus(GRACE));
-        double seconds = (System.nanoTime() - begun) / 1e9;
-        List<Long> micros = all.stream().flatMap(turns -> turns.micros.stream()).toList();
-        long unknown = all.stream().mapToLong(turns -> turns.unknown).sum();
-        long errors = all.stream().mapToLong(turns -> turns.notDone).sum() + unknown;
+        await(all.stream().map(ClientLoop::start).toArray(CompletableFuture<?>[]::new), duration.plus(GRACE_PERIOD));
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        List<Long> micros = all.stream().flatMap(loop -> loop.micros.stream()).toList();
+        long unknown = all.stream().mapToLong(loop -> loop.unknown).sum();
+        long errors = all.stream().mapToLong(loop -> loop.rejected).sum() + unknown;
         List<String> remarks = errors == 0 ? List.of() : List.of(errors + " x no success");
-        long usual = Math.max(1, (long) (seconds * 1e6 * clients.size() / Math.max(1, micros.size())));
-        Histogram latencies = Histogram.of(micros).corrected(usual);
-        return new Outcome(new Sample(micros.size(), errors, seconds, latencies, remarks), unknown);
+        long meanIntervalMicros = Math.max(1, (long) (seconds * 1e6 * clients.size() / Math.max(1, micros.size())));
+        LatencyHistogram latencies = LatencyHistogram.of(micros).corrected(meanIntervalMicros);
+        return new Outcome(new LoadSample(micros.size(), errors, seconds, latencies, remarks), unknown);
     }
 
     /** A store that is ended with all else answers no more, so nobody waits for it then. */
-    private void await(CompletableFuture<?>[] all, Duration limit) {
-        long begun = System.nanoTime();
-        CompletableFuture<?> last = CompletableFuture.allOf(all);
-        while (!isOver(last)) {
-            end.throwIfCancelled();
-            if (System.nanoTime() - begun > limit.toNanos()) {
-                throw new UserError("Clients did not come to an end within " + limit.toSeconds() + " s.");
+    private void await(CompletableFuture<?>[] all, Duration timeout) {
+        long startNanos = System.nanoTime();
+        CompletableFuture<?> allDone = CompletableFuture.allOf(all);
+        while (!pollDone(allDone)) {
+            cancellation.throwIfCancelled();
+            if (System.nanoTime() - startNanos > timeout.toNanos()) {
+                throw new UserError("Clients did not come to an end within " + timeout.toSeconds() + " s.");
             }
         }
     }
 
-    private static boolean isOver(CompletableFuture<?> last) {
+    private static boolean pollDone(CompletableFuture<?> allDone) {
         try {
-            last.get(BETWEEN_LOOKS, TimeUnit.MILLISECONDS);
+            allDone.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException e) {
             throw new UserError("A client broke: " + e.getCause());
@@ -72,44 +72,44 @@ public record ClosedLoop(List<Client> clients, Cancellation end) {
     }
 
     /** Those of one client. One follows the other, and each end hands over to the next, whatever thread that is on. */
-    private static final class Turns {
+    private static final class ClientLoop {
         private final Client client;
-        private final long until;
-        private final CompletableFuture<Void> end = new CompletableFuture<>();
+        private final long deadlineNanos;
+        private final CompletableFuture<Void> finished = new CompletableFuture<>();
         private final List<Long> micros = new ArrayList<>();
-        private long notDone;
+        private long rejected;
         private long unknown;
 
-        Turns(Client client, long until) {
+        ClientLoop(Client client, long deadlineNanos) {
             this.client = client;
-            this.until = until;
+            this.deadlineNanos = deadlineNanos;
         }
 
-        CompletableFuture<Void> begin() {
+        CompletableFuture<Void> start() {
             next();
-            return end;
+            return finished;
         }
 
         private void next() {
-            long begun = System.nanoTime();
-            if (begun >= until) {
-                end.complete(null);
+            long startNanos = System.nanoTime();
+            if (startNanos >= deadlineNanos) {
+                finished.complete(null);
                 return;
             }
             client.get().whenComplete((verdict, failure) -> {
                 if (failure == null) {
-                    count(verdict, begun);
+                    count(verdict, startNanos);
                     next();
                 } else {
-                    end.completeExceptionally(failure);
+                    finished.completeExceptionally(failure);
                 }
             });
         }
 
-        private void count(Verdict verdict, long begun) {
+        private void count(Verdict verdict, long startNanos) {
             switch (verdict) {
-                case DONE -> micros.add((System.nanoTime() - begun) / 1_000);
-                case NOT_DONE -> notDone++;
+                case APPLIED -> micros.add((System.nanoTime() - startNanos) / 1_000);
+                case REJECTED -> rejected++;
                 case UNKNOWN -> unknown++;
             }
         }

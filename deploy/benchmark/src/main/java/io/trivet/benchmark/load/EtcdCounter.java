@@ -14,16 +14,16 @@ import java.util.Base64;
 public record EtcdCounter(Http http) implements Counter {
     private static final String KEY = encoded("bench/hot");
     /** Of a key that is not there. */
-    private static final Seen NOTHING = new Seen(0, "0");
+    private static final Versioned ABSENT = new Versioned(0, "0");
 
-    private record Seen(long value, String revision) {
-        static Seen of(JsonObject range) {
+    private record Versioned(long value, String revision) {
+        static Versioned of(JsonObject range) {
             JsonArray found = range.getJsonArray("kvs", new JsonArray());
             if (found.isEmpty()) {
-                return NOTHING;
+                return ABSENT;
             }
             JsonObject entry = found.getJsonObject(0);
-            return new Seen(Long.parseLong(decoded(entry.getString("value"))), entry.getString("mod_revision"));
+            return new Versioned(Long.parseLong(decoded(entry.getString("value"))), entry.getString("mod_revision"));
         }
     }
 
@@ -41,49 +41,49 @@ public record EtcdCounter(Http http) implements Counter {
 
     @Override
     public Future<Long> value(int port) {
-        return read(port).map(Seen::value);
+        return read(port).map(Versioned::value);
     }
 
-    private Future<Seen> read(int port) {
+    private Future<Versioned> read(int port) {
         return http.post(port, "/v3/kv/range", range().toBuffer())
-                .compose(answer -> answer.isOk()
-                        ? Future.succeededFuture(Seen.of(answer.json()))
-                        : Future.failedFuture("status " + answer.status()));
+                .compose(response -> response.isOk()
+                        ? Future.succeededFuture(Versioned.of(response.json()))
+                        : Future.failedFuture("status " + response.status()));
     }
 
     @Override
     public Future<Verdict> increment(int port) {
         return read(port)
-                .map(seen -> write(port, seen))
-                .otherwise(Future.succeededFuture(Verdict.NOT_DONE))
+                .map(current -> write(port, current))
+                .otherwise(Future.succeededFuture(Verdict.REJECTED))
                 .compose(verdict -> verdict);
     }
 
-    private Future<Verdict> write(int port, Seen seen) {
-        return http.post(port, "/v3/kv/txn", transaction(seen).toBuffer())
-                .compose(answer -> {
-                    if (!answer.isOk()) {
+    private Future<Verdict> write(int port, Versioned current) {
+        return http.post(port, "/v3/kv/txn", transaction(current).toBuffer())
+                .compose(response -> {
+                    if (!response.isOk()) {
                         return Future.succeededFuture(Verdict.UNKNOWN);
                     }
-                    JsonObject result = answer.json();
+                    JsonObject result = response.json();
                     return result.getBoolean("succeeded", false)
-                            ? Future.succeededFuture(Verdict.DONE)
-                            : write(port, found(result));
+                            ? Future.succeededFuture(Verdict.APPLIED)
+                            : write(port, currentValue(result));
                 })
                 .otherwise(Verdict.UNKNOWN);
     }
 
-    private static Seen found(JsonObject result) {
-        return Seen.of(result.getJsonArray("responses").getJsonObject(0).getJsonObject("response_range"));
+    private static Versioned currentValue(JsonObject result) {
+        return Versioned.of(result.getJsonArray("responses").getJsonObject(0).getJsonObject("response_range"));
     }
 
-    private static JsonObject transaction(Seen seen) {
+    private static JsonObject transaction(Versioned current) {
         JsonObject condition = new JsonObject()
                 .put("key", KEY)
                 .put("target", "MOD")
                 .put("result", "EQUAL")
-                .put("mod_revision", seen.revision);
-        JsonObject put = new JsonObject().put("key", KEY).put("value", encoded(Long.toString(seen.value + 1)));
+                .put("mod_revision", current.revision);
+        JsonObject put = new JsonObject().put("key", KEY).put("value", encoded(Long.toString(current.value + 1)));
         return new JsonObject()
                 .put("compare", new JsonArray().add(condition))
                 .put("success", new JsonArray().add(new JsonObject().put("request_put", put)))

@@ -52,9 +52,9 @@ public final class Http implements AutoCloseable {
 
     /** On the event loop from the first: asked from elsewhere, an answer may be there before anybody listens to it. */
     private Future<Answer> send(HttpMethod method, int port, String path, Buffer content) {
-        Promise<Answer> answer = Promise.promise();
-        vertx.runOnContext(turn -> ask(method, port, path, content).onComplete(answer));
-        return answer.future();
+        Promise<Answer> response = Promise.promise();
+        vertx.runOnContext(turn -> ask(method, port, path, content).onComplete(response));
+        return response.future();
     }
 
     private Future<Answer> ask(HttpMethod method, int port, String path, Buffer content) {

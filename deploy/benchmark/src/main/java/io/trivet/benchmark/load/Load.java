@@ -5,5 +5,5 @@ import java.time.Duration;
 /** Closed loops: each connection sends its next request when the last one is answered. */
 public interface Load {
     /** Waits for its end. */
-    Sample run(Duration time);
+    LoadSample run(Duration duration);
 }

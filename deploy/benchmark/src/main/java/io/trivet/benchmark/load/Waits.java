@@ -11,13 +11,13 @@ import java.util.concurrent.TimeoutException;
 public final class Waits {
     private Waits() {}
 
-    public static <T> T result(String what, Duration limit, Future<T> future) {
+    public static <T> T result(String what, Duration timeout, Future<T> future) {
         try {
-            return future.toCompletionStage().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return future.toCompletionStage().toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new UserError(what + ": " + e.getCause().getMessage());
         } catch (TimeoutException e) {
-            throw new UserError(what + ": not done within " + limit.toSeconds() + " s.");
+            throw new UserError(what + ": not done within " + timeout.toSeconds() + " s.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UserError(what + ": interrupted.");

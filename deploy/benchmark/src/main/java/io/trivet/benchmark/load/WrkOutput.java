@@ -19,23 +19,23 @@ final class WrkOutput {
 
     private WrkOutput() {}
 
-    static Sample parse(String text) {
+    static LoadSample parse(String text) {
         Matcher summary = SUMMARY.matcher(text);
         if (!summary.find()) {
             throw new UserError("wrk said nothing that can be counted:\n" + text.strip());
         }
-        long answered = Long.parseLong(summary.group(1));
-        long wrongStatus = Long.parseLong(summary.group(7));
+        long responses = Long.parseLong(summary.group(1));
+        long errorResponses = Long.parseLong(summary.group(7));
         List<String> remarks = remarks(summary.toMatchResult());
         long errors = 0;
         for (int i = 0; i < ERRORS.size(); i++) {
             errors += Long.parseLong(summary.group(i + 3));
         }
-        return new Sample(
-                answered - wrongStatus,
+        return new LoadSample(
+                responses - errorResponses,
                 errors,
                 Long.parseLong(summary.group(2)) / 1e6,
-                Histogram.ofPercentiles(percentiles(text), answered),
+                LatencyHistogram.ofPercentiles(percentiles(text), responses),
                 remarks);
     }
 

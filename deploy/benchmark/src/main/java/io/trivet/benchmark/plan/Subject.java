@@ -9,16 +9,16 @@ public enum Subject {
     ROUTE("vertx-web", true);
 
     private final String title;
-    private final boolean java;
+    private final boolean needsJitWarmUp;
 
-    Subject(String title, boolean java) {
+    Subject(String title, boolean needsJitWarmUp) {
         this.title = title;
-        this.java = java;
+        this.needsJitWarmUp = needsJitWarmUp;
     }
 
     /** Whether it, or who asks it, becomes quicker for a minute or so, while Java compiles what is run often. */
-    public boolean isJava() {
-        return java;
+    public boolean needsJitWarmUp() {
+        return needsJitWarmUp;
     }
 
     public String title() {

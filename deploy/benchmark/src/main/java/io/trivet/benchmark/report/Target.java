@@ -8,17 +8,17 @@ import java.util.Optional;
  * @param least or most, by {@code upwards}
  * @param measured nothing if it was not
  */
-record Target(String name, boolean upwards, double bound, String unit, Optional<Double> measured) {
-    static Target least(String name, double bound, String unit, Optional<Double> measured) {
+record Target(String name, boolean higherIsBetter, double bound, String unit, Optional<Double> measured) {
+    static Target atLeast(String name, double bound, String unit, Optional<Double> measured) {
         return new Target(name, true, bound, unit, measured);
     }
 
-    static Target most(String name, double bound, String unit, Optional<Double> measured) {
+    static Target atMost(String name, double bound, String unit, Optional<Double> measured) {
         return new Target(name, false, bound, unit, measured);
     }
 
     String wanted() {
-        return (upwards ? ">= " : "<= ") + text(bound);
+        return (higherIsBetter ? ">= " : "<= ") + text(bound);
     }
 
     String found() {
@@ -30,7 +30,7 @@ record Target(String name, boolean upwards, double bound, String unit, Optional<
     }
 
     String verdict() {
-        return measured.map(figure -> (upwards ? figure >= bound : figure <= bound) ? "met" : "NOT MET")
+        return measured.map(figure -> (higherIsBetter ? figure >= bound : figure <= bound) ? "met" : "NOT MET")
                 .orElse("not measured");
     }
 }

@@ -29,7 +29,7 @@ class ClosedLoopTest {
                 List.of(
                         () -> {
                             asked.incrementAndGet();
-                            return later(Verdict.DONE);
+                            return later(Verdict.APPLIED);
                         },
                         () -> {
                             unknown.incrementAndGet();
@@ -40,7 +40,7 @@ class ClosedLoopTest {
         assertEquals(asked.get(), outcome.sample().operations());
         assertEquals(unknown.get(), outcome.unknown());
         assertEquals(unknown.get(), outcome.sample().errors());
-        assertTrue(outcome.sample().latencies().percentile(50) >= 1);
+        assertTrue(outcome.sample().latencies().percentileMillis(50) >= 1);
     }
 
     @Test

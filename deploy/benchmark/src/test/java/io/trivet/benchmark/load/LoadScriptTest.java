@@ -27,9 +27,9 @@ class LoadScriptTest {
 
     private record Sent(String method, String path, String content) {}
 
-    private static Queue<Sent> sent(String dialect, int reads) throws URISyntaxException {
+    private static Queue<Sent> sent(String api, int readPercent) throws URISyntaxException {
         assumeTrue(Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, "wrk"))));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "wrk"))));
         Queue<Sent> all = new ConcurrentLinkedQueue<>();
         try (Http http = new Http()) {
             HttpServer server = Waits.result(
@@ -42,12 +42,13 @@ class LoadScriptTest {
             Path script = Path.of(LoadScriptTest.class
                     .getResource("/io/trivet/benchmark/load.lua")
                     .toURI());
-            List<String> words = List.of(dialect, Integer.toString(reads), DATA.prefix(), "1000", "10");
+            List<String> arguments = List.of(api, Integer.toString(readPercent), DATA.prefix(), "1000", "10");
             List<Integer> ports = List.of(server.actualPort());
-            Sample sample = new Wrk(script, ports, 2, words, 0, new Cancellation()).run(Duration.ofSeconds(1));
+            LoadSample sample =
+                    new WrkLoad(script, ports, 2, arguments, 0, new Cancellation()).run(Duration.ofSeconds(1));
             assertEquals(0, sample.errors());
             assertTrue(sample.operations() > 0);
-            assertTrue(sample.latencies().percentile(50) > 0);
+            assertTrue(sample.latencies().percentileMillis(50) > 0);
         }
         return all;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WrkOutputTest {
-    private static final String FINE = """
+    private static final String OUTPUT = """
             Running 5s test @ http://127.0.0.1:18001
             bench 1000 requests 5000000 us 0 connect 0 read 0 write 0 timeout 0 status
             bench 50.00 is 1200
@@ -19,7 +19,7 @@ class WrkOutputTest {
 
     @Test
     void countsWhatWasAnswered() {
-        Sample sample = WrkOutput.parse(FINE);
+        LoadSample sample = WrkOutput.parse(OUTPUT);
         assertEquals(1_000, sample.operations());
         assertEquals(200, sample.rate(), 0.001);
         assertEquals(0, sample.errors());
@@ -28,15 +28,15 @@ class WrkOutputTest {
 
     @Test
     void hasTheLatencies() {
-        Histogram latencies = WrkOutput.parse(FINE).latencies();
-        assertEquals(1.2, latencies.percentile(50));
-        assertEquals(9, latencies.percentile(99));
-        assertEquals(20, latencies.percentile(99.9));
+        LatencyHistogram latencies = WrkOutput.parse(OUTPUT).latencies();
+        assertEquals(1.2, latencies.percentileMillis(50));
+        assertEquals(9, latencies.percentileMillis(99));
+        assertEquals(20, latencies.percentileMillis(99.9));
     }
 
     @Test
     void aWrongStatusIsNoSuccess() {
-        Sample sample = WrkOutput.parse(FINE.replace("0 timeout 0 status", "2 timeout 30 status"));
+        LoadSample sample = WrkOutput.parse(OUTPUT.replace("0 timeout 0 status", "2 timeout 30 status"));
         assertEquals(970, sample.operations());
         assertEquals(32, sample.errors());
         assertEquals(List.of("2 x late answer", "30 x error status"), sample.remarks());
@@ -44,8 +44,8 @@ class WrkOutputTest {
 
     @Test
     void whatIsNoFigureIsRefusedWithItsWords() {
-        UserError refusal = assertThrows(
+        UserError error = assertThrows(
                 UserError.class, () -> WrkOutput.parse("unable to connect to 127.0.0.1:1 Connection refused"));
-        assertTrue(refusal.getMessage().contains("unable to connect"));
+        assertTrue(error.getMessage().contains("unable to connect"));
     }
 }

@@ -8,15 +8,16 @@ import org.junit.jupiter.api.Test;
 class DataSetTest {
     @Test
     void keysAreWholeGroupsOfThreeBytes() {
-        assertEquals(15, DataSet.USUAL.key(0).length());
-        assertEquals(15, DataSet.MANY.key(DataSet.MOST_KEYS - 1).length());
+        assertEquals(15, DataSet.DEFAULT.key(0).length());
+        assertEquals(15, DataSet.MANY_KEYS.key(DataSet.MAX_KEYS - 1).length());
         assertEquals(
-                9, new DataSet(DataSet.MOST_KEYS, DataSet.MOST_BYTES).prefix().length());
+                9,
+                new DataSet(DataSet.MAX_KEYS, DataSet.MAX_VALUE_BYTES).prefix().length());
     }
 
     @Test
     void eachSetHasKeysOfItsOwn() {
-        assertNotEquals(DataSet.USUAL.prefix(), DataSet.LARGE.prefix());
-        assertNotEquals(DataSet.USUAL.prefix(), DataSet.MANY.prefix());
+        assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.LARGE_VALUES.prefix());
+        assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.MANY_KEYS.prefix());
     }
 }

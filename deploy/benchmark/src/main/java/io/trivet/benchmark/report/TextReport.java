@@ -1,0 +1,93 @@
+package io.trivet.benchmark.report;
+
+import io.trivet.benchmark.plan.DataSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The figures in lines of text. */
+public record TextReport(BenchmarkResults results) {
+    private static final String FACT = "%-14s %s%n";
+
+    public String text() {
+        return Stream.of(machine(), figures(), resources(), recovery(), targets())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String machine() {
+        StringBuilder text = new StringBuilder();
+        results.machine().forEach((name, value) -> text.append(FACT.formatted(name, value)));
+        String idle = results.idleCores().entrySet().stream()
+                .map(each -> "%s %.1f %%".formatted(each.getKey().title(), each.getValue() * 100))
+                .collect(Collectors.joining(", ", "", " of one core"));
+        return (results.idleCores().isEmpty() ? text : text.append(FACT.formatted("idle", idle))).toString();
+    }
+
+    private String figures() {
+        return lines(line("", MeasurementRow.HEADERS), result -> {
+            MeasurementRow row = MeasurementRow.of(result, results);
+            return line(row.name(), row.figures())
+                    + MeasurementRow.warning(result).map("%n    %s"::formatted).orElse("");
+        });
+    }
+
+    private static String line(String name, List<String> figures) {
+        return figures.stream().map(" %9s"::formatted).collect(Collectors.joining("", "  %-11s".formatted(name), ""));
+    }
+
+    private String resources() {
+        return lines(String.join("; ", MeasurementRow.RESOURCE_HEADERS), result -> {
+            MeasurementRow row = MeasurementRow.of(result, results);
+            return "  %-11s %s".formatted(row.name(), String.join("; ", row.resources()));
+        });
+    }
+
+    /** One for each result, under what they have in common. */
+    private String lines(String headers, Function<MeasurementResult, String> line) {
+        StringBuilder text = new StringBuilder();
+        Optional<DataSet> data = Optional.empty();
+        String title = "";
+        for (MeasurementResult result : results.all()) {
+            if (!data.equals(Optional.of(result.measurement().data()))) {
+                text.append("%s%s%n%s%n"
+                        .formatted(
+                                data.isEmpty() ? "" : "\n", result.measurement().data(), headers));
+                data = Optional.of(result.measurement().data());
+                title = "";
+            }
+            if (!title.equals(result.measurement().title())) {
+                title = result.measurement().title();
+                text.append(title).append('\n');
+            }
+            text.append(line.apply(result)).append('\n');
+        }
+        return text.toString();
+    }
+
+    private String recovery() {
+        return results.recovery()
+                .map(RecoveryRows::new)
+                .map(TextReport::recovery)
+                .orElse("");
+    }
+
+    private static String recovery(RecoveryRows rows) {
+        Stream<String> facts = rows.summary().stream().map(fact -> "  " + fact);
+        Stream<String> figures = rows.phases().map(row -> line(row.get(0), row.subList(1, row.size())));
+        return Stream.of(Stream.of(rows.title()), facts, figures)
+                .flatMap(part -> part)
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private String targets() {
+        return new PerformanceTargets(results)
+                .all().stream()
+                        .map(target -> "%-66s %9s %10s  %s%n"
+                                .formatted(target.name(), target.wanted(), target.found(), target.verdict()))
+                        .collect(
+                                Collectors.joining("", "%-66s %9s %10s%n".formatted("Targets", "wanted", "found"), ""));
+    }
+}

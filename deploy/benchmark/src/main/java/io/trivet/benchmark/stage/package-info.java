@@ -1,2 +1,0 @@
-/** What is measured: started, filled, and ended. */
-package io.trivet.benchmark.stage;

@@ -1,0 +1,92 @@
+package io.trivet.benchmark.system;
+
+import io.trivet.benchmark.load.Load;
+import io.trivet.benchmark.load.PgbenchLoad;
+import io.trivet.benchmark.load.Waits;
+import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.plan.Workload;
+import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.PostgresAccess;
+import io.trivet.postgres.PostgresServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A PostgreSQL with the settings of those of Trivet, on which pgbench writes rows: what is under us. */
+public final class PostgresBaseline implements SystemUnderTest {
+    private static final int LOWEST_PORT = 25_400;
+    private static final int BATCH_ROWS = 64;
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final BenchmarkContext context;
+    private final PostgresServer server;
+
+    private PostgresBaseline(BenchmarkContext context, PostgresServer server) {
+        this.context = context;
+        this.server = server;
+    }
+
+    public static PostgresBaseline start(BenchmarkContext context) {
+        PostgresServer server = PostgresServer.in(context.directory().resolve("floor"));
+        server.start(WorkDirectory.freePorts(LOWEST_PORT, 1).get(0));
+        return new PostgresBaseline(context, server);
+    }
+
+    @Override
+    public void preload(DataSet data) {
+        context.said().accept("Loading PostgreSQL");
+        Sql sql = new Sql(context.http().vertx());
+        String insert = "insert into entries select int4send(n), 1, '%s' from generate_series(0, %d) n order by 1"
+                .formatted(DataLoader.text(data.valueBytes()), data.keys() - 1);
+        Waits.result(
+                "the table",
+                TIMEOUT,
+                sql.run(server.access(), readResource("floor.sql"))
+                        .compose(created -> sql.run(server.access(), insert))
+                        .compose(filled -> sql.run(server.access(), "vacuum analyze entries"))
+                        .compose(cleaned -> sql.run(server.access(), "checkpoint")));
+    }
+
+    private String readResource(String name) {
+        try {
+            return Files.readString(context.directory().extractResource(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Load createLoad(Measurement measurement, int round) {
+        DataSet data = measurement.data();
+        String script = measurement.workload() == Workload.SORTED ? "sorted.sql" : "single.sql";
+        List<String> arguments = List.of(
+                "--file=" + context.directory().extractResource(script),
+                "--define=keys=" + data.keys(),
+                "--define=stride=" + data.keys() / BATCH_ROWS,
+                "--define=content=" + DataLoader.text(data.valueBytes()),
+                "--client=" + measurement.connections(),
+                "--jobs=1");
+        return new PgbenchLoad(server.access(), arguments, context.cancellation());
+    }
+
+    @Override
+    public Map<ProcessKind, List<Long>> processes() {
+        return Map.of(
+                ProcessKind.POSTGRES,
+                server.process().map(LocalProcess::processTree).orElse(List.of()));
+    }
+
+    @Override
+    public List<PostgresAccess> databases() {
+        return List.of(server.access());
+    }
+
+    @Override
+    public void close() {
+        server.stopImmediately();
+    }
+}

@@ -1,2 +1,0 @@
-/** What processes and databases take meanwhile. */
-package io.trivet.benchmark.watch;

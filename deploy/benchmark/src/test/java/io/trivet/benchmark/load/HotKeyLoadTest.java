@@ -1,0 +1,33 @@
+package io.trivet.benchmark.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HotKeyLoadTest {
+    private static LoadSample verify(long acknowledged, long unknown, long increase) {
+        LoadSample sample = new LoadSample(acknowledged, unknown, 1, LatencyHistogram.EMPTY, List.of());
+        return HotKeyLoad.verify(new ClosedLoop.Outcome(sample, unknown), increase);
+    }
+
+    @Test
+    void whatWasAcknowledgedIsThereOnce() {
+        assertTrue(verify(10, 0, 10).remarks().isEmpty());
+    }
+
+    @Test
+    void whatNobodyKnowsMayBeThereOrNot() {
+        assertTrue(verify(10, 2, 10).remarks().isEmpty());
+        assertTrue(verify(10, 2, 12).remarks().isEmpty());
+    }
+
+    @Test
+    void whatIsMissingOrTooMuchIsSaid() {
+        assertEquals(List.of("1 increments LOST"), verify(10, 2, 9).remarks());
+        assertEquals(List.of("1 increments DONE TWICE"), verify(10, 2, 13).remarks());
+        assertTrue(verify(10, 0, 9).remarks().stream().allMatch(HotKeyLoad::isViolation));
+        assertEquals(1, verify(10, 0, 9).errors());
+    }
+}

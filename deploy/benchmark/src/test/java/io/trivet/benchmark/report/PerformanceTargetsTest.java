@@ -1,0 +1,97 @@
+package io.trivet.benchmark.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.benchmark.load.LatencyHistogram;
+import io.trivet.benchmark.load.LoadSample;
+import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.plan.Subject;
+import io.trivet.benchmark.plan.Workload;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class PerformanceTargetsTest {
+    private static MeasurementResult result(Workload workload, int connections, Subject subject, long... rates) {
+        return new MeasurementResult(
+                new Measurement(workload, DataSet.DEFAULT, connections, subject),
+                LongStream.of(rates)
+                        .mapToObj(rate ->
+                                new LoadSample(rate, 0, 1, LatencyHistogram.of(List.of(1_000_000 / rate)), List.of()))
+                        .map(sample -> new RoundResult(sample, Map.of(), 100, Map.of(), 30))
+                        .toList());
+    }
+
+    private static Target target(String name, MeasurementResult... results) {
+        return new PerformanceTargets(new BenchmarkResults(Map.of(), Map.of(), List.of(results), Optional.empty()))
+                .all().stream()
+                        .filter(each -> each.name().startsWith(name))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    @Test
+    void ratesAreSetAgainstEtcds() {
+        Target target = target(
+                "PUT, 64 connections: times",
+                result(Workload.PUT, 64, Subject.TRIVET, 100, 900, 300),
+                result(Workload.PUT, 64, Subject.ETCD, 100, 100, 120));
+        assertEquals("3.00", target.found());
+        assertEquals("met", target.verdict());
+    }
+
+    @Test
+    void whatWasNotMeasuredIsNotMissed() {
+        assertEquals(
+                "not measured",
+                target("GET, 64", result(Workload.GET, 64, Subject.TRIVET, 100)).verdict());
+    }
+
+    @Test
+    void latenciesAreNotToBeWorse() {
+        Target target = target(
+                "PUT, 1 connection:",
+                result(Workload.PUT, 1, Subject.TRIVET, 100),
+                result(Workload.PUT, 1, Subject.ETCD, 200));
+        assertEquals("2.00", target.found());
+        assertEquals("NOT MET", target.verdict());
+    }
+
+    @Test
+    void aPutIsThreeRowsAndAnUpsertSixtyFour() {
+        Target target = target(
+                "rows of PUT",
+                result(Workload.PUT, 256, Subject.TRIVET, 640),
+                result(Workload.SORTED, 8, Subject.POSTGRES, 100));
+        assertEquals("0.30", target.found());
+    }
+
+    @Test
+    void theReportsShowEachResultAndEscapeNothingTwice() {
+        BenchmarkResults results = new BenchmarkResults(
+                Map.of("etcd", "3 < 4"),
+                Map.of(),
+                List.of(result(Workload.PUT, 64, Subject.TRIVET, 1_234)),
+                Optional.empty());
+        assertTrue(new TextReport(results).text().contains("1,234"));
+        assertTrue(new HtmlReport(results).html().contains("3 &lt; 4"));
+        assertEquals(
+                1_234,
+                new JsonReport(results)
+                        .json()
+                        .getJsonArray("cells")
+                        .getJsonObject(0)
+                        .getDouble("rate"));
+    }
+
+    @Test
+    void mediansAreTheMiddle() {
+        assertEquals(0, Median.of());
+        assertEquals(2, Median.of(3, 1, 2));
+        assertEquals(2.5, Median.of(1, 4, 3, 2));
+    }
+}
