@@ -17,9 +17,7 @@ import java.util.UUID;
 public final class BootstrapCheck {
     private BootstrapCheck() {}
 
-    /**
-     * @param cluster the id of the worker's cluster, once the worker has seen a chosen map
-     */
+    /** @param cluster the id of the worker's cluster, once the worker has seen a chosen map */
     public record DiscoveredWorker(String name, UUID identity, Optional<UUID> cluster) {}
 
     public sealed interface Verdict {
@@ -33,9 +31,7 @@ public final class BootstrapCheck {
         record Join(UUID cluster) implements Verdict {}
     }
 
-    /**
-     * @param discovered all workers that are up, by name
-     */
+    /** @param discovered all workers that are up, by name */
     public static Verdict decide(List<String> mapVoters, Map<String, DiscoveredWorker> discovered) {
         Optional<DiscoveredWorker> joined = discovered.values().stream()
                 .filter(worker -> worker.cluster().isPresent())

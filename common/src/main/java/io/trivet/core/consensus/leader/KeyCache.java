@@ -155,25 +155,25 @@ public final class KeyCache {
         private static final byte[] ABSENT = {};
 
         private final Leader leader;
-        private final PackedBudget room;
+        private final KeyCacheBudget budget;
         private final Map<Bytes, byte[]> rows = new LinkedHashMap<>();
         private long bytes;
 
         PackedRows(Leader leader) {
             this.leader = leader;
-            this.room = leader.lane().room();
+            this.budget = leader.lane().cacheBudget();
         }
 
         /** The row must be stored locally, because the oldest entries are dropped when memory runs out. */
         void put(Bytes key, Optional<Row> known) {
             byte[] row = known.map(RowCodec::pack).orElse(ABSENT);
             if (rows.isEmpty()) {
-                room.enter();
+                budget.addPackingCache();
             }
             rows.put(key, row);
             bytes += weight(key, row);
             Iterator<Map.Entry<Bytes, byte[]>> eldest = rows.entrySet().iterator();
-            while (bytes > room.part()) {
+            while (bytes > budget.packedBytesPerCache()) {
                 Map.Entry<Bytes, byte[]> entry = eldest.next();
                 eldest.remove();
                 onRemoved(entry.getKey(), entry.getValue());
@@ -205,13 +205,13 @@ public final class KeyCache {
         private void onRemoved(Bytes key, byte[] row) {
             bytes -= weight(key, row);
             if (rows.isEmpty()) {
-                room.leave();
+                budget.removePackingCache();
             }
         }
 
         void clear() {
             if (!rows.isEmpty()) {
-                room.leave();
+                budget.removePackingCache();
             }
             rows.clear();
             bytes = 0;

@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,12 +11,15 @@ import java.util.Set;
  */
 final class KeyCacheBudget {
     private final long maxBytes;
+    private final long maxPackedBytes;
     private final Set<KeyCache> caches = new LinkedHashSet<>();
     private long cachedBytes;
     private long reservedBytes;
+    private int packingCaches;
 
-    KeyCacheBudget(long maxBytes) {
-        this.maxBytes = maxBytes;
+    KeyCacheBudget(ConsensusSettings.Limits limits) {
+        this.maxBytes = limits.laneCachedBytes();
+        this.maxPackedBytes = limits.packedBytes();
     }
 
     void addBytes(KeyCache cache, long bytes) {
@@ -63,5 +67,18 @@ final class KeyCacheBudget {
 
     void release(long bytes) {
         reservedBytes -= bytes;
+    }
+
+    /** The caches that currently have packed rows get equal shares. */
+    long packedBytesPerCache() {
+        return maxPackedBytes / Math.max(1, packingCaches);
+    }
+
+    void addPackingCache() {
+        packingCaches++;
+    }
+
+    void removePackingCache() {
+        packingCaches--;
     }
 }

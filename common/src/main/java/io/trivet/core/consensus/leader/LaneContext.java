@@ -8,7 +8,6 @@ public final class LaneContext {
     private final ConfirmationBatcher confirmationBatcher;
     private final JoiningReplicaSync.Throttle syncThrottle;
     private final ScanThrottle scanThrottle;
-    private final PackedBudget room;
     private final KeyCacheBudget cacheBudget;
 
     public LaneContext(ReplicaEnvironment env) {
@@ -16,8 +15,7 @@ public final class LaneContext {
         this.confirmationBatcher = new ConfirmationBatcher(env);
         this.syncThrottle = new JoiningReplicaSync.Throttle(env);
         this.scanThrottle = new ScanThrottle(env.scheduler());
-        this.cacheBudget = new KeyCacheBudget(env.settings().limits().laneCachedBytes());
-        this.room = new PackedBudget(env.settings().limits().packedBytes());
+        this.cacheBudget = new KeyCacheBudget(env.settings().limits());
     }
 
     ReplicaEnvironment env() {
@@ -38,9 +36,5 @@ public final class LaneContext {
 
     KeyCacheBudget cacheBudget() {
         return cacheBudget;
-    }
-
-    PackedBudget room() {
-        return room;
     }
 }

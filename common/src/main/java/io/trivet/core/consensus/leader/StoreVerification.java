@@ -54,6 +54,7 @@ final class StoreVerification {
                 });
     }
 
+    /** Returns true once the digests include the local replica and a quorum. */
     private boolean addDigests(int worker, ReplicaResponse response) {
         digests.put(worker, ((ReplicaResponse.Digests) response).buckets());
         return digests.containsKey(leader.env().self()) && proposer.isQuorum(comparedReplicas());

@@ -75,7 +75,7 @@ final class TombstonePurge {
 
     /**
      * A purge needs a ballot above the tombstone's, under which no row of the key was sent. Otherwise a delayed accept
-     * could bring the key back.
+     * could bring the key back (F12).
      */
     static boolean isAllowed(Leader leader, Bytes key, Stamp tombstone) {
         boolean above = tombstone.ballot().isBelow(leader.ballot());

@@ -146,9 +146,7 @@ final class WriteBatch {
         return changes > 0;
     }
 
-    /**
-     * @param answered selects the remembered operations that a full row drops first
-     */
+    /** Returns the row to replicate. If it remembers too many operations, it drops the answered ones first. */
     Row toRow(Predicate<RecentOperations.Entry> answered) {
         // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
         RecentOperations recent = idempotency.appendTo(state.recent(), answered);

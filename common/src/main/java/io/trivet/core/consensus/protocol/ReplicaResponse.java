@@ -10,9 +10,7 @@ import java.util.Optional;
 
 /** A replica's response to a {@link ReplicaRequest}. The future that carries it ties it to its request. */
 public sealed interface ReplicaResponse {
-    /**
-     * @param previous the ballot promised before, or {@link Ballot#NONE} if the replica has restarted since
-     */
+    /** @param previous the ballot promised before, or {@link Ballot#NONE} if the replica has restarted since */
     record Promised(Ballot previous) implements ReplicaResponse {}
 
     /** The replica does not serve the request's ballot. Its own promise may be higher, equal or lower. */
@@ -21,9 +19,7 @@ public sealed interface ReplicaResponse {
     /** The replica cannot serve the ballot's epoch. This response never ends a leadership. */
     record WrongEpoch(Optional<PartitionConfig> newest) implements ReplicaResponse {}
 
-    /**
-     * @param stored for each row, true if exactly that row is now stored, and false if a newer row superseded it
-     */
+    /** @param stored for each row, true if exactly that row is now stored, and false if a newer row superseded it */
     record Accepted(List<Boolean> stored) implements ReplicaResponse {}
 
     record Rows(List<Optional<Row>> rows) implements ReplicaResponse {
@@ -32,9 +28,7 @@ public sealed interface ReplicaResponse {
         }
     }
 
-    /**
-     * @param refused the current promise of each partition that is not confirmed
-     */
+    /** @param refused the current promise of each partition that is not confirmed */
     record Confirmed(List<ReplicaRequest.PartitionBallot> refused) implements ReplicaResponse {
         public ReplicaResponse forPartition(int partition) {
             for (ReplicaRequest.PartitionBallot promise : refused) {

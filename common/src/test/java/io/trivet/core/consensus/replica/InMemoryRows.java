@@ -18,9 +18,7 @@ public final class InMemoryRows {
     private final long seed;
     private final TreeMap<Integer, InMemoryPartition> partitions = new TreeMap<>();
 
-    /**
-     * @param seed the digest seed, which must be the same for all replicas
-     */
+    /** @param seed the digest seed, which must be the same for all replicas */
     public InMemoryRows(long seed) {
         this.seed = seed;
     }
