@@ -39,7 +39,7 @@ final class RpcWorkerClient implements WorkerClient {
         }
         long timeoutMillis = request.deadlineMillis() - scheduler.nowMillis() + GRACE_MILLIS;
         return endpoint.send(address.get(), new RpcRequest.Execute(request), timeoutMillis)
-                .map(response -> ((RpcResponse.Executed) response).outcome())
+                .map(response -> ((RpcResponse.Executed) response).response())
                 .recover(cause -> Future.failedFuture(
                         cause instanceof RpcException.NotSent notSent
                                 ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.isBackpressure())

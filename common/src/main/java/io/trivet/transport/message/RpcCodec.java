@@ -150,7 +150,7 @@ public final class RpcCodec {
             ReplicaMessageCodec.writeResponse(out, fromReplica.response());
         } else if (response instanceof RpcResponse.Executed executed) {
             out.writeByte(EXECUTED);
-            OperationCodec.writeResponse(out, executed.outcome());
+            OperationCodec.writeResponse(out, executed.response());
         } else if (response instanceof RpcResponse.Ok) {
             out.writeByte(OK);
         } else if (response instanceof RpcResponse.NewestMap map) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 public sealed interface RpcResponse {
     record FromReplica(ReplicaResponse response) implements RpcResponse {}
 
-    record Executed(OperationResponse outcome) implements RpcResponse {}
+    record Executed(OperationResponse response) implements RpcResponse {}
 
     record NewestMap(Optional<ClusterMap> map) implements RpcResponse {}
 

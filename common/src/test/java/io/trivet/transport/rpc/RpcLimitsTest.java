@@ -146,7 +146,7 @@ class RpcLimitsTest {
         network.advance(10);
 
         RpcResponse.Executed executed = (RpcResponse.Executed) operation.result();
-        assertEquals(Rejected.because(Reason.OVERLOADED), executed.outcome().outcome());
+        assertEquals(Rejected.because(Reason.OVERLOADED), executed.response().outcome());
         assertFalse(toReplica.isComplete());
         assertInstanceOf(RpcException.RemoteFailure.class, other.cause());
         assertEquals(3, busy.count(Count.REQUESTS_REJECTED));
