@@ -196,10 +196,6 @@ final class SimWorkerProcess {
         return seenLineages;
     }
 
-    SimCluster cluster() {
-        return cluster;
-    }
-
     Optional<ClusterMap> map() {
         return map;
     }

@@ -83,7 +83,7 @@ final class LeaderMutants {
                     in("KeyCache").remove("packed.clear();")),
             Mutant.of(
                     "S1: a sync continues under the next ballot",
-                    Scenario.PAUSED_TRANSFER,
+                    Scenario.PAUSED_SYNC,
                     in("JoiningReplicaSync").replace("copyChunk(proposer,", "copyChunk(leader.proposer(),")),
             Mutant.of(
                     "F13: a purge does not raise the watermark",

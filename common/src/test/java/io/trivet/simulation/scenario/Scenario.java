@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public enum Scenario {
     STALE_CONFIRMATION(Scenario::staleConfirmation),
     LATE_PROMISES(Scenario::latePromises),
-    PAUSED_TRANSFER(Scenario::pausedTransfer),
+    PAUSED_SYNC(Scenario::pausedSync),
     REPLACED_PROCESS(Scenario::replacedProcess),
     ACCEPT_BEFORE_PREPARE(Scenario::acceptBeforePrepare),
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
@@ -95,7 +95,7 @@ public enum Scenario {
      * leader and overwrites the second row on C and A only, so the write is not chosen. A then renews its ballot. It
      * must not continue the old sync, which would copy C's unchosen row to D.
      */
-    private static Optional<String> pausedTransfer() {
+    private static Optional<String> pausedSync() {
         ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
         String large = "v".repeat(200 << 10);
         cluster.lead(A);
