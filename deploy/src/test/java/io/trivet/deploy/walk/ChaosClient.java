@@ -1,9 +1,10 @@
 package io.trivet.deploy.walk;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Stamp;
-import io.trivet.deploy.walk.Http.Answer;
+import io.trivet.deploy.walk.WalkHttpClient.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -17,31 +18,35 @@ import java.util.function.LongSupplier;
  * answered is written down and judged in the end.
  */
 final class ChaosClient {
-    private static final int HOT = 4;
-    private static final int STAYS_AWAY = 50;
+    private static final int HOT_KEYS = 4;
+    private static final int RETURN_HOME_ONE_IN = 50;
 
-    private final Operation.Sender home;
-    private final boolean faithful;
+    private final RetriedOperation.Sender home;
+    private final boolean pinned;
     private final List<String> keys;
-    private final SplittableRandom dice;
+    private final SplittableRandom random;
     private final LongSupplier numbers;
     private final Map<String, Stamp> stamps = new HashMap<>();
     private final Promise<Void> end = Promise.promise();
-    private Client client;
-    private boolean goesOn = true;
+    private CheckingClient client;
+    private boolean running = true;
 
     /**
-     * @param faithful asks its own port first each time, so that somebody waits there when it is thawed; another one
+     * @param pinned asks its own port first each time, so that somebody waits there when it is thawed; another one
      *     stays for a while with whoever answered
      * @param numbers each given out once, so that every value written is another one
      */
     ChaosClient(
-            Operation.Sender home, boolean faithful, List<String> keys, SplittableRandom dice, LongSupplier numbers) {
+            RetriedOperation.Sender home,
+            boolean pinned,
+            List<String> keys,
+            SplittableRandom random,
+            LongSupplier numbers) {
         this.home = home;
-        this.faithful = faithful;
-        this.client = new Client(home);
+        this.pinned = pinned;
+        this.client = new CheckingClient(home);
         this.keys = keys;
-        this.dice = dice;
+        this.random = random;
         this.numbers = numbers;
     }
 
@@ -52,24 +57,24 @@ final class ChaosClient {
     }
 
     void stop() {
-        goesOn = false;
+        running = false;
     }
 
     private void next() {
-        if (!goesOn) {
+        if (!running) {
             end.complete();
             return;
         }
         step().onSuccess(done -> {
-                    turnTo(done.through());
+                    switchTo(done.through());
                     next();
                 })
                 .onFailure(end::tryFail);
     }
 
-    private void turnTo(Node answered) {
-        if (!faithful) {
-            client = new Client(dice.nextInt(STAYS_AWAY) == 0 ? home : home.at(answered));
+    private void switchTo(NodeUnderTest answered) {
+        if (!pinned) {
+            client = new CheckingClient(random.nextInt(RETURN_HOME_ONE_IN) == 0 ? home : home.at(answered));
         }
     }
 
@@ -77,45 +82,40 @@ final class ChaosClient {
      * Half of them on a few keys, where clients get into each other's way. Who waits at a frozen port asks mostly what
      * a leader there would know: that is where something stale can be had.
      */
-    private Future<Operation.Ending> step() {
-        String key = keys.get(dice.nextInt(dice.nextInt(2) == 0 ? HOT : keys.size()));
-        int draw = dice.nextInt(100);
-        if (draw < (faithful ? 70 : 40)) {
-            return client.perform(key, new io.trivet.core.data.Operation.Action.Get(), Precondition.NONE)
-                    .onSuccess(ending -> learn(key, ending));
+    private Future<RetriedOperation.Completion> step() {
+        String key = keys.get(random.nextInt(random.nextInt(2) == 0 ? HOT_KEYS : keys.size()));
+        int draw = random.nextInt(100);
+        if (draw < (pinned ? 70 : 40)) {
+            return client.perform(key, new Operation.Action.Get(), Precondition.NONE)
+                    .onSuccess(completion -> rememberStamp(key, completion));
         }
-        if (draw < (faithful ? 75 : 50)) {
+        if (draw < (pinned ? 75 : 50)) {
             return client.perform(key, put(), Precondition.NONE);
         }
-        if (draw < (faithful ? 85 : 75)) {
+        if (draw < (pinned ? 85 : 75)) {
             return client.perform(
-                    key,
-                    dice.nextInt(8) == 0 ? new io.trivet.core.data.Operation.Action.Delete() : put(),
-                    asLastSeen(key));
+                    key, random.nextInt(8) == 0 ? new Operation.Action.Delete() : put(), ifUnchanged(key));
         }
         if (draw < 97) {
-            return client.perform(
-                    key, new io.trivet.core.data.Operation.Action.Increment(1 + dice.nextInt(3)), Precondition.NONE);
+            return client.perform(key, new Operation.Action.Increment(1 + random.nextInt(3)), Precondition.NONE);
         }
-        return client.perform(key, new io.trivet.core.data.Operation.Action.Delete(), Precondition.NONE);
+        return client.perform(key, new Operation.Action.Delete(), Precondition.NONE);
     }
 
-    private void learn(String key, Operation.Ending ending) {
-        if (ending.kind() == Operation.Kind.DONE) {
-            Answer answer = ending.answer();
-            Wire.stamp(answer).ifPresentOrElse(stamp -> stamps.put(key, stamp), () -> stamps.remove(key));
+    private void rememberStamp(String key, RetriedOperation.Completion completion) {
+        if (completion.kind() == RetriedOperation.Kind.DONE) {
+            Answer answer = completion.answer();
+            HttpCallMapper.stamp(answer).ifPresentOrElse(stamp -> stamps.put(key, stamp), () -> stamps.remove(key));
         }
     }
 
-    private Precondition asLastSeen(String key) {
+    private Precondition ifUnchanged(String key) {
         return stamps.containsKey(key) ? Precondition.ifMatch(stamps.get(key)) : Precondition.ifAbsent();
     }
 
     /** Numbers far apart, so that what is counted up from one is not the next. */
-    private io.trivet.core.data.Operation.Action put() {
-        return new io.trivet.core.data.Operation.Action.Put(
-                Bytes.utf8(Long.toString(numbers.getAsLong() * 1_000_000)),
-                "text/plain",
-                io.trivet.core.data.Operation.Action.NO_TTL);
+    private Operation.Action put() {
+        return new Operation.Action.Put(
+                Bytes.utf8(Long.toString(numbers.getAsLong() * 1_000_000)), "text/plain", Operation.Action.NO_TTL);
     }
 }

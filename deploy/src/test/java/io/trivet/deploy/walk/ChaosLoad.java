@@ -1,6 +1,7 @@
 package io.trivet.deploy.walk;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -17,44 +18,56 @@ final class ChaosLoad {
     static final String PREFIX = "chaos/";
 
     private static final int KEYS = 300;
-    private static final int CLIENTS_OF_EACH = 10;
-    private static final int FAITHFUL = 4;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int CLIENTS_PER_NODE = 10;
+    private static final int PINNED_CLIENTS = 4;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Loop loop;
-    private final Ports ports;
-    private final Operation.Sender patient;
-    private final Operation.Sender quick;
-    private final Tally tally = new Tally();
-    private final SplittableRandom dice;
+    private final ClientEventLoop loop;
+    private final NodeRotation ports;
+    private final RetriedOperation.Sender longTimeout;
+    private final RetriedOperation.Sender shortTimeout;
+    private final ResponseCounts counts = new ResponseCounts();
+    private final SplittableRandom random;
     private final AtomicLong numbers = new AtomicLong();
     private final List<String> keys =
             IntStream.range(0, KEYS).mapToObj(i -> PREFIX + i).toList();
     private final List<ChaosClient> clients = new ArrayList<>();
     private final List<Future<Void>> ends = new ArrayList<>();
 
-    /** @param quick by which one waits less long for an answer than by the other */
-    ChaosLoad(Loop loop, Http patient, Http quick, Ports ports, Recording recording, SplittableRandom dice) {
+    /** @param shortTimeout by which one waits less long for an answer than by the other */
+    ChaosLoad(
+            ClientEventLoop loop,
+            WalkHttpClient longTimeout,
+            WalkHttpClient shortTimeout,
+            NodeRotation ports,
+            CallRecorder recorder,
+            SplittableRandom random) {
         this.loop = loop;
         this.ports = ports;
-        this.dice = dice;
-        Clerk clerk = new Clerk(tally, recording);
-        this.patient = new Operation.Sender(loop.vertx(), patient, ports, ports.at(0), clerk, patient::isClosed);
-        this.quick = new Operation.Sender(loop.vertx(), quick, ports, ports.at(0), clerk, quick::isClosed);
+        this.random = random;
+        RetriedOperation.Recorders recorders = new RetriedOperation.Recorders(counts, recorder);
+        this.longTimeout = new RetriedOperation.Sender(
+                loop.vertx(), longTimeout, ports, ports.at(0), recorders, longTimeout::isClosed);
+        this.shortTimeout = new RetriedOperation.Sender(
+                loop.vertx(), shortTimeout, ports, ports.at(0), recorders, shortTimeout::isClosed);
     }
 
     void start() {
-        ports.all().forEach(this::opened);
+        ports.all().forEach(this::nodeUp);
     }
 
     /** Another node; its clients begin. */
-    void opened(Node node) {
+    void nodeUp(NodeUnderTest node) {
         ports.add(node);
-        loop.look(() -> {
-            for (int i = 0; i < CLIENTS_OF_EACH; i++) {
-                boolean faithful = i < FAITHFUL;
+        loop.call(() -> {
+            for (int i = 0; i < CLIENTS_PER_NODE; i++) {
+                boolean pinned = i < PINNED_CLIENTS;
                 ChaosClient client = new ChaosClient(
-                        (faithful ? patient : quick).at(node), faithful, keys, dice.split(), numbers::incrementAndGet);
+                        (pinned ? longTimeout : shortTimeout).at(node),
+                        pinned,
+                        keys,
+                        random.split(),
+                        numbers::incrementAndGet);
                 clients.add(client);
                 ends.add(client.start());
             }
@@ -63,71 +76,72 @@ final class ChaosLoad {
     }
 
     /** A node that never comes back; its clients go to others from now on. */
-    void gone(Node node) {
+    void nodeRemoved(NodeUnderTest node) {
         ports.remove(node);
     }
 
     /** Fails if something was answered that nobody may answer. */
     void check() {
-        List<Future<Void>> all = loop.look(() -> List.copyOf(ends));
-        all.stream().filter(Future::failed).forEach(end -> Waiting.result("the clients", LIMIT, end));
+        List<Future<Void>> all = loop.call(() -> List.copyOf(ends));
+        all.stream().filter(Future::failed).forEach(end -> Waits.result("the clients", TIMEOUT, end));
     }
 
     void stop() {
-        loop.look(() -> {
+        loop.call(() -> {
             clients.forEach(ChaosClient::stop);
             return true;
         });
-        Waiting.result("the end of the clients", LIMIT, Future.join(ends));
+        Waits.result("the end of the clients", TIMEOUT, Future.join(ends));
     }
 
     /** Every key is written once more: that reads are answered does not say that writes would be. */
     void writeAll() {
-        Waiting.result(
+        Waits.result(
                 "writing all keys",
-                LIMIT,
-                loop.on(() -> Crew.all(
+                TIMEOUT,
+                loop.submit(() -> ParallelJobs.run(
                         keys.size(),
                         ports.size(),
-                        i -> new Client(patient.at(ports.at(i)))
+                        i -> new CheckingClient(longTimeout.at(ports.at(i)))
                                 .perform(keys.get(i), put("in the end " + i), Precondition.NONE)
-                                .map(ending -> {
-                                    if (ending.kind() != Operation.Kind.DONE) {
-                                        throw new Violation("Key %s: cannot be written in the end.", keys.get(i));
+                                .map(completion -> {
+                                    if (completion.kind() != RetriedOperation.Kind.DONE) {
+                                        throw new GuaranteeViolation(
+                                                "Key %s: cannot be written in the end.", keys.get(i));
                                     }
-                                    return ending;
+                                    return completion;
                                 }))));
     }
 
-    private static io.trivet.core.data.Operation.Action put(String value) {
-        return new io.trivet.core.data.Operation.Action.Put(
-                Bytes.utf8(value), "text/plain", io.trivet.core.data.Operation.Action.NO_TTL);
+    private static Operation.Action put(String value) {
+        return new Operation.Action.Put(Bytes.utf8(value), "text/plain", Operation.Action.NO_TTL);
     }
 
     /** Every key once more, so that what has been acknowledged and is gone is seen. Returns what there is. */
     Map<String, String> readAll() {
         Map<String, String> found = new HashMap<>();
-        Waiting.result(
+        Waits.result(
                 "reading all keys",
-                LIMIT,
-                loop.on(() -> Crew.all(
+                TIMEOUT,
+                loop.submit(() -> ParallelJobs.run(
                         keys.size(),
                         ports.size(),
-                        i -> new Client(patient.at(ports.at(i)))
-                                .perform(keys.get(i), new io.trivet.core.data.Operation.Action.Get(), Precondition.NONE)
-                                .map(ending -> {
-                                    if (ending.kind() != Operation.Kind.DONE) {
-                                        throw new Violation("Key %s: cannot be read in the end.", keys.get(i));
+                        i -> new CheckingClient(longTimeout.at(ports.at(i)))
+                                .perform(keys.get(i), new Operation.Action.Get(), Precondition.NONE)
+                                .map(completion -> {
+                                    if (completion.kind() != RetriedOperation.Kind.DONE) {
+                                        throw new GuaranteeViolation("Key %s: cannot be read in the end.", keys.get(i));
                                     }
-                                    if (ending.answer().status() == 200) {
-                                        found.put(keys.get(i), ending.answer().content());
+                                    if (completion.answer().status() == 200) {
+                                        found.put(
+                                                keys.get(i), completion.answer().content());
                                     }
                                     return found;
                                 }))));
         return found;
     }
 
-    String figures() {
-        return loop.look(() -> "answers " + tally);
+    String summary() {
+        return loop.call(() -> "answers " + counts);
     }
 }

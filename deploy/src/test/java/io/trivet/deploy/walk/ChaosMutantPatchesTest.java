@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks in every build that the patches of deploy/chaos still fit the sources. */
 class ChaosMutantPatchesTest {
     static Stream<SourcePatch> patches() {
-        return Stream.concat(Stream.of(Clocks.PATCH), Mutation.ALL.stream().map(Mutation::patch));
+        return Stream.concat(
+                Stream.of(ClockOffset.PATCH), ChaosMutant.ALL.stream().map(ChaosMutant::patch));
     }
 
     @ParameterizedTest

@@ -19,51 +19,51 @@ class ChaosTest {
 
     private final Duration time = Duration.ofSeconds(Long.getLong("chaos.seconds", 120));
     private final long seed = Long.getLong("chaos.seed", System.currentTimeMillis());
-    private final Optional<Mutation> mutation = Optional.ofNullable(System.getProperty("chaos.mutant"))
+    private final Optional<ChaosMutant> mutant = Optional.ofNullable(System.getProperty("chaos.mutant"))
             .filter(name -> !name.isEmpty())
-            .map(Mutation::named);
+            .map(ChaosMutant::named);
 
     @Test
-    void nothingIsLostAndNothingStaleIsReadWhateverHappens() throws IOException {
-        if (mutation.isEmpty()) {
-            rage(Optional.empty());
+    void staysLinearizableUnderRandomFaults() throws IOException {
+        if (mutant.isEmpty()) {
+            run(Optional.empty());
         } else {
-            mustBeCaught(mutation.get());
+            assertCaught(mutant.get());
         }
     }
 
-    private void mustBeCaught(Mutation mistake) throws IOException {
+    private void assertCaught(ChaosMutant bug) throws IOException {
         try {
-            rage(Optional.of(mistake));
-        } catch (Violation caught) {
-            System.out.printf("CAUGHT: %s, by: %s%n", mistake.text(), caught.getMessage());
+            run(Optional.of(bug));
+        } catch (GuaranteeViolation caught) {
+            System.out.printf("CAUGHT: %s, by: %s%n", bug.text(), caught.getMessage());
             return;
         }
-        throw new AssertionError("not caught: " + mistake.text());
+        throw new AssertionError("not caught: " + bug.text());
     }
 
-    private void rage(Optional<Mutation> mistake) throws IOException {
+    private void run(Optional<ChaosMutant> bug) throws IOException {
         if (Boolean.getBoolean("chaos.compose")) {
-            rage(new ComposeSite(), Optional.empty());
+            run(new ComposeTestCluster(), Optional.empty());
         } else {
             List<SourcePatch> patches = new ArrayList<>();
-            mistake.map(Mutation::patch).ifPresent(patches::add);
+            bug.map(ChaosMutant::patch).ifPresent(patches::add);
             boolean clocks = Boolean.getBoolean("chaos.clocks");
             if (clocks) {
-                patches.add(Clocks.PATCH);
+                patches.add(ClockOffset.PATCH);
             }
-            RealCluster cluster = new RealCluster(
+            LocalTestCluster cluster = new LocalTestCluster(
                     CONTROLLERS,
                     WORKERS,
-                    patches.isEmpty() ? RealCluster.PROGRAM : PatchedProgram.command(patches),
+                    patches.isEmpty() ? LocalTestCluster.PROGRAM : PatchedProgram.patchedCommand(patches),
                     clocks);
-            rage(cluster, Optional.of(cluster));
+            run(cluster, Optional.of(cluster));
         }
     }
 
-    private void rage(Site site, Optional<RealCluster> growing) throws IOException {
-        try (Chaos chaos = new Chaos(site, growing, seed, LOGS)) {
-            chaos.go(time);
+    private void run(ClusterUnderTest cluster, Optional<LocalTestCluster> resizable) throws IOException {
+        try (ChaosRun chaos = new ChaosRun(cluster, resizable, seed, LOGS)) {
+            chaos.run(time);
         }
     }
 }

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
  * kept waiting is void. Times are in nanoseconds; safe for many threads.
  */
 final class ClientSeconds {
-    private static final int MOST_TOLD = 12;
+    private static final int MAX_LISTED = 12;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final long origin;
     private final Map<String, Client> clients = new TreeMap<>();
-    private final BitSet voids = new BitSet();
+    private final BitSet stalledSeconds = new BitSet();
 
     ClientSeconds(long origin) {
         this.origin = origin;
@@ -30,7 +30,7 @@ final class ClientSeconds {
     }
 
     private record Span(long from, long until) {
-        boolean has(long begin, long end) {
+        boolean covers(long begin, long end) {
             return from <= begin && end <= until;
         }
     }
@@ -38,8 +38,8 @@ final class ClientSeconds {
     /** When a client was at work, and when its port was there as well. */
     private static final class Client {
         private final BitSet successes = new BitSet();
-        private final Spans work = new Spans();
-        private final Spans port = new Spans();
+        private final Spans active = new Spans();
+        private final Spans nodeUp = new Spans();
     }
 
     private static final class Spans {
@@ -57,8 +57,8 @@ final class ClientSeconds {
             since = Long.MAX_VALUE;
         }
 
-        boolean have(long begin, long end) {
-            return since <= begin || ended.stream().anyMatch(span -> span.has(begin, end));
+        boolean cover(long begin, long end) {
+            return since <= begin || ended.stream().anyMatch(span -> span.covers(begin, end));
         }
     }
 
@@ -69,19 +69,19 @@ final class ClientSeconds {
     // ---------------------------------------------------------------- told
 
     /** It is at work from now on, and its port is there. */
-    synchronized void begins(String client, long now) {
-        client(client).work.open(now);
-        client(client).port.open(now);
+    synchronized void started(String client, long now) {
+        client(client).active.open(now);
+        client(client).nodeUp.open(now);
     }
 
     /** Its port may be gone from now on, and it goes to others. */
-    synchronized void portGone(String client, long now) {
-        client(client).port.close(now);
+    synchronized void nodeDown(String client, long now) {
+        client(client).nodeUp.close(now);
     }
 
-    synchronized void ends(String client, long now) {
-        client(client).work.close(now);
-        client(client).port.close(now);
+    synchronized void stopped(String client, long now) {
+        client(client).active.close(now);
+        client(client).nodeUp.close(now);
     }
 
     synchronized void succeeded(String client, long now) {
@@ -89,27 +89,27 @@ final class ClientSeconds {
     }
 
     synchronized void stalled(long from, long until) {
-        voids.set(second(from), second(until) + 1);
+        stalledSeconds.set(second(from), second(until) + 1);
     }
 
     // ---------------------------------------------------------------- sums
 
     /**
      * @param counted client-seconds in which there had to be a success
-     * @param without those of them that had none
-     * @param voided client-seconds that do not count
-     * @param elsewhere client-seconds of those whose port was gone or had just come
-     * @param elsewhereWithout those of them without a success
+     * @param missed those of them that had none
+     * @param excluded client-seconds that do not count
+     * @param nodeDown client-seconds of those whose port was gone or had just come
+     * @param nodeDownMissed those of them without a success
      */
-    record Sum(int counted, List<String> without, int voided, int elsewhere, int elsewhereWithout) {
+    record Summary(int counted, List<String> missed, int excluded, int nodeDown, int nodeDownMissed) {
         /** None may be without, unless the walk was told to tolerate some, on a machine too small for its processes. */
-        void mustBeServed() {
+        void assertAvailable() {
             if (counted == 0) {
-                throw new Violation("Nothing was measured: %s.", this);
+                throw new GuaranteeViolation("Nothing was measured: %s.", this);
             }
             long tolerated = counted * (long) Integer.getInteger("walk.tolerate", 0) / 1_000;
-            if (without.size() > tolerated) {
-                throw new Violation(
+            if (missed.size() > tolerated) {
+                throw new GuaranteeViolation(
                         "Expected a success of every client in every second, but for %d: %s.", tolerated, this);
             }
         }
@@ -120,46 +120,46 @@ final class ClientSeconds {
                             + " %,d more with the port away, %d of them without")
                     .formatted(
                             counted,
-                            without.size(),
-                            without.isEmpty() ? "" : " " + some(without),
-                            voided,
-                            elsewhere,
-                            elsewhereWithout);
+                            missed.size(),
+                            missed.isEmpty() ? "" : " " + abbreviate(missed),
+                            excluded,
+                            nodeDown,
+                            nodeDownMissed);
         }
     }
 
-    private static String some(List<String> all) {
-        return all.size() <= MOST_TOLD ? all.toString() : all.subList(0, MOST_TOLD) + " and more";
+    private static String abbreviate(List<String> all) {
+        return all.size() <= MAX_LISTED ? all.toString() : all.subList(0, MAX_LISTED) + " and more";
     }
 
     /** Of the seconds that began after the first time and ended before the second one. */
-    synchronized Sum sum(long since, long now) {
+    synchronized Summary summarize(long since, long now) {
         int counted = 0;
-        int voided = 0;
-        int elsewhere = 0;
-        int elsewhereWithout = 0;
-        List<String> without = new ArrayList<>();
+        int excluded = 0;
+        int nodeDown = 0;
+        int nodeDownMissed = 0;
+        List<String> missed = new ArrayList<>();
         for (int second = second(since) + 1; second < second(now); second++) {
             long begin = origin + second * SECOND;
             for (Map.Entry<String, Client> entry : clients.entrySet()) {
                 Client client = entry.getValue();
                 boolean success = client.successes.get(second);
-                if (!client.work.have(begin, begin + SECOND)) {
+                if (!client.active.cover(begin, begin + SECOND)) {
                     continue;
                 }
-                if (voids.get(second)) {
-                    voided++;
-                } else if (!client.port.have(begin - SECOND, begin + SECOND)) {
-                    elsewhere++;
-                    elsewhereWithout += success ? 0 : 1;
+                if (stalledSeconds.get(second)) {
+                    excluded++;
+                } else if (!client.nodeUp.cover(begin - SECOND, begin + SECOND)) {
+                    nodeDown++;
+                    nodeDownMissed += success ? 0 : 1;
                 } else {
                     counted++;
                     if (!success) {
-                        without.add(entry.getKey() + " in second " + second);
+                        missed.add(entry.getKey() + " in second " + second);
                     }
                 }
             }
         }
-        return new Sum(counted, without, voided, elsewhere, elsewhereWithout);
+        return new Summary(counted, missed, excluded, nodeDown, nodeDownMissed);
     }
 }

@@ -21,55 +21,55 @@ class ClientSecondsTest {
         }
     }
 
-    private ClientSeconds.Sum sum(double until) {
-        return seconds.sum(ORIGIN - 1, at(until));
+    private ClientSeconds.Summary sum(double until) {
+        return seconds.summarize(ORIGIN - 1, at(until));
     }
 
     @Test
-    void everyWholeSecondOfAClientCountsButItsFirst() {
-        seconds.begins("w1a", at(0));
+    void countsEveryFullSecondExceptTheFirst() {
+        seconds.started("w1a", at(0));
         successes("w1a", 0.5, 1.0, 2.9, 3.5, 4.2);
-        assertEquals(new ClientSeconds.Sum(3, List.of(), 0, 1, 0), sum(4.5));
+        assertEquals(new ClientSeconds.Summary(3, List.of(), 0, 1, 0), sum(4.5));
     }
 
     @Test
-    void aSecondWithoutASuccessIsFound() {
-        seconds.begins("w1a", at(0));
-        seconds.begins("w2a", at(0));
+    void reportsASecondWithoutSuccess() {
+        seconds.started("w1a", at(0));
+        seconds.started("w2a", at(0));
         successes("w1a", 0.5, 1.5, 2.5, 3.5);
         successes("w2a", 0.5, 1.9, 3.1);
-        assertEquals(new ClientSeconds.Sum(6, List.of("w2a in second 2"), 0, 2, 0), sum(4));
+        assertEquals(new ClientSeconds.Summary(6, List.of("w2a in second 2"), 0, 2, 0), sum(4));
     }
 
     @Test
-    void aGapOfLessThanASecondWithoutAWholeOneIsNone() {
-        seconds.begins("w1a", at(0));
+    void ignoresAGapThatCoversNoFullSecond() {
+        seconds.started("w1a", at(0));
         successes("w1a", 0.5, 1.05, 2.95);
-        assertEquals(List.of(), sum(3).without());
+        assertEquals(List.of(), sum(3).missed());
     }
 
     @Test
-    void aPortThatIsGoneIsNotHeldAgainstTheClusterUntilASecondAfterItsReturn() {
-        seconds.begins("w1a", at(0));
+    void excusesAClientUntilOneSecondAfterItsNodeReturns() {
+        seconds.started("w1a", at(0));
         successes("w1a", 0.5, 1.5);
-        seconds.portGone("w1a", at(2.5));
-        seconds.begins("w1a", at(4.5));
-        assertEquals(new ClientSeconds.Sum(2, List.of("w1a in second 6"), 0, 5, 4), sum(7));
+        seconds.nodeDown("w1a", at(2.5));
+        seconds.started("w1a", at(4.5));
+        assertEquals(new ClientSeconds.Summary(2, List.of("w1a in second 6"), 0, 5, 4), sum(7));
     }
 
     @Test
-    void whatWasStoppedDoesNotCount() {
-        seconds.begins("w1a", at(0));
+    void ignoresAStoppedClient() {
+        seconds.started("w1a", at(0));
         successes("w1a", 0.5, 1.5);
-        seconds.ends("w1a", at(2.5));
-        assertEquals(new ClientSeconds.Sum(1, List.of(), 0, 1, 0), sum(9));
+        seconds.stopped("w1a", at(2.5));
+        assertEquals(new ClientSeconds.Summary(1, List.of(), 0, 1, 0), sum(9));
     }
 
     @Test
-    void aSecondInWhichWeWereStalledOurselvesIsVoid() {
-        seconds.begins("w1a", at(0));
+    void excludesSecondsInWhichTheTestStalled() {
+        seconds.started("w1a", at(0));
         successes("w1a", 0.5, 1.5, 4.5);
         seconds.stalled(at(2.9), at(3.1));
-        assertEquals(new ClientSeconds.Sum(2, List.of(), 2, 1, 0), sum(5));
+        assertEquals(new ClientSeconds.Summary(2, List.of(), 2, 1, 0), sum(5));
     }
 }

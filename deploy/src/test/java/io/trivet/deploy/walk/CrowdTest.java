@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 /** Asks far more of a real cluster than fits its default memory. Run it with {@code deploy/walk crowd}. */
 @Tag("walk")
 class CrowdTest {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int MIN_SERVED = 200;
 
     /** Waiting watch polls and background work always hold a little. */
     private static final long IDLE_BYTES = 256 << 10;
 
-    private Walk walk;
-    private Crowd crowd;
+    private WalkFixture walk;
+    private CrowdClients crowd;
     private CrowdWatchers watchers;
-    private List<Node> nodes;
+    private List<NodeUnderTest> nodes;
 
     @BeforeEach
     void open() throws IOException {
-        walk = new Walk(1, 4, Path.of("target", "crowd-logs"));
-        crowd = new Crowd(walk.loop().vertx());
+        walk = new WalkFixture(1, 4, Path.of("target", "crowd-logs"));
+        crowd = new CrowdClients(walk.loop().vertx());
         watchers = new CrowdWatchers(walk.loop().vertx());
         nodes = walk.cluster().nodes();
     }
@@ -44,78 +44,79 @@ class CrowdTest {
 
     @Test
     void noCrowdStopsANodeOrDamagesAValue() throws IOException {
-        walk.go(() -> {
-            walk.start("Starting a new cluster in " + walk.cluster().place());
-            importAtOnce();
+        walk.run(() -> {
+            walk.start("Starting a new cluster in " + walk.cluster().location());
+            importOnColdCluster();
             await(() -> crowd.writeSharedKeys(nodes.get(0)).mapEmpty());
-            whileAlive(nodes, this::readOneValue);
+            assertLiveDuring(nodes, this::readOneValue);
             await(() -> crowd.sendUnfinishedHeaders(nodes.get(0)).mapEmpty());
             await(() -> watchers.watch(nodes).mapEmpty());
-            whileAlive(nodes, this::rushWithWatchers);
+            assertLiveDuring(nodes, this::burstWithWatchers);
             await(() -> watchers.stopWatching().mapEmpty());
-            rushWithPausedWorker();
-            walk.say("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
-            nodes.forEach(this::mustReleaseItsBudget);
+            burstWithPausedWorker();
+            walk.log("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
+            nodes.forEach(this::awaitBudgetReleased);
         });
     }
 
-    private void importAtOnce() {
-        CrowdAnswers results = await(() -> crowd.firstImport(nodes.get(0)));
-        walk.say("The 1,000 puts of the first batch: %s.", results);
+    private void importOnColdCluster() {
+        ResponseTimes results = await(() -> crowd.firstImport(nodes.get(0)));
+        walk.log("The 1,000 puts of the first batch: %s.", results);
         // If the machine stalls, the 64 operations that are under way can still meet the deadline.
         assertTrue(results.count(200) > 0 && results.count(504) <= 64, "the first import");
     }
 
     private void readOneValue() {
-        CrowdAnswers answers = await(() -> crowd.readOneValue(nodes));
-        walk.say("%d clients read the same value: %s.", Crowd.CLIENTS, answers);
-        answers.mustBeAmong(200, 503);
+        ResponseTimes answers = await(() -> crowd.readOneValue(nodes));
+        walk.log("%d clients read the same value: %s.", CrowdClients.CLIENTS, answers);
+        answers.assertOnly(200, 503);
     }
 
-    private void rushWithWatchers() {
-        Crowd.Rush rush = rush("With " + CrowdWatchers.COUNT + " watchers", nodes, 20);
-        assertTrue(rush.served().size() >= MIN_SERVED, "clients served");
-        assertEquals(CrowdWatchers.COUNT * 9 / 10, watchers.toldWatchers(), "reading watchers that got events");
+    private void burstWithWatchers() {
+        CrowdClients.Burst burst = burst("With " + CrowdWatchers.COUNT + " watchers", nodes, 20);
+        assertTrue(burst.served().size() >= MIN_SERVED, "clients served");
+        assertEquals(CrowdWatchers.COUNT * 9 / 10, watchers.notifiedWatchers(), "reading watchers that got events");
     }
 
-    private void rushWithPausedWorker() {
-        List<Node> others = nodes.subList(0, nodes.size() - 1);
+    private void burstWithPausedWorker() {
+        List<NodeUnderTest> others = nodes.subList(0, nodes.size() - 1);
         walk.cluster().pause(List.of("w4"));
-        whileAlive(others, () -> rush("With w4 paused", others, 8));
+        assertLiveDuring(others, () -> burst("With w4 paused", others, 8));
         walk.cluster().unpause(List.of("w4"));
     }
 
-    private Crowd.Rush rush(String when, List<Node> through, int seconds) {
-        Crowd.Rush rush = await(() -> crowd.rush(through, Duration.ofSeconds(seconds)));
-        walk.say(
-                "%s: %d of %d clients were served in %d s.", when, rush.served().size(), Crowd.CLIENTS, seconds);
-        walk.say("  first requests: %s", rush.first());
-        walk.say("  all requests: %s", rush.all());
-        walk.say("  batches: %s", rush.batches());
-        rush.all().mustBeAmong(200, 503, 504);
-        rush.batches().mustBeAmong(200, 503);
-        return rush;
+    private CrowdClients.Burst burst(String when, List<NodeUnderTest> through, int seconds) {
+        CrowdClients.Burst burst = await(() -> crowd.burst(through, Duration.ofSeconds(seconds)));
+        walk.log(
+                "%s: %d of %d clients were served in %d s.",
+                when, burst.served().size(), CrowdClients.CLIENTS, seconds);
+        walk.log("  first requests: %s", burst.first());
+        walk.log("  all requests: %s", burst.all());
+        walk.log("  batches: %s", burst.batches());
+        burst.all().assertOnly(200, 503, 504);
+        burst.batches().assertOnly(200, 503);
+        return burst;
     }
 
-    private void whileAlive(List<Node> polled, Runnable load) {
-        try (VitalSigns signs = new VitalSigns(polled)) {
+    private void assertLiveDuring(List<NodeUnderTest> polled, Runnable load) {
+        try (LivenessPoller poller = new LivenessPoller(polled)) {
             load.run();
-            walk.say("  %s", signs);
-            signs.mustHaveBeenAlive();
+            walk.log("  %s", poller);
+            poller.assertAlwaysLive();
         }
     }
 
-    private void mustReleaseItsBudget(Node node) {
-        Waiting.until("the budget of " + node, LIMIT, () -> {
-            String metrics = await(() -> walk.http().send(node, Http.Request.get("/metrics")))
+    private void awaitBudgetReleased(NodeUnderTest node) {
+        Waits.until("the budget of " + node, TIMEOUT, () -> {
+            String metrics = await(() -> walk.http().send(node, WalkHttpClient.Request.get("/metrics")))
                     .content();
-            return Optional.of(VitalSigns.sum(metrics, "trivet_memory_used_bytes"))
+            return Optional.of(LivenessPoller.sum(metrics, "trivet_memory_used_bytes"))
                     .filter(used -> Math.abs(used) > IDLE_BYTES)
                     .map(used -> used + " bytes are still in use");
         });
     }
 
     private <T> T await(Supplier<Future<T>> work) {
-        return Waiting.result("the crowd", LIMIT, walk.loop().on(work));
+        return Waits.result("the crowd", TIMEOUT, walk.loop().submit(work));
     }
 }

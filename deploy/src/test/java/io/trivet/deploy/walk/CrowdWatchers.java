@@ -19,20 +19,20 @@ final class CrowdWatchers {
     static final int COUNT = 2_000;
 
     private final LocalHttpClient connections;
-    private final Set<Integer> toldWatchers = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> notifiedWatchers = ConcurrentHashMap.newKeySet();
     private final List<HttpConnection> watches = new ArrayList<>();
 
     CrowdWatchers(Vertx vertx) {
-        connections = new LocalHttpClient(vertx, Duration.ofMillis(Crowd.LIMIT_MILLIS), COUNT);
+        connections = new LocalHttpClient(vertx, Duration.ofMillis(CrowdClients.TIMEOUT_MILLIS), COUNT);
     }
 
     /** A tenth of the watchers never read. */
-    Future<?> watch(List<Node> nodes) {
-        return Crowd.each(
+    Future<?> watch(List<NodeUnderTest> nodes) {
+        return CrowdClients.each(
                 COUNT,
                 i -> connections
                         .send(
-                                Crowd.options(
+                                CrowdClients.options(
                                                 nodes.get(i % nodes.size()),
                                                 HttpMethod.GET,
                                                 "/v1/watch?prefix=crowd/&values=true")
@@ -45,16 +45,16 @@ final class CrowdWatchers {
                             return i < COUNT / 10
                                     ? stream.pause()
                                     : stream.handler(events -> {
-                                        if (!toldWatchers.contains(i)
+                                        if (!notifiedWatchers.contains(i)
                                                 && events.toString().contains("event: put")) {
-                                            toldWatchers.add(i);
+                                            notifiedWatchers.add(i);
                                         }
                                     });
                         }));
     }
 
-    int toldWatchers() {
-        return toldWatchers.size();
+    int notifiedWatchers() {
+        return notifiedWatchers.size();
     }
 
     Future<?> stopWatching() {

@@ -22,107 +22,109 @@ import org.junit.jupiter.api.Test;
 @Tag("walk")
 class HealWalkTest {
     /** A command may take as long as a start of PostgreSQL and of a node on a busy machine. */
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    private static final int COPIES = 3;
+    private static final int REPLICAS = 3;
     /** A share may be smaller or larger than the others by so much. */
     private static final double TOLERANCE = 0.1;
 
     private final ExecutorService commands = Executors.newSingleThreadExecutor();
-    private Walk walk;
-    private Load load;
-    private RealCluster cluster;
-    private StallMonitor watcher;
+    private WalkFixture walk;
+    private SteadyLoad load;
+    private LocalTestCluster cluster;
+    private StallMonitor jvmStalls;
     private final List<String> slowDisk = new CopyOnWriteArrayList<>();
     private StallMonitor disk;
-    private long begun;
+    private long startNanos;
 
     @BeforeEach
     void open() throws IOException {
-        walk = new Walk(2, 4, Path.of("target", "heal-logs"));
+        walk = new WalkFixture(2, 4, Path.of("target", "heal-logs"));
         load = walk.load();
         cluster = walk.cluster();
-        watcher = StallMonitor.ofJvm(load.seconds()::stalled);
+        jvmStalls = StallMonitor.ofJvm(load.seconds()::stalled);
         disk = StallMonitor.ofDisk(this::slowDisk);
     }
 
     private void slowDisk(long from, long until) {
         slowDisk.add("%d ms in second %d"
-                .formatted(TimeUnit.NANOSECONDS.toMillis(until - from), TimeUnit.NANOSECONDS.toSeconds(from - begun)));
+                .formatted(
+                        TimeUnit.NANOSECONDS.toMillis(until - from),
+                        TimeUnit.NANOSECONDS.toSeconds(from - startNanos)));
     }
 
     @AfterEach
     void close() {
         commands.shutdownNow();
-        watcher.close();
+        jvmStalls.close();
         disk.close();
         walk.close();
     }
 
     @Test
     void healsGrowsAndShrinksWhileItServes() throws IOException {
-        walk.go(() -> {
-            walk.start("Starting a new cluster in " + cluster.place());
+        walk.run(() -> {
+            walk.start("Starting a new cluster in " + cluster.location());
             walk.writeThroughEveryPort();
-            begun = System.nanoTime();
+            startNanos = System.nanoTime();
             load.start();
-            load.mustServeEveryKey();
-            loseOne();
-            replaceIt();
+            load.awaitEveryKeyServed();
+            loseWorker();
+            replaceWorker();
             growByTwo();
             shrinkByTwo();
-            load.mustServeEveryKey();
-            ClientSeconds.Sum seconds = load.seconds().sum(begun, System.nanoTime());
-            walk.say("In all: %s.", seconds);
-            walk.say("The disk took long to write a byte down: %s.", slowDisk);
+            load.awaitEveryKeyServed();
+            ClientSeconds.Summary seconds = load.seconds().summarize(startNanos, System.nanoTime());
+            walk.log("In all: %s.", seconds);
+            walk.log("The disk took long to write a byte down: %s.", slowDisk);
             load.stop();
-            walk.mustHaveLostNothing();
-            walk.mustBeEqual();
-            walk.copies().mustBeThreeOfEach(Stock.PREFIX, walk.stock().values());
-            walk.say("Every key is on exactly three workers, equal in stamp and value.");
-            walk.mustBeLinearizable();
-            seconds.mustBeServed();
+            walk.assertNothingLost();
+            walk.awaitEqualReplicas();
+            walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
+            walk.log("Every key is on exactly three workers, equal in stamp and value.");
+            walk.assertLinearizable();
+            seconds.assertAvailable();
         });
     }
 
     // ---------------------------------------------------------------- steps
 
-    private void loseOne() {
+    private void loseWorker() {
         change("w2 and its database killed for good", List.of("w1", "w3", "w4"), () -> {
-            load.closing(cluster.node("w2"));
+            load.nodeDown(cluster.node("w2"));
             cluster.lose("w2");
         });
     }
 
-    private void replaceIt() {
+    private void replaceWorker() {
         int old = number("w2");
         change("w2 replaced by an empty one", List.of("w1", "w2", "w3", "w4"), () -> {
             cluster.replace("w2");
-            load.opened(cluster.node("w2"));
+            load.nodeUp(cluster.node("w2"));
         });
         int now = number("w2");
-        boolean retired = walk.inquiry().glance().workers().stream()
+        boolean retired = walk.inspector().status().workers().stream()
                 .noneMatch(worker -> worker.number() == old && !worker.isRemoved());
         if (now == old || !retired) {
-            throw new Violation(
+            throw new GuaranteeViolation(
                     "Expected w2 to be another worker than number %d, and that one to be removed; found %s.",
-                    old, walk.inquiry().glance().workers());
+                    old, walk.inspector().status().workers());
         }
-        walk.say("It is number %d now, and number %d is no more.", now, old);
+        walk.log("It is number %d now, and number %d is no more.", now, old);
     }
 
     private int number(String worker) {
-        return walk.inquiry()
-                .glance()
+        return walk.inspector()
+                .status()
                 .worker(worker)
-                .map(Glance.Worker::number)
-                .orElseThrow(() -> new Violation("Expected a worker %s, found none.", worker));
+                .map(ReportedStatus.Worker::number)
+                .orElseThrow(() -> new GuaranteeViolation("Expected a worker %s, found none.", worker));
     }
 
     private void growByTwo() {
         change("two workers added", List.of("w1", "w2", "w3", "w4", "w5", "w6"), () -> {
-            load.opened(cluster.add());
-            load.opened(cluster.add());
+            load.nodeUp(cluster.add());
+            load.nodeUp(cluster.add());
         });
     }
 
@@ -134,13 +136,13 @@ class HealWalkTest {
                 List.of("w2", "w3", "w4", "w5"),
                 () -> cluster.run("drain", "-d", leavers.get(0), leavers.get(1)));
         for (String leaver : leavers) {
-            Node node = cluster.node(leaver);
-            load.closing(node);
+            NodeUnderTest node = cluster.node(leaver);
+            load.nodeDown(node);
             cluster.remove(leaver);
-            load.gone(node);
+            load.nodeRemoved(node);
         }
-        walk.say("w1 and w6 removed.");
-        load.mustServeEveryKey();
+        walk.log("w1 and w6 removed.");
+        load.awaitEveryKeyServed();
     }
 
     // ---------------------------------------------------------------- a change
@@ -148,78 +150,84 @@ class HealWalkTest {
     /**
      * Begins it, kills the active controller while partitions move, and waits until they are where they should be.
      *
-     * @param holders the workers that then have equal shares of all there is
+     * @param workers the workers that then have equal shares of all there is
      */
-    private void change(String what, List<String> holders, Runnable order) {
-        load.forget();
-        JsonArray before = walk.inquiry().partitions();
-        String keeper = walk.inquiry().glance().keeper().orElseThrow();
+    private void change(String what, List<String> workers, Runnable command) {
+        load.resetStatistics();
+        JsonArray before = walk.inspector().partitions();
+        String activeController = walk.inspector().status().activeController().orElseThrow();
         long since = System.nanoTime();
-        CompletableFuture<Void> ordered = CompletableFuture.runAsync(order, commands);
-        killWhileMoving(keeper);
-        mustEnd(ordered);
-        Waiting.until(what + ", and equal shares", LIMIT, () -> {
+        CompletableFuture<Void> commandDone = CompletableFuture.runAsync(command, commands);
+        killWhileMoving(activeController);
+        awaitCommand(commandDone);
+        Waits.until(what + ", and equal shares", TIMEOUT, () -> {
             load.check();
-            return walk.inquiry().glances().stream()
-                    .flatMap(glance -> glance.unsettled().or(() -> unequal(glance, holders)).stream())
+            return walk.inspector().statuses().stream()
+                    .flatMap(status -> status.unsettled().or(() -> imbalance(status, workers)).stream())
                     .findFirst();
         });
-        double seconds = Progress.seconds(since);
-        walk.copies().mustBeThreeOfEach(Stock.PREFIX, walk.stock().values());
-        walk.say(
+        double seconds = ProgressLog.secondsSince(since);
+        walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
+        walk.log(
                 "With %s: as it should be after %.1f s, every key on exactly three workers after %.1f s; %s.",
                 what,
                 seconds,
-                Progress.seconds(since),
-                Inquiry.moved(before, walk.inquiry().partitions()));
-        cluster.run("start", keeper);
-        load.opened(cluster.node(keeper));
-        load.mustServeEveryKey();
-        walk.say("Meanwhile %s; %s.", load.figures(), load.seconds().sum(since, System.nanoTime()));
+                ProgressLog.secondsSince(since),
+                ClusterInspector.describeMoves(before, walk.inspector().partitions()));
+        cluster.run("start", activeController);
+        load.nodeUp(cluster.node(activeController));
+        load.awaitEveryKeyServed();
+        walk.log("Meanwhile %s; %s.", load.summary(), load.seconds().summarize(since, System.nanoTime()));
     }
 
-    private void killWhileMoving(String keeper) {
-        Waiting.moment("partitions that move", LIMIT, () -> {
+    private void killWhileMoving(String activeController) {
+        Waits.untilPromptly("partitions that move", TIMEOUT, () -> {
             load.check();
-            return walk.inquiry().glances().stream().anyMatch(glance -> glance.moving() > 0)
+            return walk.inspector().statuses().stream().anyMatch(status -> status.moving() > 0)
                     ? Optional.empty()
                     : Optional.of("None does.");
         });
-        load.closing(cluster.node(keeper));
-        cluster.killAtOnce(keeper);
+        load.nodeDown(cluster.node(activeController));
+        cluster.killDirectly(activeController);
         long killed = System.nanoTime();
-        Glance glance = walk.inquiry().glance();
-        walk.say(
+        ReportedStatus status = walk.inspector().status();
+        walk.log(
                 "The active controller %s killed while %d partitions move and %d wait.",
-                keeper, glance.moving(), glance.waiting());
-        Waiting.until(
+                activeController, status.moving(), status.waiting());
+        Waits.until(
                 "another active controller",
-                LIMIT,
-                () -> walk.inquiry().glance().keeper().filter(keeper::equals).map(same -> "It is still " + same + "."));
-        walk.say(
+                TIMEOUT,
+                () -> walk.inspector()
+                        .status()
+                        .activeController()
+                        .filter(activeController::equals)
+                        .map(same -> "It is still " + same + "."));
+        walk.log(
                 "Another keeps the map after %.1f s: %s.",
-                Progress.seconds(killed), walk.inquiry().glance().keeper().orElse("nobody yet"));
+                ProgressLog.secondsSince(killed),
+                walk.inspector().status().activeController().orElse("nobody yet"));
     }
 
-    private static void mustEnd(CompletableFuture<Void> ordered) {
+    private static void awaitCommand(CompletableFuture<Void> commandDone) {
         try {
-            ordered.orTimeout(LIMIT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)
+            commandDone
+                    .orTimeout(TIMEOUT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof AssertionError said ? said : new AssertionError(e.getCause());
+            throw e.getCause() instanceof AssertionError error ? error : new AssertionError(e.getCause());
         }
     }
 
-    private static Optional<String> unequal(Glance glance, List<String> holders) {
-        double share = (double) COPIES * glance.partitions() / holders.size();
-        return glance.workers().stream()
+    private static Optional<String> imbalance(ReportedStatus status, List<String> workers) {
+        double expected = (double) REPLICAS * status.partitions() / workers.size();
+        return status.workers().stream()
                 .filter(worker -> !worker.isRemoved())
-                .filter(worker -> holders.contains(worker.name())
-                        ? Math.abs(worker.replicas() - share) > share * TOLERANCE
+                .filter(worker -> workers.contains(worker.name())
+                        ? Math.abs(worker.replicas() - expected) > expected * TOLERANCE
                         : worker.replicas() > 0)
                 .findFirst()
                 .map(worker -> "%s has %d replicas according to %s"
                         .formatted(
-                                worker.name(), worker.replicas(), glance.from().name()));
+                                worker.name(), worker.replicas(), status.from().name()));
     }
 }

@@ -12,26 +12,26 @@ import java.util.concurrent.TimeUnit;
 /** Commands of the machine, each with a limit. */
 record HostShell(Map<String, String> environment, Duration limit) {
     /** What it said; it has to succeed. */
-    String run(List<String> words) {
-        Said said = type(words);
-        if (said.code != 0) {
-            throw new AssertionError(String.join(" ", words) + " ended with " + said.code + ": " + said.text);
+    String run(List<String> command) {
+        Result result = tryRun(command);
+        if (result.code != 0) {
+            throw new AssertionError(String.join(" ", command) + " ended with " + result.code + ": " + result.text);
         }
-        return said.text;
+        return result.text;
     }
 
-    String run(String... words) {
-        return run(List.of(words));
+    String run(String... command) {
+        return run(List.of(command));
     }
 
-    record Said(int code, String text) {}
+    record Result(int code, String text) {}
 
     /** Into a file: a pipe would stay open as long as anything that was started has it. */
-    Said type(List<String> words) {
+    Result tryRun(List<String> command) {
         try {
             Path file = Files.createTempFile("trivet-said", "");
             try {
-                ProcessBuilder builder = new ProcessBuilder(words)
+                ProcessBuilder builder = new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectInput(Path.of("/dev/null").toFile())
                         .redirectOutput(file.toFile());
@@ -39,9 +39,9 @@ record HostShell(Map<String, String> environment, Duration limit) {
                 Process process = builder.start();
                 if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                     process.destroy();
-                    return new Said(-1, Files.readString(file) + "\nand did not end within " + limit);
+                    return new Result(-1, Files.readString(file) + "\nand did not end within " + limit);
                 }
-                return new Said(process.exitValue(), Files.readString(file).strip());
+                return new Result(process.exitValue(), Files.readString(file).strip());
             } finally {
                 Files.delete(file);
             }

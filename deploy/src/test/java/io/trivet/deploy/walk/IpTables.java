@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Drops packets between containers on their way through the host; asks for root. */
-final class IpTables implements Cable {
+final class IpTables implements ClusterUnderTest.Network {
     private static final String CHAIN = "DOCKER-USER";
     private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(20));
 
@@ -18,19 +18,19 @@ final class IpTables implements Cable {
         this.addresses = addresses;
     }
 
-    static boolean isThere() {
-        return SHELL.type(List.of("sh", "-c", "iptables -n -L " + CHAIN)).code() == 0;
+    static boolean isAvailable() {
+        return SHELL.tryRun(List.of("sh", "-c", "iptables -n -L " + CHAIN)).code() == 0;
     }
 
     @Override
-    public AutoCloseable lose(double share, List<String> from, List<String> to) {
+    public AutoCloseable dropPackets(double probability, List<String> from, List<String> to) {
         List<String> sources = from.stream().map(addresses).toList();
         List<String> targets = to.stream().map(addresses).toList();
         List<List<String>> rules = new ArrayList<>();
         for (String source : sources) {
             for (String target : targets) {
                 if (!source.isEmpty() && !target.isEmpty() && !source.equals(target)) {
-                    rules.add(rule(share, source, target));
+                    rules.add(rule(probability, source, target));
                 }
             }
         }
@@ -38,18 +38,18 @@ final class IpTables implements Cable {
         return () -> rules.forEach(rule -> apply("-D", rule));
     }
 
-    private static List<String> rule(double share, String source, String target) {
+    private static List<String> rule(double probability, String source, String target) {
         List<String> rule = new ArrayList<>(List.of("-s", source, "-d", target));
-        if (share < 1) {
-            rule.addAll(List.of("-m", "statistic", "--mode", "random", "--probability", Double.toString(share)));
+        if (probability < 1) {
+            rule.addAll(List.of("-m", "statistic", "--mode", "random", "--probability", Double.toString(probability)));
         }
         rule.addAll(List.of("-j", "DROP"));
         return rule;
     }
 
     private static void apply(String action, List<String> rule) {
-        List<String> words = new ArrayList<>(List.of("iptables", "-w", action, CHAIN));
-        words.addAll(rule);
-        SHELL.run(words);
+        List<String> command = new ArrayList<>(List.of("iptables", "-w", action, CHAIN));
+        command.addAll(rule);
+        SHELL.run(command);
     }
 }

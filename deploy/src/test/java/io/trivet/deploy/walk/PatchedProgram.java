@@ -12,12 +12,12 @@ import java.util.Map;
 /** Runs a real cluster with patched classes, by putting them first on the class path of every node. */
 final class PatchedProgram {
     private static final Path JAR = Path.of("target/trivet.jar");
-    private static final Path OUTPUT = Path.of("target/patches");
+    private static final Path PATCHED_CLASSES = Path.of("target/patches");
 
     private PatchedProgram() {}
 
     /** Returns the command that replaces deploy/local. It passes its own class path on to the nodes. */
-    static List<String> command(List<SourcePatch> patches) throws IOException {
+    static List<String> patchedCommand(List<SourcePatch> patches) throws IOException {
         List<String> classPath = new ArrayList<>();
         for (SourcePatch patch : patches) {
             classPath.add(compile(patch).toAbsolutePath().toString());
@@ -32,7 +32,7 @@ final class PatchedProgram {
     }
 
     private static Path compile(SourcePatch patch) throws IOException {
-        Path directory = Files.createTempDirectory(Files.createDirectories(OUTPUT), "classes");
+        Path directory = Files.createTempDirectory(Files.createDirectories(PATCHED_CLASSES), "classes");
         for (Map.Entry<String, byte[]> compiled : patch.compile().entrySet()) {
             Path file = directory.resolve(compiled.getKey().replace('.', '/') + ".class");
             Files.createDirectories(file.getParent());

@@ -14,18 +14,18 @@ final class RawSocket {
     /** Beyond the time that a request has. */
     private static final int ANSWER_MILLIS = 8_000;
     /** For a request without an end there may be no answer before a limit of half a minute. */
-    private static final int GLANCE_MILLIS = 60;
+    private static final int INCOMPLETE_WAIT_MILLIS = 60;
 
-    private static final int MOST_BYTES = 100_000;
+    private static final int MAX_RESPONSE_BYTES = 100_000;
 
     private RawSocket() {}
 
     /** All that is answered until the server closes the connection, or there is nothing for a while. */
-    static String ask(Node node, Nonsense.Wrong wrong) throws IOException {
+    static String sendRaw(NodeUnderTest node, FuzzRequests.RawRequest request) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), node.port()), CONNECT_MILLIS);
-            socket.setSoTimeout(wrong.ends() ? ANSWER_MILLIS : GLANCE_MILLIS);
-            return exchange(socket, wrong.bytes());
+            socket.setSoTimeout(request.complete() ? ANSWER_MILLIS : INCOMPLETE_WAIT_MILLIS);
+            return exchange(socket, request.bytes());
         }
     }
 
@@ -34,7 +34,7 @@ final class RawSocket {
         byte[] buffer = new byte[8_192];
         try {
             socket.getOutputStream().write(bytes);
-            while (answer.size() < MOST_BYTES) {
+            while (answer.size() < MAX_RESPONSE_BYTES) {
                 int count = socket.getInputStream().read(buffer);
                 if (count < 0) {
                     break;

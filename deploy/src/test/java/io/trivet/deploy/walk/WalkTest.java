@@ -15,11 +15,11 @@ class WalkTest {
     private static final int MALFORMED = 10_000;
     private static final long SEED = 2_026;
 
-    private Walk walk;
+    private WalkFixture walk;
 
     @BeforeEach
     void open() throws IOException {
-        walk = new Walk(1, 4, Path.of("target", "walk-logs"));
+        walk = new WalkFixture(1, 4, Path.of("target", "walk-logs"));
     }
 
     @AfterEach
@@ -29,79 +29,81 @@ class WalkTest {
 
     @Test
     void servesEveryKeyThroughEveryFaultAndLosesNothing() throws IOException {
-        walk.go(() -> {
-            walk.start("Starting a new cluster in " + walk.cluster().place());
+        walk.run(() -> {
+            walk.start("Starting a new cluster in " + walk.cluster().location());
             walk.writeThroughEveryPort();
-            walk.stock().mustHaveAnswered("201");
-            walk.say("Read back through other ports: %s.", walk.stock().read());
-            walk.stock().mustHaveAnswered("200");
+            walk.bulkKeys().assertOnlyStatuses("201");
+            walk.log("Read back through other ports: %s.", walk.bulkKeys().read());
+            walk.bulkKeys().assertOnlyStatuses("200");
             walk.flood();
             walk.load().start();
-            walk.load().mustServeEveryKey();
-            away("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
-            away("the PostgreSQL of w3 paused", "pause pg3", this::writeAndReadAll, "unpause pg3");
-            away("the only controller killed", "kill c1", () -> {}, "start c1");
+            walk.load().awaitEveryKeyServed();
+            withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
+            withFault("the PostgreSQL of w3 paused", "pause pg3", this::writeAndReadAll, "unpause pg3");
+            withFault("the only controller killed", "kill c1", () -> {}, "start c1");
             killEverything();
-            sendNonsense();
-            walk.mustBeLinearizable();
+            sendMalformedRequests();
+            walk.assertLinearizable();
         });
     }
 
     // ---------------------------------------------------------------- faults
 
-    private void away(String what, String breaking, Runnable meanwhile, String mending) {
-        Load load = walk.load();
-        load.forget();
-        long begun = System.nanoTime();
-        walk.cluster().run(breaking.split(" "));
-        load.mustServeEveryKey();
-        walk.say("With %s: every key of the load read and written within %.1f s.", what, Progress.seconds(begun));
+    private void withFault(String what, String faultCommand, Runnable meanwhile, String repairCommand) {
+        SteadyLoad load = walk.load();
+        load.resetStatistics();
+        long startNanos = System.nanoTime();
+        walk.cluster().run(faultCommand.split(" "));
+        load.awaitEveryKeyServed();
+        walk.log(
+                "With %s: every key of the load read and written within %.1f s.",
+                what, ProgressLog.secondsSince(startNanos));
         meanwhile.run();
-        walk.say("With %s: %s.", what, load.figures());
-        load.forget();
-        begun = System.nanoTime();
-        walk.cluster().run(mending.split(" "));
-        walk.say("Mended by deploy/local %s, %.1f s.", mending, Progress.seconds(begun));
-        load.mustServeEveryKey();
-        walk.say("After that: %s.", load.figures());
+        walk.log("With %s: %s.", what, load.summary());
+        load.resetStatistics();
+        startNanos = System.nanoTime();
+        walk.cluster().run(repairCommand.split(" "));
+        walk.log("Mended by deploy/local %s, %.1f s.", repairCommand, ProgressLog.secondsSince(startNanos));
+        load.awaitEveryKeyServed();
+        walk.log("After that: %s.", load.summary());
         load.stop();
-        walk.mustBeEqual();
+        walk.awaitEqualReplicas();
         load.start();
     }
 
     private void writeAndReadAll() {
-        walk.say("All other keys written: %s.", walk.stock().write());
-        walk.say("All other keys read: %s.", walk.stock().read());
+        walk.log("All other keys written: %s.", walk.bulkKeys().write());
+        walk.log("All other keys read: %s.", walk.bulkKeys().read());
     }
 
     private void killEverything() {
-        walk.load().mustServeEveryKey();
+        walk.load().awaitEveryKeyServed();
         int killed = walk.cluster().killEverything();
-        walk.say("All %d processes killed at once under load.", killed);
-        walk.load().giveUp();
+        walk.log("All %d processes killed at once under load.", killed);
+        walk.load().abort();
         walk.start("Starting it again");
-        walk.mustHaveLostNothing();
-        walk.mustBeEqual();
+        walk.assertNothingLost();
+        walk.awaitEqualReplicas();
     }
 
     // ---------------------------------------------------------------- nonsense
 
-    private void sendNonsense() {
-        long begun = System.nanoTime();
-        String answers = new Onslaught(walk.cluster().nodes().subList(0, 2), SEED).send(MALFORMED);
-        walk.say("Malformed requests to c1 and w1: %s; answers %s.", Progress.rate(MALFORMED, begun), answers);
-        String cutShort = walk.inquiry()
-                .get("/v1/kv?prefix=" + Nonsense.SHORT)
+    private void sendMalformedRequests() {
+        long startNanos = System.nanoTime();
+        String answers = new HttpFuzzer(walk.cluster().nodes().subList(0, 2), SEED).send(MALFORMED);
+        walk.log("Malformed requests to c1 and w1: %s; answers %s.", ProgressLog.rate(MALFORMED, startNanos), answers);
+        String truncated = walk.inspector()
+                .get("/v1/kv?prefix=" + FuzzRequests.TRUNCATED_PREFIX)
                 .getJsonArray("keys")
                 .encode();
-        assertEquals("[]", cutShort, "keys of requests whose content was cut short");
+        assertEquals("[]", truncated, "keys of requests whose content was cut short");
         walk.load().start();
-        walk.load().mustServeEveryKey();
+        walk.load().awaitEveryKeyServed();
         walk.load().stop();
-        walk.load().mustHaveEverything();
-        walk.say(
+        walk.load().assertNoWriteLost();
+        walk.log(
                 "After that the cluster serves as before: read %s.",
-                walk.stock().read());
-        walk.stock().mustHaveAnswered("200");
+                walk.bulkKeys().read());
+        walk.bulkKeys().assertOnlyStatuses("200");
     }
 }

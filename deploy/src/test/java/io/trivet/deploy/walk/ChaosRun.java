@@ -1,0 +1,99 @@
+package io.trivet.deploy.walk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/** Clients at work on a real cluster while it is harmed, and the verdict on what they were answered. */
+final class ChaosRun implements AutoCloseable {
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(240);
+    /** Who is paused keeps nobody waiting for longer. */
+    private static final int LONG_TIMEOUT_MILLIS = 2_000;
+
+    private static final int SHORT_TIMEOUT_MILLIS = 600;
+
+    private static final int CONNECTIONS_PER_NODE = 32;
+
+    private final ProgressLog progress = new ProgressLog();
+    private final ClientEventLoop loop = new ClientEventLoop();
+    private final WalkHttpClient http = new WalkHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, LONG_TIMEOUT_MILLIS);
+    private final WalkHttpClient shortTimeoutHttp =
+            new WalkHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, SHORT_TIMEOUT_MILLIS);
+    private final CallRecorder recorder = new CallRecorder();
+    private final ClusterUnderTest target;
+    private final long seed;
+    private final Path logs;
+    private final ChaosLoad load;
+    private final DatabaseChecker databases;
+    private final ClusterInspector inspector;
+    private final ChaosScheduler scheduler;
+
+    /**
+     * @param resizable the same, where workers can come and go
+     * @param logs where to leave what explains a failure
+     */
+    ChaosRun(ClusterUnderTest target, Optional<LocalTestCluster> resizable, long seed, Path logs) {
+        this.target = target;
+        this.seed = seed;
+        this.logs = logs;
+        SplittableRandom random = new SplittableRandom(seed);
+        load = new ChaosLoad(loop, http, shortTimeoutHttp, new NodeRotation(target.nodes()), recorder, random.split());
+        databases = new DatabaseChecker(loop.vertx(), target);
+        inspector = new ClusterInspector(loop, http, target);
+        Optional<MembershipFaults> membership =
+                resizable.map(cluster -> new MembershipFaults(cluster, load, inspector));
+        ChaosFaultGenerator faults = new ChaosFaultGenerator(
+                target, new DrainFaults(loop, http, target, inspector), membership, random.split());
+        scheduler = new ChaosScheduler(faults, inspector, progress, random.split());
+    }
+
+    void run(Duration time) throws IOException {
+        progress.log("Chaos for %d s, seed %d, in %s.", time.toSeconds(), seed, target.location());
+        try {
+            target.start();
+            progress.log(
+                    "The cluster serves. Its network %s, its clocks %s.",
+                    target.network().isPresent() ? "can be cut" : "cannot be cut",
+                    target.clocks().isPresent() ? "can be set" : "cannot be set");
+            load.start();
+            scheduler.run(time, load::check);
+            progress.log("All is mended: %s.", load.summary());
+            verify();
+        } catch (AssertionError | RuntimeException e) {
+            progress.log("FAILED with seed %d: %s", seed, e.getMessage());
+            target.saveDiagnostics(logs);
+            recorder.save(logs.resolve("history"));
+            progress.log("What the processes say of it is in %s, and so is the history.", logs.toAbsolutePath());
+            throw e;
+        }
+    }
+
+    /** While clients still work the cluster is to become whole again; what lies in it is looked at when they rest. */
+    private void verify() {
+        inspector.awaitSettled();
+        load.check();
+        load.stop();
+        load.writeAll();
+        Map<String, String> values = load.readAll();
+        inspector.awaitSettled();
+        databases.awaitEqualDigests(inspector.partitions());
+        databases.awaitThreeReplicas(ChaosLoad.PREFIX, values);
+        progress.log(
+                "%,d keys are there, each on exactly three workers; all copies are equal by digest.", values.size());
+        progress.log("Faults: %s.", new TreeMap<>(scheduler.counts()));
+        progress.log("PASSED with seed %d: %s.", seed, recorder.assertLinearizable(CHECK_TIMEOUT));
+    }
+
+    @Override
+    public void close() {
+        http.close();
+        shortTimeoutHttp.close();
+        loop.close();
+        target.close();
+        progress.log("Ended and removed.");
+    }
+}

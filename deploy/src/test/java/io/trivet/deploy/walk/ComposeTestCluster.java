@@ -1,0 +1,193 @@
+package io.trivet.deploy.walk;
+
+import io.trivet.deploy.walk.HostShell.Result;
+import io.trivet.postgres.PostgresAccess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The containers of compose.yaml, under another name and on other ports than usual. */
+final class ComposeTestCluster implements ClusterUnderTest {
+    private static final String PROJECT = "trivet-chaos";
+    /** The ports are this with a digit behind: the controller's 0, the workers' 1 and up. */
+    private static final int PORT_PREFIX = 870;
+
+    private static final int WORKERS = 4;
+    private static final int POSTGRES_PORT = 5_432;
+    private static final String POSTGRES = "trivet";
+    private static final Duration TIMEOUT = Duration.ofSeconds(240);
+    private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+
+    private final HostShell shell = new HostShell(Map.of("TRIVET_PORTS", Integer.toString(PORT_PREFIX)), TIMEOUT);
+    private final Map<String, String> containers = new ConcurrentHashMap<>();
+    private boolean closed;
+
+    ComposeTestCluster() {
+        // For a run that is ended before its end.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    }
+
+    private String compose(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "docker",
+                "compose",
+                "-p",
+                PROJECT,
+                "-f",
+                Path.of("../compose.yaml").toString()));
+        command.addAll(List.of(arguments));
+        return shell.run(command);
+    }
+
+    private String docker(String action, List<String> names) {
+        List<String> command = new ArrayList<>(List.of("docker", action));
+        names.forEach(name -> command.add(containers.get(name)));
+        return shell.run(command);
+    }
+
+    @Override
+    public String location() {
+        return "the containers of " + PROJECT + ", ports from " + PORT_PREFIX + "0";
+    }
+
+    @Override
+    public List<NodeUnderTest> controllers() {
+        return List.of(new NodeUnderTest("c1", PORT_PREFIX * 10));
+    }
+
+    @Override
+    public List<NodeUnderTest> nodes() {
+        return Stream.concat(
+                        controllers().stream(),
+                        IntStream.rangeClosed(1, WORKERS)
+                                .mapToObj(i -> new NodeUnderTest("w" + i, PORT_PREFIX * 10 + i)))
+                .toList();
+    }
+
+    @Override
+    public List<String> workersWithData() {
+        return IntStream.rangeClosed(1, WORKERS).mapToObj(i -> "w" + i).toList();
+    }
+
+    private List<String> names() {
+        return Stream.concat(
+                        nodes().stream().map(NodeUnderTest::name),
+                        workersWithData().stream().map(ClusterUnderTest::databaseOf))
+                .toList();
+    }
+
+    @Override
+    public PostgresAccess postgresOf(String worker) {
+        return new PostgresAccess(
+                addressOf(ClusterUnderTest.databaseOf(worker)), POSTGRES_PORT, POSTGRES, POSTGRES, POSTGRES);
+    }
+
+    /** It may be another one after every start. */
+    private String addressOf(String name) {
+        return shell.run(
+                "docker",
+                "inspect",
+                "-f",
+                "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}",
+                containers.get(name));
+    }
+
+    // ---------------------------------------------------------------- all of it
+
+    @Override
+    public void start() {
+        if (containers.isEmpty()) {
+            compose("up", "-d", "--build");
+            names().forEach(name -> containers.put(name, compose("ps", "-q", name)));
+        } else {
+            start(names());
+        }
+        Waits.until(
+                "five nodes that are ready",
+                READY_TIMEOUT,
+                () -> nodes().stream()
+                        .filter(node -> shell.tryRun(List.of(
+                                                "curl",
+                                                "-fsS",
+                                                "-m",
+                                                "2",
+                                                "127.0.0.1:" + node.port() + "/health/ready"))
+                                        .code()
+                                != 0)
+                        .findFirst()
+                        .map(node -> node + " is not."));
+    }
+
+    @Override
+    public int killEverything() {
+        kill(names());
+        return names().size();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            compose("--profile", "grow", "down", "-v", "-t", "2");
+        }
+    }
+
+    // ---------------------------------------------------------------- parts
+
+    @Override
+    public void pause(List<String> names) {
+        names.forEach(this::pause);
+    }
+
+    /** A container that is busy cannot always be frozen at the first attempt, which may leave it half frozen. */
+    private void pause(String name) {
+        Waits.until("to pause " + name, PAUSE_TIMEOUT, () -> {
+            Result result = shell.tryRun(List.of("docker", "pause", containers.get(name)));
+            boolean paused = result.code() == 0 || result.text().contains("already paused");
+            return paused ? Optional.empty() : Optional.of(result.text());
+        });
+    }
+
+    @Override
+    public void unpause(List<String> names) {
+        docker("unpause", names);
+    }
+
+    @Override
+    public void kill(List<String> names) {
+        docker("kill", names);
+    }
+
+    @Override
+    public void start(List<String> names) {
+        docker("start", names);
+    }
+
+    @Override
+    public Optional<ClusterUnderTest.Network> network() {
+        return IpTables.isAvailable() ? Optional.of(new IpTables(this::addressOf)) : Optional.empty();
+    }
+
+    @Override
+    public void saveDiagnostics(Path location) throws IOException {
+        FailureDiagnostics diagnostics = new FailureDiagnostics(location);
+        for (String name : names()) {
+            Files.writeString(
+                    location.resolve(name + ".log"),
+                    shell.tryRun(List.of("docker", "logs", containers.get(name)))
+                            .text());
+        }
+        for (NodeUnderTest node : nodes()) {
+            diagnostics.saveStatus(node);
+        }
+    }
+}

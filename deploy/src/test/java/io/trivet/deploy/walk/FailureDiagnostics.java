@@ -1,0 +1,43 @@
+package io.trivet.deploy.walk;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** What is left of a cluster that failed. */
+final class FailureDiagnostics {
+    private static final List<String> PATHS = List.of("/v1/cluster", "/v1/partitions?limit=1000", "/metrics");
+    private static final int TIMEOUT_MILLIS = 3_000;
+
+    private final Path location;
+
+    FailureDiagnostics(Path location) throws IOException {
+        this.location = Files.createDirectories(location);
+    }
+
+    void copy(String name, Path file) throws IOException {
+        if (Files.exists(file)) {
+            Files.copy(file, location.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    void saveStatus(NodeUnderTest node) throws IOException {
+        for (String path : PATHS) {
+            String name = node.name() + path.replace("/", "-").replaceFirst("\\?.*", "");
+            URLConnection connection =
+                    URI.create("http://127.0.0.1:" + node.port() + path).toURL().openConnection();
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
+            try (InputStream body = connection.getInputStream()) {
+                Files.copy(body, location.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            } catch (IOException e) {
+                Files.writeString(location.resolve(name), e.toString());
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.trivet.deploy.walk;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Many jobs, some of them at a time, until all are done or one has failed. */
+final class ParallelJobs {
+    private final int jobs;
+    private final IntFunction<Future<?>> work;
+    private int next;
+
+    private ParallelJobs(int jobs, IntFunction<Future<?>> work) {
+        this.jobs = jobs;
+        this.work = work;
+    }
+
+    /** To be called on the event loop on which the jobs end, which are numbered from 0. */
+    static Future<Void> run(int jobs, int concurrency, IntFunction<Future<?>> work) {
+        ParallelJobs runner = new ParallelJobs(jobs, work);
+        return Future.all(IntStream.range(0, concurrency)
+                        .mapToObj(each -> runner.begin())
+                        .toList())
+                .mapEmpty();
+    }
+
+    private Future<Void> begin() {
+        Promise<Void> end = Promise.promise();
+        runNext(end);
+        return end.future();
+    }
+
+    private void runNext(Promise<Void> end) {
+        if (next >= jobs) {
+            end.complete();
+            return;
+        }
+        work.apply(next++).onSuccess(done -> runNext(end)).onFailure(failure -> {
+            next = jobs;
+            end.fail(failure);
+        });
+    }
+}

@@ -1,0 +1,70 @@
+package io.trivet.deploy.walk;
+
+import io.trivet.deploy.tools.LocalHttpClient;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Requests over connections that stay open. */
+final class WalkHttpClient implements AutoCloseable {
+    private static final int CONNECTIONS_PER_NODE = 32;
+    private static final int CONNECT_MILLIS = 2_000;
+    /** A request has 5 s; whoever has not answered by then, and well beyond, will not. */
+    static final int RESPONSE_TIMEOUT_MILLIS = 9_000;
+
+    private final LocalHttpClient connections;
+    private final int responseTimeoutMillis;
+    private volatile boolean closed;
+
+    WalkHttpClient(Vertx vertx) {
+        this(vertx, CONNECTIONS_PER_NODE, RESPONSE_TIMEOUT_MILLIS);
+    }
+
+    /** @param responseTimeoutMillis whoever has not answered by then is not waited for */
+    WalkHttpClient(Vertx vertx, int connectionsPerNode, int responseTimeoutMillis) {
+        this.responseTimeoutMillis = responseTimeoutMillis;
+        connections = new LocalHttpClient(vertx, Duration.ofMillis(CONNECT_MILLIS), connectionsPerNode);
+    }
+
+    record Request(HttpMethod method, String path, Map<String, String> headers, String content) {
+        static Request get(String path) {
+            return new Request(HttpMethod.GET, path, Map.of(), "");
+        }
+    }
+
+    record Answer(int status, Optional<String> etag, Optional<Long> version, String content) {
+        private static Future<Answer> of(HttpClientResponse response) {
+            Optional<String> etag = Optional.ofNullable(response.getHeader("ETag"));
+            Optional<Long> version =
+                    Optional.ofNullable(response.getHeader("Trivet-Version")).map(Long::valueOf);
+            return response.body().map(body -> new Answer(response.statusCode(), etag, version, body.toString()));
+        }
+    }
+
+    /** Whoever is still at work gives up. */
+    @Override
+    public void close() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    Future<Answer> send(NodeUnderTest node, Request request) {
+        RequestOptions options = new RequestOptions()
+                .setMethod(request.method)
+                .setHost("127.0.0.1")
+                .setPort(node.port())
+                .setURI(request.path)
+                .setIdleTimeout(responseTimeoutMillis);
+        request.headers.forEach(options::putHeader);
+        return connections.send(options, Buffer.buffer(request.content)).compose(Answer::of);
+    }
+}
