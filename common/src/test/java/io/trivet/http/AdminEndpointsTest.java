@@ -156,6 +156,14 @@ class AdminEndpointsTest {
     }
 
     @Test
+    void anInvalidTimeoutDoesNotMakeTheNodeLeave() {
+        try (HttpTestServer node = new HttpTestServer()) {
+            node.post("/v1/leave?timeout=soon").is(400);
+            node.get("/v1/cluster").is(200).hasNo("Connection");
+        }
+    }
+
+    @Test
     void aLeavingNodeTellsClientsToCloseTheirConnections() {
         try (HttpTestServer node = new HttpTestServer();
                 RawHttpClient client = node.connect()) {

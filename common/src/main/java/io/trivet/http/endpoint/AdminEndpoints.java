@@ -51,8 +51,10 @@ public final class AdminEndpoints {
 
     /** Prepares this node for shutdown. Unlike the other commands, it does not go to the active controller. */
     public Future<ApiResponse> leave(ApiRequest request) {
+        // Leaving cannot be undone, so an invalid timeout must be rejected first.
+        long timeoutMillis = timeoutMillis(request);
         return admin.leave()
-                .timeout(timeoutMillis(request), TimeUnit.MILLISECONDS)
+                .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
                 .map(ready -> ApiResponse.of(204))
                 .recover(failure -> Future.failedFuture(
                         failure instanceof TimeoutException
