@@ -13,7 +13,7 @@ public final class SettingsTable {
 
     private static String section(SettingGroup group) {
         String rows = group.settings().stream().map(SettingsTable::row).collect(Collectors.joining());
-        return "### " + group.title() + "\n\n| Setting | Default | Allowed values | Description |\n|---|---|---|---|\n"
+        return "## " + group.title() + "\n\n| Setting | Default | Allowed values | Description |\n|---|---|---|---|\n"
                 + rows;
     }
 

@@ -47,7 +47,7 @@ class VertxRunTest {
     }
 
     @Test
-    void serves() throws Exception {
+    void servesKeysAndTheDocumentedMetrics() throws Exception {
         startBoth();
         awaitReady(0);
         awaitReady(1);
@@ -56,6 +56,7 @@ class VertxRunTest {
         assertEquals(201, client.send(put.build(), BodyHandlers.ofString()).statusCode());
         assertEquals(
                 "ripe", client.send(key(0).build(), BodyHandlers.ofString()).body());
+        ReferencePage.assertUpToDate("metrics.md", MetricsTable.markdown(metrics(0), metrics(1)));
 
         for (Process process : processes) {
             process.destroy();
@@ -98,6 +99,12 @@ class VertxRunTest {
 
     private HttpRequest.Builder key(int node) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + cluster.httpPort(node) + "/v1/kv/plum"));
+    }
+
+    private String metrics(int node) throws Exception {
+        URI uri = URI.create("http://127.0.0.1:" + cluster.httpPort(node) + "/metrics");
+        return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+                .body();
     }
 
     private void awaitReady(int node) throws Exception {
