@@ -61,7 +61,7 @@ final class StatusReport {
         return statuses.stream().allMatch(Status::isReady) ? 0 : UserError.EXIT_FAILED;
     }
 
-    /** {@code deploy/demos/on-local.sh} parses the first three columns. */
+    /** {@code deploy/demos/on-local.sh} parses the first three columns, and the cluster tests parse the pid. */
     private static String statusLine(ManagedProcess process, Status status) {
         String state = status.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         String pid = process.osProcess().map(running -> "pid " + running.pid()).orElse("");

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Keys, each of which is written anew now and then. */
+/** A large set of keys that the tests write and read back in full. */
 final class BulkKeys {
     static final int SIZE = Integer.getInteger("walk.keys", 10_000);
     static final String PREFIX = "stock/";
@@ -37,7 +37,7 @@ final class BulkKeys {
         this.recorders = new RetriedOperation.Recorders(counts, recorder);
     }
 
-    /** Every key, through all ports at once. Returns the figures. */
+    /** Writes a new value to every key, using all nodes. Returns a summary for the log. */
     String write() {
         generation++;
         return forAllKeys("writing", this::write);
@@ -49,7 +49,7 @@ final class BulkKeys {
         return client(i).put(history, value, Precondition.NONE).map(kind -> {
             if (kind != RetriedOperation.Kind.DONE) {
                 throw new GuaranteeViolation(
-                        "Key %s: expected to be written, first through %s, but found it %s; answers: %s",
+                        "Key %s: the write, first sent to %s, ended as %s; responses: %s",
                         history.key(), ports.at(i + generation), kind, counts);
             }
             values.put(history.key(), value);
@@ -57,7 +57,7 @@ final class BulkKeys {
         });
     }
 
-    /** Every key, each through another port than the one by which it was written. Returns the figures. */
+    /** Reads each key through a different node than the one that wrote it. Returns a summary for the log. */
     String read() {
         return forAllKeys("reading", this::read);
     }
@@ -67,10 +67,10 @@ final class BulkKeys {
         int home = i + 1 + i % (ports.size() - 1);
         return client(home).read(history).map(read -> {
             String expected = values.get(history.key());
-            String found = read.map(WalkHttpClient.Answer::content).orElse("nobody who could answer");
+            String found = read.map(WalkHttpClient.Answer::content).orElse("no response");
             if (!found.equals(expected)) {
                 throw new GuaranteeViolation(
-                        "Key %s: expected '%s' first through %s, found '%s'.",
+                        "Key %s: expected '%s' from the read first sent to %s, found '%s'.",
                         history.key(), expected, ports.at(home + generation), found);
             }
             return found;
@@ -88,15 +88,15 @@ final class BulkKeys {
             counts.clear();
             return ParallelJobs.run(SIZE, CONCURRENCY_PER_NODE * ports.size(), work);
         });
-        Waits.result(what + " all keys", TIMEOUT, done);
-        return loop.call(() -> ProgressLog.rate(SIZE, startNanos) + "; answers " + counts);
+        TimedWait.result(what + " all keys", TIMEOUT, done);
+        return loop.call(() -> ProgressLog.rate(SIZE, startNanos) + "; responses " + counts);
     }
 
-    /** When nothing was away, nothing has to be sent twice. */
+    /** Checks the responses of the last pass. Without faults, no request should need a retry. */
     void assertOnlyStatuses(String... answers) {
         loop.call(() -> {
             if (!counts.isOnly(answers)) {
-                throw new GuaranteeViolation("Expected only answers %s, found %s.", List.of(answers), counts);
+                throw new GuaranteeViolation("Expected only the statuses %s, found %s.", List.of(answers), counts);
             }
             return true;
         });

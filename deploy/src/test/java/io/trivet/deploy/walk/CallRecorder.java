@@ -21,9 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * What clients asked and were told, call by call, in the form in which the simulation's checker takes it; safe for many
- * threads. The clock is read before a request is sent and after its answer has come: too wide an interval hides
- * mistakes, too narrow a one makes them up.
+ * Records client calls for the simulation's linearizability checker. This class is thread-safe.
+ *
+ * <p>The clock is read just before the request and just after the response. A wider interval would hide violations, and
+ * a narrower one would report false ones.
  */
 final class CallRecorder {
     private static final CheckerLimits LIMITS = CheckerLimits.DEFAULT.withUnit(TimeUnit.NANOSECONDS);
@@ -36,7 +37,9 @@ final class CallRecorder {
         this(System::nanoTime);
     }
 
-    /** @param clock in nanoseconds since whenever */
+    /**
+     * @param clock a monotonic clock in nanoseconds
+     */
     CallRecorder(LongSupplier clock) {
         this.clock = clock;
         this.origin = clock.getAsLong();
@@ -46,7 +49,7 @@ final class CallRecorder {
         return clock.getAsLong() - origin;
     }
 
-    /** A call that is under way. As long as it is not ended its outcome counts as unknown. */
+    /** A call in flight. Its outcome counts as unknown until it ends. */
     final class PendingCall {
         private final int number;
 
@@ -59,7 +62,7 @@ final class CallRecorder {
         }
     }
 
-    /** To be called before anything is sent. */
+    /** Call this before sending the request. */
     PendingCall begin(String key, OperationId id, Operation.Action action, Precondition condition) {
         return new PendingCall(calls.begin(Bytes.utf8(key), id, action, condition, now()));
     }
@@ -68,20 +71,18 @@ final class CallRecorder {
         calls.save(file);
     }
 
-    // ---------------------------------------------------------------- verdict
-
     /**
-     * Fails unless for every key some order of its calls explains all answers. Returns the figures.
+     * Fails unless the history of every key is linearizable. Returns a summary for the log.
      *
-     * @param limit what is not decided by then is never taken as right
+     * @param limit the time after which an unfinished check fails
      */
     String assertLinearizable(Duration limit) {
         long startNanos = System.nanoTime();
         List<RecordedCall> all = calls.calls();
-        Waits.result("checking the history", limit, check(all)).ifPresent(found -> {
+        TimedWait.result("checking the history", limit, check(all)).ifPresent(found -> {
             throw new GuaranteeViolation("%s", found);
         });
-        return "%,d operations on %,d keys, %,d of them of unknown outcome, are linearizable; checked in %.1f s"
+        return "%,d operations on %,d keys, %,d of them with an unknown outcome, are linearizable; checked in %.1f s"
                 .formatted(
                         all.size(),
                         all.stream().map(RecordedCall::key).distinct().count(),
@@ -89,7 +90,7 @@ final class CallRecorder {
                         ProgressLog.secondsSince(startNanos));
     }
 
-    /** On a thread of its own, which nobody waits for when it takes too long. */
+    /** Uses a daemon thread, so that a check that takes too long can be abandoned. */
     private static Future<Optional<HistoryViolation>> check(List<RecordedCall> all) {
         Promise<Optional<HistoryViolation>> verdict = Promise.promise();
         Thread checker = new Thread(

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What a client of a faulty cluster would be told is found, and nothing else. */
+/** Tests that recorded HTTP responses are rejected exactly when they are not linearizable. */
 class CallRecorderTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Operation.Action INCREMENT = new Operation.Action.Increment(1);
@@ -36,7 +36,6 @@ class CallRecorderTest {
         return new Stamp(Ballot.of(1, 1, 1), version);
     }
 
-    /** As HTTP has it. */
     private static Completion answered(Kind kind, int status, long version, String content) {
         return new Completion(
                 kind,
@@ -62,7 +61,7 @@ class CallRecorderTest {
 
     private void assertAccepted(int unknown) {
         String summary = recorder.assertLinearizable(TIMEOUT);
-        assertTrue(summary.contains(unknown + " of them of unknown outcome, are linearizable"), summary);
+        assertTrue(summary.contains(unknown + " of them with an unknown outcome, are linearizable"), summary);
     }
 
     private void assertRejected() {

@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 
-/**
- * Does anything that can be done to keys, by the dice, one thing after the other, for as long as it is let. What it is
- * answered is written down and judged in the end.
- */
+/** Sends random operations, one at a time. The results are recorded and checked at the end of the run. */
 final class ChaosClient {
     private static final int HOT_KEYS = 4;
     private static final int RETURN_HOME_ONE_IN = 50;
@@ -32,9 +29,9 @@ final class ChaosClient {
     private boolean running = true;
 
     /**
-     * @param pinned asks its own port first each time, so that somebody waits there when it is thawed; another one
-     *     stays for a while with whoever answered
-     * @param numbers each given out once, so that every value written is another one
+     * @param pinned whether to always try the home node first, so that requests are waiting when that node resumes.
+     *     Otherwise the client stays for a while with the node that responded.
+     * @param numbers supplies unique numbers, so that no value is written twice
      */
     ChaosClient(
             RetriedOperation.Sender home,
@@ -50,7 +47,7 @@ final class ChaosClient {
         this.numbers = numbers;
     }
 
-    /** Ends when it has been stopped; fails with an answer that nobody may give. */
+    /** The future completes after {@link #stop}, or fails on an invalid response. */
     Future<Void> start() {
         next();
         return end.future();
@@ -79,8 +76,8 @@ final class ChaosClient {
     }
 
     /**
-     * Half of them on a few keys, where clients get into each other's way. Who waits at a frozen port asks mostly what
-     * a leader there would know: that is where something stale can be had.
+     * Half of the operations use a few hot keys, to cause conflicts. Pinned clients mostly read, because a resumed
+     * leader is the most likely source of a stale value.
      */
     private Future<RetriedOperation.Completion> step() {
         String key = keys.get(random.nextInt(random.nextInt(2) == 0 ? HOT_KEYS : keys.size()));
@@ -113,7 +110,7 @@ final class ChaosClient {
         return stamps.containsKey(key) ? Precondition.ifMatch(stamps.get(key)) : Precondition.ifAbsent();
     }
 
-    /** Numbers far apart, so that what is counted up from one is not the next. */
+    /** The values are far apart, so that increments never turn one value into another. */
     private Operation.Action put() {
         return new Operation.Action.Put(
                 Bytes.utf8(Long.toString(numbers.getAsLong() * 1_000_000)), "text/plain", Operation.Action.NO_TTL);

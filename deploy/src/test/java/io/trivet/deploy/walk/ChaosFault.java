@@ -3,17 +3,17 @@ package io.trivet.deploy.walk;
 import java.time.Duration;
 
 /**
- * Something that is done to a cluster and then undone. A machine is a worker with its database.
+ * A fault that is injected into a cluster and then repaired. A machine is a worker together with its database.
  *
- * @param target that nothing else is done to meanwhile
- * @param text of what is done
- * @param action from the beginning to the end of it
+ * @param target the affected node; each target has at most one fault at a time
+ * @param text the description for the log
+ * @param action injects the fault, waits, and repairs it
  */
 record ChaosFault(Kind kind, String target, String text, Runnable action) {
-    /** The victim that is everybody. */
+    /** The target of a fault that affects the whole cluster. */
     static final String ALL = "all";
 
-    /** The victim of a change of who is in the cluster, unless it is one of them. */
+    /** The target of a membership change that does not protect its worker from other faults. */
     static final String MEMBERSHIP = "the members";
 
     enum Kind {
@@ -47,7 +47,7 @@ record ChaosFault(Kind kind, String target, String text, Runnable action) {
     static ChaosFault lasting(Kind kind, String target, String text, Duration time, Runnable begin, Runnable end) {
         return new ChaosFault(kind, target, "%s, %.1f s".formatted(text, time.toMillis() / 1_000.0), () -> {
             begin.run();
-            Waits.sleep(time);
+            TimedWait.sleep(time);
             end.run();
         });
     }
@@ -56,7 +56,7 @@ record ChaosFault(Kind kind, String target, String text, Runnable action) {
         return target.equals(ALL);
     }
 
-    /** Of who is in the cluster. */
+    /** Relies on the membership changes being the last constants of {@link Kind}. */
     boolean isMembershipChange() {
         return kind.compareTo(Kind.WORKER_DRAINED) >= 0;
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
-/** Makes faults up, by the dice. */
+/** Generates random faults of the kinds that the cluster under test supports. */
 final class ChaosFaultGenerator {
     private static final int MAX_LONG_PAUSE_MILLIS = 30_000;
     private static final int MAX_PAUSE_MILLIS = 8_000;
@@ -48,7 +48,7 @@ final class ChaosFaultGenerator {
         this.random = random;
     }
 
-    /** What strikes a part. */
+    /** Returns a fault of a single node, database or network link. */
     ChaosFault next() {
         int draw = random.nextInt(100);
         if (draw < 20) {
@@ -66,7 +66,7 @@ final class ChaosFaultGenerator {
         return machine(pick(MACHINE));
     }
 
-    /** What strikes all of it at once, or changes who belongs to it. */
+    /** Returns an outage of the whole cluster or a membership change. */
     ChaosFault nextClusterWide() {
         return switch (random.nextInt(5)) {
             case 0 -> everything();
@@ -115,21 +115,21 @@ final class ChaosFaultGenerator {
         };
     }
 
-    /** All that it says and hears is late, now more, now less: as by a network that delays, or a disk that is sick. */
+    /** Imitates a slow network or a failing disk with many short pauses. */
     private ChaosFault slow(Kind kind, String target, List<String> names) {
         SplittableRandom stallRandom = random.split();
         int times = 1 + random.nextInt(MAX_STALLS);
-        return new ChaosFault(kind, target, "%s slow, held up %d times".formatted(names.get(0), times), () -> {
+        return new ChaosFault(kind, target, "%s slow, stalled %d times".formatted(names.get(0), times), () -> {
             for (int i = 0; i < times; i++) {
                 cluster.pause(names);
-                Waits.sleep(Duration.ofMillis(stallRandom.nextInt(MAX_STALL_MILLIS)));
+                TimedWait.sleep(Duration.ofMillis(stallRandom.nextInt(MAX_STALL_MILLIS)));
                 cluster.unpause(names);
-                Waits.sleep(Duration.ofMillis(stallRandom.nextInt(MAX_STALL_MILLIS)));
+                TimedWait.sleep(Duration.ofMillis(stallRandom.nextInt(MAX_STALL_MILLIS)));
             }
         });
     }
 
-    /** Forward and back again, or the other way round. */
+    /** Moves a clock forward or backward, and later corrects it. */
     private ChaosFault clock(BiConsumer<String, Integer> clocks) {
         String node = pick(cluster.nodes().stream().map(NodeUnderTest::name).toList());
         int seconds = (1 + random.nextInt(MAX_JUMP_SECONDS)) * (random.nextInt(2) == 0 ? 1 : -1);
@@ -168,7 +168,7 @@ final class ChaosFaultGenerator {
                 cluster::start);
     }
 
-    /** As if they shared a machine or a shelf that lost its power. */
+    /** Imitates a power failure of shared storage. */
     private ChaosFault databases() {
         List<String> workers = cluster.workersWithData();
         List<String> all = workers.stream().map(ClusterUnderTest::databaseOf).toList();
@@ -185,7 +185,7 @@ final class ChaosFaultGenerator {
         return Duration.ofMillis(random.nextInt(MIN_MILLIS, max));
     }
 
-    /** Some longer than it takes the cluster to drop whoever is paused. */
+    /** Some pauses are long enough for the cluster to drop the paused node. */
     private Duration pauseTime() {
         return time(random.nextInt(8) == 0 ? MAX_LONG_PAUSE_MILLIS : MAX_PAUSE_MILLIS);
     }

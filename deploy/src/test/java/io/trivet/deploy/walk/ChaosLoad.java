@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Clients of all ports that do anything to the same keys. */
+/** Runs several {@link ChaosClient}s per node, all on the same keys. */
 final class ChaosLoad {
     static final String PREFIX = "chaos/";
 
@@ -34,7 +34,6 @@ final class ChaosLoad {
     private final List<ChaosClient> clients = new ArrayList<>();
     private final List<Future<Void>> ends = new ArrayList<>();
 
-    /** @param shortTimeout by which one waits less long for an answer than by the other */
     ChaosLoad(
             ClientEventLoop loop,
             WalkHttpClient longTimeout,
@@ -56,7 +55,7 @@ final class ChaosLoad {
         ports.all().forEach(this::nodeUp);
     }
 
-    /** Another node; its clients begin. */
+    /** Starts the clients of a new node. */
     void nodeUp(NodeUnderTest node) {
         ports.add(node);
         loop.call(() -> {
@@ -75,15 +74,15 @@ final class ChaosLoad {
         });
     }
 
-    /** A node that never comes back; its clients go to others from now on. */
+    /** The node's clients keep running and use other nodes. */
     void nodeRemoved(NodeUnderTest node) {
         ports.remove(node);
     }
 
-    /** Fails if something was answered that nobody may answer. */
+    /** Fails if any client has received an invalid response. */
     void check() {
         List<Future<Void>> all = loop.call(() -> List.copyOf(ends));
-        all.stream().filter(Future::failed).forEach(end -> Waits.result("the clients", TIMEOUT, end));
+        all.stream().filter(Future::failed).forEach(end -> TimedWait.result("the clients", TIMEOUT, end));
     }
 
     void stop() {
@@ -91,12 +90,12 @@ final class ChaosLoad {
             clients.forEach(ChaosClient::stop);
             return true;
         });
-        Waits.result("the end of the clients", TIMEOUT, Future.join(ends));
+        TimedWait.result("stopping the clients", TIMEOUT, Future.join(ends));
     }
 
-    /** Every key is written once more: that reads are answered does not say that writes would be. */
+    /** Writes every key, because successful reads do not prove that writes are available. */
     void writeAll() {
-        Waits.result(
+        TimedWait.result(
                 "writing all keys",
                 TIMEOUT,
                 loop.submit(() -> ParallelJobs.run(
@@ -106,8 +105,7 @@ final class ChaosLoad {
                                 .perform(keys.get(i), put("in the end " + i), Precondition.NONE)
                                 .map(completion -> {
                                     if (completion.kind() != RetriedOperation.Kind.DONE) {
-                                        throw new GuaranteeViolation(
-                                                "Key %s: cannot be written in the end.", keys.get(i));
+                                        throw new GuaranteeViolation("Key %s: the final write failed.", keys.get(i));
                                     }
                                     return completion;
                                 }))));
@@ -117,10 +115,10 @@ final class ChaosLoad {
         return new Operation.Action.Put(Bytes.utf8(value), "text/plain", Operation.Action.NO_TTL);
     }
 
-    /** Every key once more, so that what has been acknowledged and is gone is seen. Returns what there is. */
+    /** Reads every key, so that a lost write shows up in the history. Returns the values found. */
     Map<String, String> readAll() {
         Map<String, String> found = new HashMap<>();
-        Waits.result(
+        TimedWait.result(
                 "reading all keys",
                 TIMEOUT,
                 loop.submit(() -> ParallelJobs.run(
@@ -130,7 +128,7 @@ final class ChaosLoad {
                                 .perform(keys.get(i), new Operation.Action.Get(), Precondition.NONE)
                                 .map(completion -> {
                                     if (completion.kind() != RetriedOperation.Kind.DONE) {
-                                        throw new GuaranteeViolation("Key %s: cannot be read in the end.", keys.get(i));
+                                        throw new GuaranteeViolation("Key %s: the final read failed.", keys.get(i));
                                     }
                                     if (completion.answer().status() == 200) {
                                         found.put(
@@ -142,6 +140,6 @@ final class ChaosLoad {
     }
 
     String summary() {
-        return loop.call(() -> "answers " + counts);
+        return loop.call(() -> "responses " + counts);
     }
 }

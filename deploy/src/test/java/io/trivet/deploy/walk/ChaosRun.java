@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Clients at work on a real cluster while it is harmed, and the verdict on what they were answered. */
+/** Runs clients against a real cluster under random faults, then verifies their history and the stored data. */
 final class ChaosRun implements AutoCloseable {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(240);
-    /** Who is paused keeps nobody waiting for longer. */
+    /** The longest time that a client waits for a paused node. */
     private static final int LONG_TIMEOUT_MILLIS = 2_000;
 
     private static final int SHORT_TIMEOUT_MILLIS = 600;
@@ -33,8 +33,8 @@ final class ChaosRun implements AutoCloseable {
     private final ChaosScheduler scheduler;
 
     /**
-     * @param resizable the same, where workers can come and go
-     * @param logs where to leave what explains a failure
+     * @param resizable the same cluster as {@code target}, if it supports adding and removing workers
+     * @param logs the directory for diagnostics after a failure
      */
     ChaosRun(ClusterUnderTest target, Optional<LocalTestCluster> resizable, long seed, Path logs) {
         this.target = target;
@@ -56,23 +56,22 @@ final class ChaosRun implements AutoCloseable {
         try {
             target.start();
             progress.log(
-                    "The cluster serves. Its network %s, its clocks %s.",
-                    target.network().isPresent() ? "can be cut" : "cannot be cut",
-                    target.clocks().isPresent() ? "can be set" : "cannot be set");
+                    "The cluster is ready. Network faults: %s. Clock jumps: %s.",
+                    target.network().isPresent() ? "on" : "off", target.clocks().isPresent() ? "on" : "off");
             load.start();
             scheduler.run(time, load::check);
-            progress.log("All is mended: %s.", load.summary());
+            progress.log("All faults are repaired: %s.", load.summary());
             verify();
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());
             target.saveDiagnostics(logs);
             recorder.save(logs.resolve("history"));
-            progress.log("What the processes say of it is in %s, and so is the history.", logs.toAbsolutePath());
+            progress.log("The logs and the call history are in %s.", logs.toAbsolutePath());
             throw e;
         }
     }
 
-    /** While clients still work the cluster is to become whole again; what lies in it is looked at when they rest. */
+    /** The cluster must recover under load. Its databases are compared after the clients have stopped. */
     private void verify() {
         inspector.awaitSettled();
         load.check();
@@ -82,8 +81,7 @@ final class ChaosRun implements AutoCloseable {
         inspector.awaitSettled();
         databases.awaitEqualDigests(inspector.partitions());
         databases.awaitThreeReplicas(ChaosLoad.PREFIX, values);
-        progress.log(
-                "%,d keys are there, each on exactly three workers; all copies are equal by digest.", values.size());
+        progress.log("%,d keys exist, each on exactly three workers. All replica digests match.", values.size());
         progress.log("Faults: %s.", new TreeMap<>(scheduler.counts()));
         progress.log("PASSED with seed %d: %s.", seed, recorder.assertLinearizable(CHECK_TIMEOUT));
     }
@@ -94,6 +92,6 @@ final class ChaosRun implements AutoCloseable {
         shortTimeoutHttp.close();
         loop.close();
         target.close();
-        progress.log("Ended and removed.");
+        progress.log("Stopped and deleted the cluster.");
     }
 }

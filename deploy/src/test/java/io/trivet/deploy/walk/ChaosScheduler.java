@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Does harm to a cluster and undoes it all in the end. There are spells in which one thing after the other is done, and
- * worse ones in which up to three are done at a time; some begin with what hits everybody, or changes the members.
+ * Decides when faults are injected. A run consists of phases, each with a limit of one to three concurrent faults. Some
+ * phases start with a cluster-wide outage or a membership change.
  */
 final class ChaosScheduler {
     private static final int MAX_CONCURRENT = 3;
@@ -38,7 +38,11 @@ final class ChaosScheduler {
         this.random = random;
     }
 
-    /** @param check fails when something has happened already that must not */
+    /**
+     * Injects faults for the given time, then waits until all are repaired.
+     *
+     * @param check throws to end the run early after a violation
+     */
     void run(Duration time, Runnable check) {
         long end = System.nanoTime() + time.toNanos();
         try {
@@ -57,7 +61,7 @@ final class ChaosScheduler {
     }
 
     private void injectClusterWide(ChaosFault fault) {
-        // A change that is begun before the last one is done may leave fewer copies than are needed.
+        // Starting a membership change before the previous one has finished could leave too few replicas.
         if (!fault.isMembershipChange() || inspector.settlesWithin(SETTLE_TIMEOUT)) {
             inject(fault);
         }
@@ -74,7 +78,7 @@ final class ChaosScheduler {
             if (active.size() < concurrency && !hasActiveFault(fault.target())) {
                 inject(fault);
             }
-            Waits.sleep(Duration.ofMillis(random.nextInt(MAX_GAP_MILLIS)));
+            TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_GAP_MILLIS)));
         }
     }
 
@@ -88,10 +92,10 @@ final class ChaosScheduler {
         active.put(
                 fault,
                 CompletableFuture.runAsync(fault.action(), threads)
-                        .thenRun(() -> progress.log("over: %s", fault.text())));
+                        .thenRun(() -> progress.log("finished: %s", fault.text())));
     }
 
-    /** What could not be undone is a failure like any other. */
+    /** Fails if a fault could not be injected or repaired. */
     private void removeFinished() {
         active.values().removeIf(each -> {
             if (each.isDone()) {

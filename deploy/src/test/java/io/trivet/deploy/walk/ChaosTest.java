@@ -1,21 +1,26 @@
 package io.trivet.deploy.walk;
 
 import io.trivet.simulation.mutant.SourcePatch;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Run by deploy/chaos. */
+/** Checks linearizability on a real cluster under random faults. Run it with {@code deploy/chaos}. */
 @Tag("walk")
 class ChaosTest {
     private static final int CONTROLLERS = 2;
     private static final int WORKERS = 4;
     private static final Path LOGS = Path.of("target", "chaos-logs");
+    private static final Path JAR = Path.of("target/trivet.jar");
+    private static final Path PATCHED_CLASSES = Path.of("target/patches");
 
     private final Duration time = Duration.ofSeconds(Long.getLong("chaos.seconds", 120));
     private final long seed = Long.getLong("chaos.seed", System.currentTimeMillis());
@@ -39,7 +44,7 @@ class ChaosTest {
             System.out.printf("CAUGHT: %s, by: %s%n", bug.text(), caught.getMessage());
             return;
         }
-        throw new AssertionError("not caught: " + bug.text());
+        throw new AssertionError("The mutant was not caught: " + bug.text());
     }
 
     private void run(Optional<ChaosMutant> bug) throws IOException {
@@ -55,7 +60,7 @@ class ChaosTest {
             LocalTestCluster cluster = new LocalTestCluster(
                     CONTROLLERS,
                     WORKERS,
-                    patches.isEmpty() ? LocalTestCluster.PROGRAM : PatchedProgram.patchedCommand(patches),
+                    patches.isEmpty() ? LocalTestCluster.PROGRAM : patchedCommand(patches),
                     clocks);
             run(cluster, Optional.of(cluster));
         }
@@ -65,5 +70,30 @@ class ChaosTest {
         try (ChaosRun chaos = new ChaosRun(cluster, resizable, seed, LOGS)) {
             chaos.run(time);
         }
+    }
+
+    /** Returns a replacement for deploy/local with the patched classes first on the class path, which nodes inherit. */
+    private static List<String> patchedCommand(List<SourcePatch> patches) throws IOException {
+        List<String> classPath = new ArrayList<>();
+        for (SourcePatch patch : patches) {
+            classPath.add(compile(patch).toAbsolutePath().toString());
+        }
+        classPath.add(JAR.toAbsolutePath().toString());
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                String.join(File.pathSeparator, classPath),
+                "io.trivet.deploy.local.LocalCli");
+    }
+
+    private static Path compile(SourcePatch patch) throws IOException {
+        Path directory = Files.createTempDirectory(Files.createDirectories(PATCHED_CLASSES), "classes");
+        for (Map.Entry<String, byte[]> compiled : patch.compile().entrySet()) {
+            Path file = directory.resolve(compiled.getKey().replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, compiled.getValue());
+        }
+        return directory;
     }
 }

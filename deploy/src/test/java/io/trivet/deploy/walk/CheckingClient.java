@@ -12,7 +12,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Reads and writes keys, records that, and holds every answer against the key's history. */
+/** Reads and writes keys, records each call, and passes the responses to the key's {@link KeyVersionChecker}. */
 final class CheckingClient {
     private static final Operation.Action GET = new Operation.Action.Get();
     private static final Operation.Action INCREMENT = new Operation.Action.Increment(1);
@@ -23,7 +23,7 @@ final class CheckingClient {
         this.sender = sender;
     }
 
-    /** Nothing, when nobody could be asked. */
+    /** The result is empty if no node served the read. */
     Future<Optional<Answer>> read(KeyVersionChecker history) {
         long known = history.newest();
         long startNanos = System.nanoTime();
@@ -60,7 +60,7 @@ final class CheckingClient {
                 value);
     }
 
-    /** Counts one up. Version and value are the same number for ever, when nobody does anything else to the key. */
+    /** Adds one. If a key is only ever incremented, its value equals its version. */
     Future<Kind> increment(KeyVersionChecker history) {
         return write(history, INCREMENT, Precondition.NONE, "");
     }
@@ -88,7 +88,7 @@ final class CheckingClient {
         return perform(history.key(), action, condition);
     }
 
-    /** Anything, recorded and not judged. */
+    /** Records the call without checking versions. */
     Future<Completion> perform(String key, Operation.Action action, Precondition condition) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         OperationId id = OperationId.of(System.currentTimeMillis(), random.nextLong(), random.nextLong());

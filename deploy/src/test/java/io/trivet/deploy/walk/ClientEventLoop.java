@@ -7,7 +7,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** The one event loop on which all clients live, so that what one of them learns the others know at once. */
+/** The event loop that runs all test clients, so that they can share state without locks. */
 final class ClientEventLoop implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -30,13 +30,14 @@ final class ClientEventLoop implements AutoCloseable {
         return promise.future();
     }
 
-    /** Something that is quickly looked up. */
+    /** Runs a short task on the event loop and waits for its result. */
     <T> T call(Supplier<T> lookup) {
-        return Waits.result("a look", TIMEOUT, submit(() -> Future.succeededFuture(lookup.get())));
+        return TimedWait.result(
+                "a task on the event loop", TIMEOUT, submit(() -> Future.succeededFuture(lookup.get())));
     }
 
     @Override
     public void close() {
-        Waits.result("the end of the clients", TIMEOUT, vertx.close());
+        TimedWait.result("stopping the clients", TIMEOUT, vertx.close());
     }
 }

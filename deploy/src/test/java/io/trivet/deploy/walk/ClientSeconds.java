@@ -8,10 +8,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether every client had a success in every second of the clock. Clients are careful: one whose port does not answer
- * goes to another. What is asked for all the same is only that a client has a success while its own port is there, and
- * was so during the second before; how the others fared is told beside it. A second in which this process itself was
- * kept waiting is void. Times are in nanoseconds; safe for many threads.
+ * Measures availability: every client must have a successful operation in every second.
+ *
+ * <p>A second counts only if the client's home node was up during that second and the previous one. Other seconds are
+ * reported separately. Seconds in which the test's JVM stalled are excluded.
+ *
+ * <p>Times are in nanoseconds. This class is thread-safe.
  */
 final class ClientSeconds {
     private static final int MAX_LISTED = 12;
@@ -35,7 +37,6 @@ final class ClientSeconds {
         }
     }
 
-    /** When a client was at work, and when its port was there as well. */
     private static final class Client {
         private final BitSet successes = new BitSet();
         private final Spans active = new Spans();
@@ -66,15 +67,12 @@ final class ClientSeconds {
         return clients.computeIfAbsent(name, created -> new Client());
     }
 
-    // ---------------------------------------------------------------- told
-
-    /** It is at work from now on, and its port is there. */
+    /** Marks the client as active and its home node as up. */
     synchronized void started(String client, long now) {
         client(client).active.open(now);
         client(client).nodeUp.open(now);
     }
 
-    /** Its port may be gone from now on, and it goes to others. */
     synchronized void nodeDown(String client, long now) {
         client(client).nodeUp.close(now);
     }
@@ -92,17 +90,17 @@ final class ClientSeconds {
         stalledSeconds.set(second(from), second(until) + 1);
     }
 
-    // ---------------------------------------------------------------- sums
-
     /**
-     * @param counted client-seconds in which there had to be a success
-     * @param missed those of them that had none
-     * @param excluded client-seconds that do not count
-     * @param nodeDown client-seconds of those whose port was gone or had just come
-     * @param nodeDownMissed those of them without a success
+     * Totals in client-seconds.
+     *
+     * @param counted seconds that required a success
+     * @param missed counted seconds without a success
+     * @param excluded seconds in which the test stalled
+     * @param nodeDown seconds in which the home node was down or had just returned
+     * @param nodeDownMissed {@code nodeDown} seconds without a success
      */
     record Summary(int counted, List<String> missed, int excluded, int nodeDown, int nodeDownMissed) {
-        /** None may be without, unless the walk was told to tolerate some, on a machine too small for its processes. */
+        /** Fails on any missed second, unless {@code --tolerate} allows some for a slow machine. */
         void assertAvailable() {
             if (counted == 0) {
                 throw new GuaranteeViolation("Nothing was measured: %s.", this);
@@ -110,14 +108,14 @@ final class ClientSeconds {
             long tolerated = counted * (long) Integer.getInteger("walk.tolerate", 0) / 1_000;
             if (missed.size() > tolerated) {
                 throw new GuaranteeViolation(
-                        "Expected a success of every client in every second, but for %d: %s.", tolerated, this);
+                        "Too many client-seconds without a success (%d allowed): %s.", tolerated, this);
             }
         }
 
         @Override
         public String toString() {
-            return ("%,d client-seconds, %d without a success%s; %,d void;"
-                            + " %,d more with the port away, %d of them without")
+            return ("%,d client-seconds, %d without a success%s; %,d excluded because the test stalled;"
+                            + " %,d more with the client's node down, %d of them without a success")
                     .formatted(
                             counted,
                             missed.size(),
@@ -132,7 +130,7 @@ final class ClientSeconds {
         return all.size() <= MAX_LISTED ? all.toString() : all.subList(0, MAX_LISTED) + " and more";
     }
 
-    /** Of the seconds that began after the first time and ended before the second one. */
+    /** Covers the full seconds between the two times. */
     synchronized Summary summarize(long since, long now) {
         int counted = 0;
         int excluded = 0;

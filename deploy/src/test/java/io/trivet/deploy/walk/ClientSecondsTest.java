@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which seconds count. */
+/** Tests which seconds count towards availability. */
 class ClientSecondsTest {
     private static final long ORIGIN = -5_000_000_000L;
 

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Clocks that jump: a node that is patched adds to the time of day what stands in a file of the directory in which it
- * runs. What measures durations is left alone, as it is by an operator who sets a clock.
+ * Makes a node's wall clock jump. A patched node reads the offset from a file in its working directory. The monotonic
+ * clock is unaffected, as when an operator sets the time.
  */
 final class ClockOffset {
     private static final String FILE = "clock";
 
-    /** The one place where the product asks for the time of day. */
+    /** Patches the scheduler, which supplies the wall-clock time to a node. */
     static final SourcePatch PATCH =
             SourcePatch.in("VertxScheduler").replace("return System.currentTimeMillis();", """
                     try {
@@ -26,7 +26,7 @@ final class ClockOffset {
 
     private ClockOffset() {}
 
-    /** From now on the clock of what runs there is so many seconds ahead. */
+    /** Sets the offset of the node that runs in the directory. */
     static void set(Path directory, int seconds) {
         try {
             Path temporary = directory.resolve(FILE + ".half");

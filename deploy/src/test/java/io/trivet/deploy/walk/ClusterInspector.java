@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What the nodes that answer say of the cluster. */
+/** Reads the state of the cluster from the HTTP API of its nodes. */
 final class ClusterInspector {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -26,9 +26,9 @@ final class ClusterInspector {
         this.cluster = cluster;
     }
 
-    /** Of every node that answers, and there must be one. */
+    /** Queries all nodes, and fails if none responds. */
     private List<Answered> query(String path) {
-        List<Answered> answers = Waits.result(
+        List<Answered> answers = TimedWait.result(
                         path,
                         TIMEOUT,
                         loop.submit(() -> Future.all(cluster.nodes().stream()
@@ -39,7 +39,7 @@ final class ClusterInspector {
                 .flatMap(Optional::stream)
                 .toList();
         if (answers.isEmpty()) {
-            throw new AssertionError(path + ": no node answers");
+            throw new AssertionError(path + ": no node responded");
         }
         return answers;
     }
@@ -58,15 +58,13 @@ final class ClusterInspector {
         return query(path).get(0).json();
     }
 
-    // ---------------------------------------------------------------- cluster
-
     List<ReportedStatus> statuses() {
         return query(ReportedStatus.PATH).stream()
                 .map(answered -> new ReportedStatus(answered.from(), answered.json()))
                 .toList();
     }
 
-    /** As the node has it that knows of the newest map. */
+    /** Returns the status from the node with the newest cluster map. */
     ReportedStatus status() {
         return statuses().stream()
                 .max((a, b) -> Long.compare(version(a), version(b)))
@@ -77,17 +75,17 @@ final class ClusterInspector {
         return status.json().getLong("map_version");
     }
 
-    /** Waits until all nodes say that every partition is where it should be. */
+    /** Waits until every responding node reports that all partitions are in place. */
     void awaitSettled() {
-        Waits.until(
-                "a cluster as planned",
+        TimedWait.until(
+                "waiting for the cluster to settle",
                 SETTLE_TIMEOUT,
                 () -> statuses().stream()
                         .flatMap(status -> status.unsettled().stream())
                         .findFirst());
     }
 
-    /** What keeps it from being as planned, as far as anybody answers. */
+    /** Returns the reason why the cluster has not settled, if there is one. */
     Optional<String> unsettled() {
         try {
             return status().unsettled();
@@ -96,24 +94,20 @@ final class ClusterInspector {
         }
     }
 
-    /** Whether it becomes as planned before it has taken too long. */
     boolean settlesWithin(Duration limit) {
         long startNanos = System.nanoTime();
         boolean settled = unsettled().isEmpty();
         while (!settled && System.nanoTime() - startNanos < limit.toNanos()) {
-            Waits.sleep(POLL_INTERVAL);
+            TimedWait.sleep(POLL_INTERVAL);
             settled = unsettled().isEmpty();
         }
         return settled;
     }
 
-    // ---------------------------------------------------------------- partitions
-
     JsonArray partitions() {
         return get("/v1/partitions?limit=1000").getJsonArray("partitions");
     }
 
-    /** How many partitions have other members than before, and how many copies were made for that. */
     static String describeMoves(JsonArray before, JsonArray after) {
         List<Integer> newReplicas = IntStream.range(0, before.size())
                 .mapToObj(i -> {
@@ -123,7 +117,7 @@ final class ClusterInspector {
                 })
                 .filter(joined -> joined > 0)
                 .toList();
-        return "%d of %d partitions got new members, %d copies in all"
+        return "%d of %d partitions got new voters, %d new replicas in total"
                 .formatted(
                         newReplicas.size(),
                         before.size(),

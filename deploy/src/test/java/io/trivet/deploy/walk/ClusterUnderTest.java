@@ -7,20 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A place where a cluster runs, and what can be done to it there. A part is a node or a database. */
+/** A real cluster and the faults that it supports. Names refer to nodes (c1, w1) or databases (pg1). */
 interface ClusterUnderTest extends AutoCloseable {
-    /** What is said of where it is. */
+    /** Describes where the cluster runs, for the log. */
     String location();
 
-    /** All of it, from nothing or from what was there before; returns when it serves. */
+    /** Creates or restarts the whole cluster and waits until it is ready. */
     void start();
 
-    /** The controllers first. */
+    /** Lists the controllers first. */
     List<NodeUnderTest> nodes();
 
     List<NodeUnderTest> controllers();
 
-    /** The workers whose databases can be asked. */
     List<String> workersWithData();
 
     PostgresAccess postgresOf(String worker);
@@ -29,34 +28,34 @@ interface ClusterUnderTest extends AutoCloseable {
 
     void unpause(List<String> names);
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     void kill(List<String> names);
 
-    /** What was killed. A node may still be starting when this returns. */
+    /** Restarts killed processes. A node may still be starting when this returns. */
     void start(List<String> names);
 
-    /** SIGKILL to everything at once, as when the machine loses its power. Returns how many it were. */
+    /** Kills everything at once, like a power failure. Returns the number of processes or containers killed. */
     int killEverything();
 
-    /** Where there is a network that can be cut. */
+    /** Empty if network faults are not supported. */
     default Optional<Network> network() {
         return Optional.empty();
     }
 
-    /** Where clocks can be set: from now on a node's is so many seconds ahead. */
+    /** If supported, returns a function that sets a node's clock offset in seconds. */
     default Optional<BiConsumer<String, Integer>> clocks() {
         return Optional.empty();
     }
 
-    /** Where disks can be filled and freed again; a database may end meanwhile, and is started again then. */
+    /** If supported, returns a function that fills or frees a database's disk. Freeing restarts a crashed database. */
     default Optional<BiConsumer<String, Boolean>> disks() {
         return Optional.empty();
     }
 
-    /** Logs, and what the nodes say of themselves, for whoever wants to know why it failed. */
+    /** Saves the logs and the status of all nodes. */
     void saveDiagnostics(Path location) throws IOException;
 
-    /** Ends and removes all of it. */
+    /** Stops the cluster and deletes its data. */
     @Override
     void close();
 
@@ -64,9 +63,9 @@ interface ClusterUnderTest extends AutoCloseable {
         return "pg" + worker.substring(1);
     }
 
-    /** The network between the parts of a cluster. */
+    /** The network between nodes and databases. */
     interface Network {
-        /** Packets from some to others, of which a part is lost from now on. Each cut is mended by itself. */
+        /** Drops packets with the given probability until the result is closed. */
         AutoCloseable dropPackets(double probability, List<String> from, List<String> to);
 
         default AutoCloseable cut(List<String> from, List<String> to) {

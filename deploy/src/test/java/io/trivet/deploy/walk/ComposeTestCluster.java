@@ -14,10 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The containers of compose.yaml, under another name and on other ports than usual. */
+/** Runs the containers of compose.yaml with a separate project name and separate ports. */
 final class ComposeTestCluster implements ClusterUnderTest {
     private static final String PROJECT = "trivet-chaos";
-    /** The ports are this with a digit behind: the controller's 0, the workers' 1 and up. */
+    /** One digit is appended: 0 for the controller, 1 and up for the workers. */
     private static final int PORT_PREFIX = 870;
 
     private static final int WORKERS = 4;
@@ -32,7 +32,7 @@ final class ComposeTestCluster implements ClusterUnderTest {
     private boolean closed;
 
     ComposeTestCluster() {
-        // For a run that is ended before its end.
+        // Clean up even if the test is interrupted.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
@@ -91,7 +91,7 @@ final class ComposeTestCluster implements ClusterUnderTest {
                 addressOf(ClusterUnderTest.databaseOf(worker)), POSTGRES_PORT, POSTGRES, POSTGRES, POSTGRES);
     }
 
-    /** It may be another one after every start. */
+    /** The address can change whenever the container starts. */
     private String addressOf(String name) {
         return shell.run(
                 "docker",
@@ -101,8 +101,6 @@ final class ComposeTestCluster implements ClusterUnderTest {
                 containers.get(name));
     }
 
-    // ---------------------------------------------------------------- all of it
-
     @Override
     public void start() {
         if (containers.isEmpty()) {
@@ -111,8 +109,8 @@ final class ComposeTestCluster implements ClusterUnderTest {
         } else {
             start(names());
         }
-        Waits.until(
-                "five nodes that are ready",
+        TimedWait.until(
+                "waiting for all nodes to be ready",
                 READY_TIMEOUT,
                 () -> nodes().stream()
                         .filter(node -> shell.tryRun(List.of(
@@ -124,7 +122,7 @@ final class ComposeTestCluster implements ClusterUnderTest {
                                         .code()
                                 != 0)
                         .findFirst()
-                        .map(node -> node + " is not."));
+                        .map(node -> node + " is not ready."));
     }
 
     @Override
@@ -141,16 +139,14 @@ final class ComposeTestCluster implements ClusterUnderTest {
         }
     }
 
-    // ---------------------------------------------------------------- parts
-
     @Override
     public void pause(List<String> names) {
         names.forEach(this::pause);
     }
 
-    /** A container that is busy cannot always be frozen at the first attempt, which may leave it half frozen. */
+    /** Retries, because pausing a busy container can fail and leave it partly paused. */
     private void pause(String name) {
-        Waits.until("to pause " + name, PAUSE_TIMEOUT, () -> {
+        TimedWait.until("pausing " + name, PAUSE_TIMEOUT, () -> {
             Result result = shell.tryRun(List.of("docker", "pause", containers.get(name)));
             boolean paused = result.code() == 0 || result.text().contains("already paused");
             return paused ? Optional.empty() : Optional.of(result.text());

@@ -55,7 +55,9 @@ final class CrowdClients {
 
     private int lastNumber;
 
-    /** @param number of the large value that was read, if it is intact */
+    /**
+     * @param number identifies the large value that was read, or is {@code NO_VALUE} if it is missing or damaged
+     */
     private record Answer(int status, Buffer body, int number, long millis) {
         boolean isServed() {
             return status / 100 == 2;
@@ -118,7 +120,7 @@ final class CrowdClients {
                 .eventually(client::close);
     }
 
-    /** All clients start at the same moment and go on without a pause. After a refusal they obey Retry-After. */
+    /** All clients start together and send continuously. After a rejection they wait as long as Retry-After asks. */
     Future<Burst> burst(List<NodeUnderTest> nodes, Duration time) {
         Burst burst = new Burst(new ResponseTimes(), new ResponseTimes(), new ResponseTimes(), new HashSet<>());
         long end = System.nanoTime() + time.toNanos();
@@ -131,7 +133,7 @@ final class CrowdClients {
                                 burst.batches)));
         Future<?> clients =
                 each(CLIENTS, i -> repeat(end, round -> readOrWrite(nodes.get(i / 2 % nodes.size()), i, round, burst)));
-        // Watchers are sent the size of the large values only. This value is the largest that they are sent in full.
+        // Watchers receive only the size of a large value. This is the largest value that they receive in full.
         Future<?> news = repeat(
                 end,
                 round -> vertx.timer(RETRY_AFTER_MILLIS / 2)
@@ -234,7 +236,8 @@ final class CrowdClients {
                     long startNanos = System.nanoTime();
                     request.putHeader("Content-Type", TYPE + number).exceptionHandler(alsoFailsTheResponse -> {});
                     if (body.length() > KeyState.Content.LARGE_BYTES) {
-                        // As curl does. Sending refused content would take the processor time that the nodes need.
+                        // Wait for 100 Continue, as curl does. Sending rejected bodies would take CPU time from the
+                        // nodes.
                         request.putHeader("Expect", "100-continue").putHeader("Content-Length", "" + body.length());
                         request.continueHandler(go -> request.end(body)).writeHead();
                     } else {

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Asks far more of a real cluster than fits its default memory. Run it with {@code deploy/walk crowd}. */
+/** Sends a real cluster far more data than fits in its default memory. Run it with {@code deploy/walk crowd}. */
 @Tag("walk")
 class CrowdTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int MIN_SERVED = 200;
 
-    /** Waiting watch polls and background work always hold a little. */
+    /** Pending watch polls and background work always use some memory. */
     private static final long IDLE_BYTES = 256 << 10;
 
     private WalkFixture walk;
@@ -62,7 +62,7 @@ class CrowdTest {
     private void importOnColdCluster() {
         ResponseTimes results = await(() -> crowd.firstImport(nodes.get(0)));
         walk.log("The 1,000 puts of the first batch: %s.", results);
-        // If the machine stalls, the 64 operations that are under way can still meet the deadline.
+        // If the machine stalls, the 64 operations in flight may time out.
         assertTrue(results.count(200) > 0 && results.count(504) <= 64, "the first import");
     }
 
@@ -107,7 +107,7 @@ class CrowdTest {
     }
 
     private void awaitBudgetReleased(NodeUnderTest node) {
-        Waits.until("the budget of " + node, TIMEOUT, () -> {
+        TimedWait.until("waiting for an idle memory budget on " + node, TIMEOUT, () -> {
             String metrics = await(() -> walk.http().send(node, WalkHttpClient.Request.get("/metrics")))
                     .content();
             return Optional.of(LivenessPoller.sum(metrics, "trivet_memory_used_bytes"))
@@ -117,6 +117,6 @@ class CrowdTest {
     }
 
     private <T> T await(Supplier<Future<T>> work) {
-        return Waits.result("the crowd", TIMEOUT, walk.loop().submit(work));
+        return TimedWait.result("the crowd", TIMEOUT, walk.loop().submit(work));
     }
 }

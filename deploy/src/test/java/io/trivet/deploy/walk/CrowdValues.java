@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Makes and checks values without copying them. Each is a slice of the same random bytes, from its number on. */
+/** Creates and checks values without copying them. A value's number is its offset into shared random bytes. */
 final class CrowdValues {
     static final int LARGE = 1 << 20;
 
@@ -25,7 +25,7 @@ final class CrowdValues {
         noise = direct(bytes);
     }
 
-    /** Netty writes such a buffer as it is. */
+    /** Netty sends a direct buffer without copying it. */
     private static ByteBuf direct(byte[] bytes) {
         return Unpooled.unreleasableBuffer(Unpooled.directBuffer(bytes.length).writeBytes(bytes));
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What lies in the databases of the workers, looked up there. */
+/** Compares replicas by querying the workers' databases directly. */
 final class DatabaseChecker {
     private static final int REPLICAS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -40,11 +40,9 @@ final class DatabaseChecker {
         this.cluster = cluster;
     }
 
-    // ---------------------------------------------------------------- every key
-
-    /** Waits for the third copy, which is not waited for by a write. */
+    /** Polls, because a write is acknowledged before the third replica has stored it. */
     void awaitThreeReplicas(String prefix, Map<String, String> expected) {
-        Waits.until("three equal copies of every key", TIMEOUT, () -> {
+        TimedWait.until("waiting for three equal replicas of every key", TIMEOUT, () -> {
             Map<String, Map<String, String>> found = new HashMap<>();
             queryAll(
                     ENTRIES,
@@ -71,19 +69,17 @@ final class DatabaseChecker {
                 && replicas.values().iterator().next().startsWith("'" + value + "' (");
         return matches
                 ? Optional.empty()
-                : Optional.of("Key %s: expected on three workers, with one stamp, '%s'; found %s"
+                : Optional.of("Key %s: expected '%s' with the same stamp on three workers, found %s"
                         .formatted(key, value, replicas));
     }
 
-    // ---------------------------------------------------------------- every partition
-
     /**
-     * The members of every partition have as many rows, with the same digest, and nobody else has any.
+     * Waits until each partition's voters have the same row count and digest, and no other worker has rows of it.
      *
-     * @param partitions as /v1/partitions tells of them
+     * @param partitions the list from /v1/partitions
      */
     void awaitEqualDigests(JsonArray partitions) {
-        Waits.until("equal rows by digest", TIMEOUT, () -> {
+        TimedWait.until("waiting for equal digests", TIMEOUT, () -> {
             Map<Integer, Map<String, String>> found = new HashMap<>();
             queryAll(
                     DIGESTS,
@@ -115,8 +111,6 @@ final class DatabaseChecker {
                 : Optional.of("Partition %d: expected equal rows on %s, found %s".formatted(number, voters, rows));
     }
 
-    // ---------------------------------------------------------------- SQL
-
     private interface Reader {
         void read(String worker, Row row);
     }
@@ -128,7 +122,7 @@ final class DatabaseChecker {
                         cluster.postgresOf(worker),
                         connection -> connection.preparedQuery(query).execute(parameters)))
                 .toList();
-        Waits.result("a look into the databases", TIMEOUT, Future.all(answers));
+        TimedWait.result("querying the databases", TIMEOUT, Future.all(answers));
         for (int i = 0; i < answers.size(); i++) {
             String worker = workers.get(i);
             answers.get(i).result().forEach(row -> reader.read(worker, row));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Has everything moved away from a worker, and then back again: a change of who holds what that needs no machine. */
+/** Drains and undrains a random worker. This moves replicas without needing another machine. */
 final class DrainFaults {
     private static final int ACCEPTED = 202;
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
@@ -26,12 +26,12 @@ final class DrainFaults {
         this.inspector = inspector;
     }
 
-    /** Other harm may be done to the worker meanwhile. */
+    /** Other faults may hit the worker at the same time. */
     ChaosFault next(SplittableRandom random) {
         String worker = cluster.workersWithData()
                 .get(random.nextInt(cluster.workersWithData().size()));
         return new ChaosFault(
-                ChaosFault.Kind.WORKER_DRAINED, ChaosFault.MEMBERSHIP, worker + " drained and taken back", () -> {
+                ChaosFault.Kind.WORKER_DRAINED, ChaosFault.MEMBERSHIP, worker + " drained and undrained", () -> {
                     sendCommand(worker, "drain");
                     inspector.settlesWithin(SETTLE_TIMEOUT);
                     sendCommand(worker, "undrain");
@@ -39,15 +39,15 @@ final class DrainFaults {
                 });
     }
 
-    /** Whoever is asked may be away, or not know of anybody who could carry it out; giving it again does no harm. */
+    /** Retries, because a node may be down or unable to reach the active controller. Both commands are idempotent. */
     private void sendCommand(String worker, String what) {
         Request request = new Request(HttpMethod.POST, "/v1/workers/" + worker + "/" + what, Map.of(), "");
-        Waits.until("to " + what + " " + worker, TIMEOUT, () -> refusal(request));
+        TimedWait.until("trying to " + what + " " + worker, TIMEOUT, () -> refusal(request));
     }
 
-    /** Of the last one that was asked, unless somebody has taken it. */
+    /** Tries each node until one accepts the command. Returns the last error if none does. */
     private Optional<String> refusal(Request request) {
-        Optional<String> refusal = Optional.of("nobody was asked");
+        Optional<String> refusal = Optional.of("The cluster has no nodes.");
         for (NodeUnderTest node : cluster.nodes()) {
             if (refusal.isPresent()) {
                 refusal = refusal(node, request);
@@ -57,13 +57,13 @@ final class DrainFaults {
     }
 
     private Optional<String> refusal(NodeUnderTest node, Request request) {
-        return Waits.result(
-                "an order",
+        return TimedWait.result(
+                "sending an admin command",
                 RESPONSE_TIMEOUT,
                 loop.submit(() -> http.send(node, request)
                         .map(answer -> answer.status() == ACCEPTED
                                 ? Optional.<String>empty()
-                                : Optional.of(node + " answers " + answer.status() + ": " + answer.content()))
+                                : Optional.of(node + " returned " + answer.status() + ": " + answer.content()))
                         .otherwise(failure -> Optional.of(node + ": " + failure.getMessage()))));
     }
 }

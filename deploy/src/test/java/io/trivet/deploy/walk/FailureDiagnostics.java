@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** What is left of a cluster that failed. */
+/** Saves logs, status and metrics to a directory after a test has failed. */
 final class FailureDiagnostics {
     private static final List<String> PATHS = List.of("/v1/cluster", "/v1/partitions?limit=1000", "/metrics");
     private static final int TIMEOUT_MILLIS = 3_000;

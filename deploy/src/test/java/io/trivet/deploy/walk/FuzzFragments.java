@@ -5,7 +5,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What requests are made of that are to be refused. */
+/** Generates the paths, queries, headers and JSON bodies for {@link FuzzRequests}. */
 final class FuzzFragments {
     private static final List<String> PIECES = List.of(
             "%",
@@ -201,7 +201,7 @@ final class FuzzFragments {
                 .collect(Collectors.joining(random.nextInt(10) == 0 ? "&&" : "&"));
     }
 
-    /** A line of a header, mostly with its end. */
+    /** Returns a header line, usually with a valid line ending. */
     String header() {
         if (random.nextInt(60) == 0) {
             return "X-Long: " + "y".repeat(random.nextInt(MAX_LENGTH)) + "\r\n";

@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** Requests that are wrong in every way there is, and a few that are odd and right. A seed makes always the same. */
+/** Generates malformed HTTP requests, and a few that are unusual but valid. The seed determines the sequence. */
 final class FuzzRequests {
-    /** What is changed by those that are right after all begins with it, or is far from what anybody else uses. */
+    /** Keeps requests that happen to be valid away from the keys of other clients. */
     static final String PREFIX = "odd/";
 
-    /** Keys that only requests write whose content is cut short: there must never be one. */
+    /** Only requests with a truncated body use this prefix, so no such key may ever exist. */
     static final String TRUNCATED_PREFIX = "short/";
 
     private static final List<String> METHODS = List.of(
@@ -53,9 +53,7 @@ final class FuzzRequests {
     }
 
     /**
-     * A request.
-     *
-     * @param complete whether a server can see where it ends, and so has to answer
+     * @param complete whether the server can detect the end of the request, and so is expected to respond
      */
     record RawRequest(byte[] bytes, boolean complete) {
         @Override
@@ -76,8 +74,6 @@ final class FuzzRequests {
             default -> new RawRequest(fragments.bytes(random.nextInt(600)), false);
         };
     }
-
-    // ---------------------------------------------------------------- kinds
 
     private RawRequest target() {
         String path = pick(ROUTES)
@@ -105,7 +101,7 @@ final class FuzzRequests {
         return completeRequest(target + " HTTP/1.1", "Content-Type: application/json\r\n", content);
     }
 
-    /** Less content than was announced. */
+    /** The body is shorter than its Content-Length. */
     private RawRequest truncated() {
         String target = pick(List.of("PUT /v1/kv/", "PUT /kv/", "PUT /api/kv/", "POST /api/kv/"));
         int sent = random.nextInt(100);
@@ -123,7 +119,7 @@ final class FuzzRequests {
         return new RawRequest(concat(latin(head + size + "\r\n"), fragments.bytes(random.nextInt(40))), false);
     }
 
-    /** A right one, and then a few bytes of it changed, put in or left out. */
+    /** Changes, inserts or deletes a few bytes of a complete request. */
     private RawRequest damaged() {
         byte[] bytes = random.nextBoolean() ? headers().bytes : json().bytes;
         for (int i = random.nextInt(4); i >= 0; i--) {
@@ -133,8 +129,6 @@ final class FuzzRequests {
         }
         return new RawRequest(bytes, false);
     }
-
-    // ---------------------------------------------------------------- parts
 
     private RawRequest completeRequest(String line, String headers, byte[] content) {
         String head = line + "\r\nHost: localhost\r\nConnection: close\r\n" + headers + "Content-Length: "

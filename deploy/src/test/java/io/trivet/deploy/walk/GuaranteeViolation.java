@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-/** Something that must never happen. */
+/** Reports that the cluster broke one of its guarantees. */
 final class GuaranteeViolation extends AssertionError {
     private static final long serialVersionUID = 1;
 
@@ -8,7 +8,7 @@ final class GuaranteeViolation extends AssertionError {
         super(format.formatted(arguments));
     }
 
-    /** Where in the client it was noticed says nothing about the cluster. */
+    /** Omits the client's stack trace, which says nothing about the cluster. */
     @Override
     public synchronized Throwable fillInStackTrace() {
         return this;

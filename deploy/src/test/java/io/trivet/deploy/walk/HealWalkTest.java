@@ -18,14 +18,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Run by deploy/walk heal. */
+/** Loses, replaces, adds and removes workers under load. Run it with {@code deploy/walk heal}. */
 @Tag("walk")
 class HealWalkTest {
-    /** A command may take as long as a start of PostgreSQL and of a node on a busy machine. */
+    /** Long enough to start PostgreSQL and a node on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final int REPLICAS = 3;
-    /** A share may be smaller or larger than the others by so much. */
+    /** The fraction by which a worker's replica count may differ from the average. */
     private static final double TOLERANCE = 0.1;
 
     private final ExecutorService commands = Executors.newSingleThreadExecutor();
@@ -65,7 +65,7 @@ class HealWalkTest {
     void healsGrowsAndShrinksWhileItServes() throws IOException {
         walk.run(() -> {
             walk.start("Starting a new cluster in " + cluster.location());
-            walk.writeThroughEveryPort();
+            walk.writeThroughEveryNode();
             startNanos = System.nanoTime();
             load.start();
             load.awaitEveryKeyServed();
@@ -75,22 +75,20 @@ class HealWalkTest {
             shrinkByTwo();
             load.awaitEveryKeyServed();
             ClientSeconds.Summary seconds = load.seconds().summarize(startNanos, System.nanoTime());
-            walk.log("In all: %s.", seconds);
-            walk.log("The disk took long to write a byte down: %s.", slowDisk);
+            walk.log("Total: %s.", seconds);
+            walk.log("Disk stalls: %s.", slowDisk);
             load.stop();
             walk.assertNothingLost();
             walk.awaitEqualReplicas();
             walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
-            walk.log("Every key is on exactly three workers, equal in stamp and value.");
+            walk.log("Every key is on exactly three workers, with the same stamp and value.");
             walk.assertLinearizable();
             seconds.assertAvailable();
         });
     }
 
-    // ---------------------------------------------------------------- steps
-
     private void loseWorker() {
-        change("w2 and its database killed for good", List.of("w1", "w3", "w4"), () -> {
+        change("w2 and its database lost permanently", List.of("w1", "w3", "w4"), () -> {
             load.nodeDown(cluster.node("w2"));
             cluster.lose("w2");
         });
@@ -98,7 +96,7 @@ class HealWalkTest {
 
     private void replaceWorker() {
         int old = number("w2");
-        change("w2 replaced by an empty one", List.of("w1", "w2", "w3", "w4"), () -> {
+        change("w2 replaced by an empty worker", List.of("w1", "w2", "w3", "w4"), () -> {
             cluster.replace("w2");
             load.nodeUp(cluster.node("w2"));
         });
@@ -107,10 +105,10 @@ class HealWalkTest {
                 .noneMatch(worker -> worker.number() == old && !worker.isRemoved());
         if (now == old || !retired) {
             throw new GuaranteeViolation(
-                    "Expected w2 to be another worker than number %d, and that one to be removed; found %s.",
+                    "Expected worker %d to be removed and w2 to have a new number, found %s.",
                     old, walk.inspector().status().workers());
         }
-        walk.log("It is number %d now, and number %d is no more.", now, old);
+        walk.log("w2 is now worker %d. Worker %d was removed.", now, old);
     }
 
     private int number(String worker) {
@@ -129,7 +127,7 @@ class HealWalkTest {
     }
 
     private void shrinkByTwo() {
-        // One that keeps the map, and one that does not.
+        // w1 is a map voter, and w6 is not.
         List<String> leavers = List.of("w1", "w6");
         change(
                 "w1 and w6 drained",
@@ -145,12 +143,10 @@ class HealWalkTest {
         load.awaitEveryKeyServed();
     }
 
-    // ---------------------------------------------------------------- a change
-
     /**
-     * Begins it, kills the active controller while partitions move, and waits until they are where they should be.
+     * Runs the command, kills the active controller while partitions are moving, and waits for rebalancing to finish.
      *
-     * @param workers the workers that then have equal shares of all there is
+     * @param workers the workers that must share the replicas evenly afterwards
      */
     private void change(String what, List<String> workers, Runnable command) {
         load.resetStatistics();
@@ -160,7 +156,7 @@ class HealWalkTest {
         CompletableFuture<Void> commandDone = CompletableFuture.runAsync(command, commands);
         killWhileMoving(activeController);
         awaitCommand(commandDone);
-        Waits.until(what + ", and equal shares", TIMEOUT, () -> {
+        TimedWait.until("rebalancing with " + what, TIMEOUT, () -> {
             load.check();
             return walk.inspector().statuses().stream()
                     .flatMap(status -> status.unsettled().or(() -> imbalance(status, workers)).stream())
@@ -169,7 +165,7 @@ class HealWalkTest {
         double seconds = ProgressLog.secondsSince(since);
         walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
         walk.log(
-                "With %s: as it should be after %.1f s, every key on exactly three workers after %.1f s; %s.",
+                "With %s: rebalanced after %.1f s, every key on exactly three workers after %.1f s; %s.",
                 what,
                 seconds,
                 ProgressLog.secondsSince(since),
@@ -177,25 +173,25 @@ class HealWalkTest {
         cluster.run("start", activeController);
         load.nodeUp(cluster.node(activeController));
         load.awaitEveryKeyServed();
-        walk.log("Meanwhile %s; %s.", load.summary(), load.seconds().summarize(since, System.nanoTime()));
+        walk.log("During the change: %s; %s.", load.summary(), load.seconds().summarize(since, System.nanoTime()));
     }
 
     private void killWhileMoving(String activeController) {
-        Waits.untilPromptly("partitions that move", TIMEOUT, () -> {
+        TimedWait.untilPromptly("waiting for rebalancing to start", TIMEOUT, () -> {
             load.check();
             return walk.inspector().statuses().stream().anyMatch(status -> status.moving() > 0)
                     ? Optional.empty()
-                    : Optional.of("None does.");
+                    : Optional.of("No partition is moving.");
         });
         load.nodeDown(cluster.node(activeController));
         cluster.killDirectly(activeController);
         long killed = System.nanoTime();
         ReportedStatus status = walk.inspector().status();
         walk.log(
-                "The active controller %s killed while %d partitions move and %d wait.",
+                "Killed the active controller %s with %d partitions moving and %d waiting.",
                 activeController, status.moving(), status.waiting());
-        Waits.until(
-                "another active controller",
+        TimedWait.until(
+                "waiting for another active controller",
                 TIMEOUT,
                 () -> walk.inspector()
                         .status()
@@ -203,16 +199,14 @@ class HealWalkTest {
                         .filter(activeController::equals)
                         .map(same -> "It is still " + same + "."));
         walk.log(
-                "Another keeps the map after %.1f s: %s.",
+                "Active controller after %.1f s: %s.",
                 ProgressLog.secondsSince(killed),
-                walk.inspector().status().activeController().orElse("nobody yet"));
+                walk.inspector().status().activeController().orElse("none yet"));
     }
 
     private static void awaitCommand(CompletableFuture<Void> commandDone) {
         try {
-            commandDone
-                    .orTimeout(TIMEOUT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)
-                    .join();
+            commandDone.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof AssertionError error ? error : new AssertionError(e.getCause());
         }

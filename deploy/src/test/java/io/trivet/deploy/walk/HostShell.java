@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Commands of the machine, each with a limit. */
+/** Runs commands on the host with a time limit. */
 record HostShell(Map<String, String> environment, Duration limit) {
-    /** What it said; it has to succeed. */
+    /** Returns the output, or fails if the exit code is not 0. */
     String run(List<String> command) {
         Result result = tryRun(command);
         if (result.code != 0) {
-            throw new AssertionError(String.join(" ", command) + " ended with " + result.code + ": " + result.text);
+            throw new AssertionError(
+                    String.join(" ", command) + " exited with code " + result.code + ": " + result.text);
         }
         return result.text;
     }
@@ -26,10 +27,10 @@ record HostShell(Map<String, String> environment, Duration limit) {
 
     record Result(int code, String text) {}
 
-    /** Into a file: a pipe would stay open as long as anything that was started has it. */
+    /** Captures the output in a file. A pipe would stay open as long as any child process runs. */
     Result tryRun(List<String> command) {
         try {
-            Path file = Files.createTempFile("trivet-said", "");
+            Path file = Files.createTempFile("trivet-output", "");
             try {
                 ProcessBuilder builder = new ProcessBuilder(command)
                         .redirectErrorStream(true)
@@ -39,7 +40,7 @@ record HostShell(Map<String, String> environment, Duration limit) {
                 Process process = builder.start();
                 if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                     process.destroy();
-                    return new Result(-1, Files.readString(file) + "\nand did not end within " + limit);
+                    return new Result(-1, Files.readString(file) + "\nTimed out after " + limit);
                 }
                 return new Result(process.exitValue(), Files.readString(file).strip());
             } finally {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What is asked and answered by HTTP, and how the simulation's checker calls the same. */
+/** Converts operations to HTTP requests, and HTTP responses to results for the linearizability checker. */
 final class HttpCallMapper {
     private static final int CONFLICT = 409;
     private static final int CREATED = 201;
@@ -29,11 +29,9 @@ final class HttpCallMapper {
     private HttpCallMapper() {}
 
     private static String path(String key) {
-        // In a path a plus is a plus.
+        // URLEncoder turns a space into a plus, but a plus in a path is literal.
         return "/v1/kv/" + URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20");
     }
-
-    // ---------------------------------------------------------------- asked
 
     static Request request(String key, OperationId id, Operation.Action action, Precondition condition) {
         if (action instanceof Operation.Action.Get) {
@@ -53,7 +51,7 @@ final class HttpCallMapper {
         if (action instanceof Operation.Action.Delete) {
             return new Request(HttpMethod.DELETE, path(key), headers, "");
         }
-        throw new IllegalArgumentException("no client sends " + action);
+        throw new IllegalArgumentException("Unsupported action: " + action);
     }
 
     private static Optional<String> header(Match match) {
@@ -62,8 +60,6 @@ final class HttpCallMapper {
         }
         return match instanceof Match.Any ? Optional.of("*") : Optional.empty();
     }
-
-    // ---------------------------------------------------------------- answered
 
     static Optional<Stamp> stamp(Answer answer) {
         return answer.etag().flatMap(text -> EntityTags.toStamp(text.substring(1, text.length() - 1)));
@@ -111,7 +107,7 @@ final class HttpCallMapper {
         return CallResult.wrote(kind, stamp(answer).orElse(Stamp.NONE), version(answer), number);
     }
 
-    /** Of a key that is not there nothing is said. */
+    /** The response for a missing key has no version. */
     private static long version(Answer answer) {
         return answer.version().orElse(0L);
     }

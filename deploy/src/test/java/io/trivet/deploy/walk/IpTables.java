@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Drops packets between containers on their way through the host; asks for root. */
+/** Drops packets between containers with the host's firewall. Requires root. */
 final class IpTables implements ClusterUnderTest.Network {
     private static final String CHAIN = "DOCKER-USER";
     private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(20));
 
     private final UnaryOperator<String> addresses;
 
-    /** @param addresses of the parts, at this moment */
+    /**
+     * @param addresses returns the current IP address of a node or database
+     */
     IpTables(UnaryOperator<String> addresses) {
         this.addresses = addresses;
     }

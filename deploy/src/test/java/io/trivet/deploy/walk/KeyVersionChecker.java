@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What clients know of a key: whatever was acknowledged to any of them and whatever any of them read must fit one line
- * of versions, and nobody may be told of an older one than somebody knew before he asked.
+ * Checks the responses for one key as they arrive. All reads and acknowledged writes must fit a single sequence of
+ * versions. No response may be older than a version that any client knew before the request.
  */
 final class KeyVersionChecker {
     private final String key;
@@ -22,7 +22,9 @@ final class KeyVersionChecker {
     private long lastRead;
     private long lastWrite;
 
-    /** @param isCounter whether its value is its version: it is counted up from nothing, and that is all */
+    /**
+     * @param isCounter whether the key is only ever incremented by one, so that its value equals its version
+     */
     KeyVersionChecker(String key, boolean isCounter) {
         this.key = key;
         this.isCounter = isCounter;
@@ -36,17 +38,15 @@ final class KeyVersionChecker {
         return key;
     }
 
-    /** The newest version that anybody knows of. */
+    /** Returns the highest version that any client has seen. */
     long newest() {
         return newest;
     }
 
-    /** When the latest read and the latest write began of which both succeeded. */
+    /** Whether both a successful read and a successful write started after the given time. */
     boolean servedSince(long nanos) {
         return lastRead - nanos > 0 && lastWrite - nanos > 0;
     }
-
-    // ---------------------------------------------------------------- writes
 
     void begin() {
         writesStarted++;
@@ -56,18 +56,18 @@ final class KeyVersionChecker {
         checkConsistent(seen);
         if (seen.version <= seen.known) {
             throw new GuaranteeViolation(
-                    "Key %s: a write through %s was answered as version %d, but version %d was known before it began.",
+                    "Key %s: a write through %s was acknowledged as version %d, but version %d was known before it began.",
                     key, seen.through, seen.version, seen.known);
         }
         if (!acknowledged.add(seen.version)) {
             throw new GuaranteeViolation(
-                    "Key %s: two writes were both answered as version %d, the second through %s.",
+                    "Key %s: two writes were both acknowledged as version %d, the second through %s.",
                     key, seen.version, seen.through);
         }
         lastWrite = Math.max(lastWrite, seen.began);
     }
 
-    /** Answered as not done, now and for ever. An increment has no value that could be recognized. */
+    /** Records a write that must never be applied. The value is empty for an increment. */
     void refused(String value) {
         notDone++;
         if (value.isEmpty()) {
@@ -85,9 +85,7 @@ final class KeyVersionChecker {
         unknown++;
     }
 
-    // ---------------------------------------------------------------- reads
-
-    /** Version 0: there is no such key. */
+    /** Version 0 means that the key does not exist. */
     void read(Seen seen) {
         if (seen.version < seen.known) {
             throw new GuaranteeViolation(
@@ -108,37 +106,35 @@ final class KeyVersionChecker {
         }
         if (refused.contains(seen.value)) {
             throw new GuaranteeViolation(
-                    "Key %s: found '%s' through %s, a write that was answered as not done.",
+                    "Key %s: found '%s' through %s, a write that was reported as not applied.",
                     key, seen.value, seen.through);
         }
         if (seen.version > writesStarted - notDone) {
             throw new GuaranteeViolation(
-                    "Key %s: expected at most version %d after so many writes, found version %d through %s.",
+                    "Key %s: expected at most version %d from the number of writes, found version %d through %s.",
                     key, writesStarted - notDone, seen.version, seen.through);
         }
         if (isCounter && seen.version > 0 && !seen.value.equals(Long.toString(seen.version))) {
             throw new GuaranteeViolation(
-                    "Key %s: expected %d after so many increments, found '%s' through %s.",
+                    "Key %s: expected %d from the number of increments, found '%s' through %s.",
                     key, seen.version, seen.value, seen.through);
         }
         newest = Math.max(newest, seen.version);
     }
 
     /**
-     * An answer.
+     * A successful response.
      *
-     * @param known the newest version that anybody knew of when it was asked for
-     * @param began when that was, in nanoseconds
+     * @param known the highest version that any client had seen when the request started
+     * @param began the start of the request, in nanoseconds
      */
     record Seen(long version, String value, long known, long began, NodeUnderTest through) {}
-
-    // ---------------------------------------------------------------- figures
 
     int acknowledged() {
         return acknowledged.size();
     }
 
-    /** Writes of which nobody knows whether they were done. */
+    /** Returns the number of writes with an unknown outcome. */
     int unknownWrites() {
         return unknown;
     }

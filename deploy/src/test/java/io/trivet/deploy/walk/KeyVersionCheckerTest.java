@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.deploy.walk.KeyVersionChecker.Seen;
 import org.junit.jupiter.api.Test;
 
-/** What must never happen is noticed when it does. */
+/** Tests that the checker detects each kind of violation. */
 class KeyVersionCheckerTest {
     private final KeyVersionChecker register = new KeyVersionChecker("plum", false);
     private final KeyVersionChecker counter = new KeyVersionChecker("number", true);
@@ -64,7 +64,7 @@ class KeyVersionCheckerTest {
     @Test
     void noticesALostUpdate() {
         written(counter, 1, "1", 0);
-        assertViolation("both answered as version 1", () -> written(counter, 1, "1", 0));
+        assertViolation("both acknowledged as version 1", () -> written(counter, 1, "1", 0));
         assertViolation("version 1 was known before", () -> written(counter, 1, "1", 1));
     }
 
@@ -72,7 +72,7 @@ class KeyVersionCheckerTest {
     void noticesAnUpdateThatWasDoneTwice() {
         counter.begin();
         assertViolation("at most version 1", () -> counter.acknowledged(seen(2, "2", 0)));
-        assertViolation("expected 1 after so many increments", () -> counter.read(seen(1, "2", 0)));
+        assertViolation("expected 1 from the number of increments", () -> counter.read(seen(1, "2", 0)));
     }
 
     @Test
@@ -80,7 +80,7 @@ class KeyVersionCheckerTest {
         register.begin();
         register.begin();
         register.refused("a");
-        assertViolation("answered as not done", () -> register.read(seen(1, "a", 0)));
+        assertViolation("reported as not applied", () -> register.read(seen(1, "a", 0)));
         assertThrows(GuaranteeViolation.class, () -> {
             register.begin();
             register.read(seen(2, "b", 0));

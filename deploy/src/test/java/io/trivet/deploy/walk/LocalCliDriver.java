@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Commands of deploy/local, as anybody would type them.
+ * Runs deploy/local commands as a user would.
  *
- * @param program what is to be typed first
+ * @param program the command line that precedes the arguments
  */
 record LocalCliDriver(List<String> program, Path data) {
-    /** Longer than what deploy/local itself waits for. */
+    /** Longer than the timeouts of deploy/local itself. */
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
@@ -27,17 +27,17 @@ record LocalCliDriver(List<String> program, Path data) {
         program = List.copyOf(program);
     }
 
-    /** It has to succeed. */
+    /** Fails if the exit code is not 0. */
     void run(String... arguments) {
         assertSucceeded(tryRun(arguments), arguments);
     }
 
     static void assertSucceeded(Result result, String... arguments) {
         assertEquals(
-                0, result.code(), () -> "deploy/local " + String.join(" ", arguments) + " said:\n" + result.text());
+                0, result.code(), () -> "deploy/local " + String.join(" ", arguments) + " failed:\n" + result.text());
     }
 
-    /** While another command is at work it is typed again. */
+    /** Retries while another command holds the lock on the cluster. */
     Result tryRun(String... arguments) {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("--data", data.toString()));
@@ -45,15 +45,14 @@ record LocalCliDriver(List<String> program, Path data) {
         long startNanos = System.nanoTime();
         Result result = SHELL.tryRun(command);
         while (result.text().contains(BUSY) && System.nanoTime() - startNanos < TIMEOUT.toNanos()) {
-            Waits.sleep(RETRY_DELAY);
+            TimedWait.sleep(RETRY_DELAY);
             result = SHELL.tryRun(command);
         }
         return result;
     }
 
-    /** What is refused or fails is tried again. */
     void retry(Duration limit, Runnable command) {
-        Waits.until("a command that is carried out", limit, () -> {
+        TimedWait.until("retrying a command", limit, () -> {
             try {
                 command.run();
                 return Optional.empty();

@@ -8,8 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that a command is retried while the cluster is locked. */
 class LocalCliDriverTest {
-    /** As deploy/local under JAVA_TOOL_OPTIONS: what Java says comes first. Its second run finds nobody at work. */
+    /** Imitates a deploy/local that is busy only on its first run. The JVM's notice precedes the message. */
     private static final String BUSY_ONCE = """
             data=$1
             echo 'Picked up JAVA_TOOL_OPTIONS: -XX:TieredStopAtLevel=1'

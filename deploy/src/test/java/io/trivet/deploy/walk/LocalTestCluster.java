@@ -1,5 +1,6 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.walk.HostShell.Result;
 import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
@@ -16,22 +17,37 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A cluster that deploy/local runs, in a directory and on ports of its own. Workers come and go. */
+/** Runs a cluster with deploy/local, in a temporary directory and on free ports. */
 final class LocalTestCluster implements ClusterUnderTest {
-    /** Of a worker that was taken in all the same. */
+    /** Matches the output of an {@code add} that registered the worker but failed to start it in time. */
     private static final Pattern UNFINISHED = Pattern.compile(" did not start\\.|Still starting");
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
-    private static final Pattern PROCESS = Pattern.compile("process (\\d+)");
+
+    /** Matches a running process in the output of {@code deploy/local status}. */
+    private static final Pattern PROCESS = Pattern.compile(" pid (\\d+)");
 
     static final List<String> PROGRAM =
             List.of(Path.of("local").toAbsolutePath().toString());
+
+    private static final int CONTROLLER_PORT_STEP = 100;
+    private static final int MAX_WORKERS = 9;
+    /**
+     * Keeps all derived ports below the ephemeral range. Otherwise an outgoing connection could take the port of a
+     * worker that is added later.
+     */
+    private static final int MIN_BASE_PORT = 9_000;
+
+    private static final int MAX_BASE_PORT = 12_500;
+    private static final List<Integer> PORT_OFFSETS = List.of(0, 10_000, 20_000);
+    private static final int PORT_ATTEMPTS = 50;
 
     private final LocalCliDriver local;
     private final Path directory;
@@ -47,20 +63,20 @@ final class LocalTestCluster implements ClusterUnderTest {
     }
 
     /**
-     * @param program what is to be typed instead of deploy/local
-     * @param clocks whether it makes nodes whose clocks can be set
+     * @param program deploy/local or a replacement for it
+     * @param clocks whether the program includes {@link ClockOffset#PATCH}
      */
     LocalTestCluster(int controllers, int workers, List<String> program, boolean clocks) throws IOException {
         this.clocks = clocks;
         this.controllers = controllers;
-        this.port = FreePorts.findBasePort(controllers);
+        this.port = findBasePort(controllers);
         this.workerSet = new WorkerSet(port, workers);
         directory = Files.createTempDirectory("trivet-walk").toRealPath();
-        // PostgreSQL, which does not run as root, has to pass through.
+        // PostgreSQL needs access, and runs as another user if the test runs as root.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         data = directory.resolve("data");
         local = new LocalCliDriver(program, data);
-        // For a walk that is ended before its end.
+        // Clean up even if the test is interrupted.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
@@ -72,7 +88,7 @@ final class LocalTestCluster implements ClusterUnderTest {
     @Override
     public List<NodeUnderTest> controllers() {
         return IntStream.range(0, controllers)
-                .mapToObj(i -> new NodeUnderTest("c" + (i + 1), port + i * FreePorts.CONTROLLER_PORT_STEP))
+                .mapToObj(i -> new NodeUnderTest("c" + (i + 1), port + i * CONTROLLER_PORT_STEP))
                 .toList();
     }
 
@@ -92,7 +108,7 @@ final class LocalTestCluster implements ClusterUnderTest {
         return workerSet.withData();
     }
 
-    /** Whether there are ports for one more. */
+    /** Whether there are ports for another worker. */
     boolean hasRoom() {
         return workerSet.hasRoom();
     }
@@ -111,8 +127,6 @@ final class LocalTestCluster implements ClusterUnderTest {
         return data + ", ports from " + port;
     }
 
-    // ---------------------------------------------------------------- commands
-
     @Override
     public void start() {
         run(
@@ -125,13 +139,13 @@ final class LocalTestCluster implements ClusterUnderTest {
                 Integer.toString(controllers));
     }
 
-    /** Another worker; returns when it serves. */
+    /** Adds a worker and waits until it is ready. */
     NodeUnderTest add() {
         run("add");
         return workerSet.grow();
     }
 
-    /** The same, among faults. One that was taken in, but did not start in time, is started again. */
+    /** Adds a worker while faults are active. Restarts the worker if it was registered but has exited. */
     NodeUnderTest addWithRetries(Duration limit) {
         local.retry(limit, () -> {
             Result result = local.tryRun("add");
@@ -146,30 +160,31 @@ final class LocalTestCluster implements ClusterUnderTest {
         return added;
     }
 
-    /** What is refused or fails is tried again. */
     void retry(Duration limit, Runnable command) {
         local.retry(limit, command);
     }
 
-    /** Drains what is not drained yet. */
+    /** Drains the worker first if necessary. */
     void remove(String worker) {
         run("remove", worker);
         workerSet.remove(worker);
     }
 
-    /** A worker together with its database, both for good. */
+    /** Kills a worker and its database permanently. */
     void lose(String worker) {
         run("kill", worker, ClusterUnderTest.databaseOf(worker));
         workerSet.lose(worker);
     }
 
-    /** By a new one with an empty database; returns when that serves. */
+    /** Starts the worker with an empty database and waits until it is ready. */
     void replace(String worker) {
         run("replace", "-d", worker);
         workerSet.replace(worker);
     }
 
-    /** SIGKILL within the moment: a command takes longer than many a change that is to be interrupted by it. */
+    /**
+     * Sends SIGKILL without deploy/local, which often takes longer than the change that the test wants to interrupt.
+     */
     void killDirectly(String name) {
         ProcessFaults.process(data.resolve(name)).ifPresent(process -> process.kill(KILL_TIMEOUT));
     }
@@ -199,7 +214,7 @@ final class LocalTestCluster implements ClusterUnderTest {
         return clocks ? Optional.of((node, seconds) -> ClockOffset.set(data.resolve(node), seconds)) : Optional.empty();
     }
 
-    /** As typed; it has to succeed. */
+    /** Runs a deploy/local command, which must succeed. */
     void run(String... arguments) {
         local.run(arguments);
     }
@@ -216,21 +231,19 @@ final class LocalTestCluster implements ClusterUnderTest {
         }
     }
 
-    // ---------------------------------------------------------------- all of it
-
     @Override
     public int killEverything() {
         List<ProcessHandle> all = processes();
         all.forEach(ProcessHandle::destroyForcibly);
-        Waits.until(
-                "the end of all processes",
+        TimedWait.until(
+                "waiting for all processes to exit",
                 KILL_TIMEOUT,
                 () -> Optional.of(local.tryRun("status").text())
                         .filter(status -> PROCESS.matcher(status).find()));
         return all.size();
     }
 
-    /** With those that they have started. */
+    /** Includes child processes. */
     private List<ProcessHandle> processes() {
         List<ProcessHandle> all = new ArrayList<>();
         Matcher matcher = PROCESS.matcher(local.tryRun("status").text());
@@ -275,14 +288,32 @@ final class LocalTestCluster implements ClusterUnderTest {
         }
     }
 
-    /** The workers of a local cluster, which come and go; safe for many threads. */
-    static final class WorkerSet {
+    /** Returns a port for the first controller such that all ports derived from it are free. */
+    private static int findBasePort(int controllers) {
+        for (int i = 0; i < PORT_ATTEMPTS; i++) {
+            int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT);
+            if (PORT_OFFSETS.stream()
+                    .flatMapToInt(offset -> IntStream.range(0, controllers)
+                            .map(each -> port + offset + each * CONTROLLER_PORT_STEP)
+                            .flatMap(from -> IntStream.rangeClosed(from, from + MAX_WORKERS)))
+                    .allMatch(LocalPorts::isFree)) {
+                return port;
+            }
+        }
+        throw new IllegalStateException("Cannot find a free range of ports for the cluster.");
+    }
+
+    /** Tracks the current workers. This class is thread-safe. */
+    private static final class WorkerSet {
         private final int port;
+
         private final Set<Integer> workers = new TreeSet<>();
         private final Set<Integer> lost = new TreeSet<>();
         private int last;
 
-        /** @param port of the first controller, which theirs follow */
+        /**
+         * @param port the first controller's port; worker N listens on {@code port + N}
+         */
         WorkerSet(int port, int count) {
             this.port = port;
             for (int i = 0; i < count; i++) {
@@ -298,14 +329,14 @@ final class LocalTestCluster implements ClusterUnderTest {
             return Integer.parseInt(worker.substring(1));
         }
 
-        /** No number is used twice. */
+        /** Worker numbers are never reused. */
         synchronized NodeUnderTest grow() {
             workers.add(++last);
             return node(last);
         }
 
         synchronized boolean hasRoom() {
-            return last < FreePorts.MAX_WORKERS;
+            return last < MAX_WORKERS;
         }
 
         synchronized void remove(String worker) {
@@ -324,7 +355,6 @@ final class LocalTestCluster implements ClusterUnderTest {
             return workers.stream().map(this::node).toList();
         }
 
-        /** Those that have their data. */
         synchronized List<String> withData() {
             return workers.stream()
                     .filter(number -> !lost.contains(number))

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Workers that come, go, and lose all they have. One change at a time: two losses at once may lose data for good. */
+/** Adds, removes and replaces random workers. Run one change at a time: losing two workers at once can lose data. */
 final class MembershipFaults {
-    /** Orders are refused while those are away who would have to carry them out. */
+    /** Long, because other faults can make admin commands fail for a while. */
     private static final Duration TIMEOUT = Duration.ofSeconds(180);
 
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(60);
@@ -55,11 +55,11 @@ final class MembershipFaults {
         });
     }
 
-    /** It is over when the cluster says so: until then there may be fewer copies than the next change needs. */
+    /** Waits for the cluster to settle. Until then there may be too few replicas for the next change. */
     private ChaosFault change(Kind kind, String target, String text, Runnable change) {
         return new ChaosFault(kind, target, text, () -> {
             change.run();
-            // While others are harmed it may take longer than anybody waits.
+            // A timeout is not a failure here, because other faults can delay rebalancing.
             inspector.settlesWithin(SETTLE_TIMEOUT);
         });
     }

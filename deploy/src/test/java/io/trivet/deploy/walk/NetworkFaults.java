@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Cuts through the network, one way or both, whole or in part. Clients can reach all nodes all the time. */
+/** Generates network faults: one-way cuts, two-way cuts and packet loss. Clients can always reach every node. */
 final class NetworkFaults {
     private static final double LOSS_PROBABILITY = 0.3;
 
@@ -31,12 +31,12 @@ final class NetworkFaults {
                 cut(
                         Kind.NODE_ISOLATED,
                         one,
-                        one + " cut off",
+                        one + " isolated",
                         time,
                         1,
                         List.of(link(target, others), link(others, target)));
-            case 1 -> cut(Kind.OUTBOUND_BLOCKED, one, one + " mute", time, 1, List.of(link(target, others)));
-            case 2 -> cut(Kind.INBOUND_BLOCKED, one, one + " deaf", time, 1, List.of(link(others, target)));
+            case 1 -> cut(Kind.OUTBOUND_BLOCKED, one, one + " cannot send", time, 1, List.of(link(target, others)));
+            case 2 -> cut(Kind.INBOUND_BLOCKED, one, one + " cannot receive", time, 1, List.of(link(others, target)));
             case 3 ->
                 cut(
                         Kind.NODE_LOSES_PACKETS,
@@ -49,7 +49,7 @@ final class NetworkFaults {
                 cut(
                         Kind.LINK_CUT,
                         one,
-                        one + " and " + other + " cut apart",
+                        one + " and " + other + " disconnected",
                         time,
                         1,
                         List.of(link(target, List.of(other)), link(List.of(other), target)));
@@ -63,7 +63,7 @@ final class NetworkFaults {
         return cut(
                 Kind.DATABASE_ISOLATED,
                 worker,
-                database.get(0) + " cut off",
+                database.get(0) + " isolated",
                 time,
                 1,
                 List.of(link(target, database), link(database, target)));
@@ -90,7 +90,7 @@ final class NetworkFaults {
         try {
             cut.close();
         } catch (Exception e) {
-            throw new AssertionError("a cut cannot be mended", e);
+            throw new AssertionError("Cannot restore the network.", e);
         }
     }
 }

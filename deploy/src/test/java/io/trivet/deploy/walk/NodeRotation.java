@@ -3,7 +3,7 @@ package io.trivet.deploy.walk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ports that clients go to, one after the other. Nodes come and go, and the test's own thread tells of it. */
+/** The nodes that clients use in turn. The test updates the list while clients read it on their event loop. */
 final class NodeRotation {
     private volatile List<NodeUnderTest> nodes;
 
@@ -16,7 +16,7 @@ final class NodeRotation {
         return now.get(Math.floorMod(index, now.size()));
     }
 
-    /** So many further than a node, which itself may be gone. */
+    /** The home node may already have been removed from the list. */
     NodeUnderTest after(NodeUnderTest home, int steps) {
         return steps == 0 ? home : at(nodes.indexOf(home) + steps);
     }

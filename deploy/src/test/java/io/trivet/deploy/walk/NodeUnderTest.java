@@ -1,6 +1,6 @@
 package io.trivet.deploy.walk;
 
-/** A controller or a worker, by its HTTP port. */
+/** The name and HTTP port of a controller or worker. */
 record NodeUnderTest(String name, int port) {
     @Override
     public String toString() {

@@ -5,7 +5,7 @@ import io.vertx.core.Promise;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Many jobs, some of them at a time, until all are done or one has failed. */
+/** Runs asynchronous jobs with limited concurrency, and stops at the first failure. */
 final class ParallelJobs {
     private final int jobs;
     private final IntFunction<Future<?>> work;
@@ -16,7 +16,7 @@ final class ParallelJobs {
         this.work = work;
     }
 
-    /** To be called on the event loop on which the jobs end, which are numbered from 0. */
+    /** Jobs are numbered from 0. Call this on the event loop that completes them. */
     static Future<Void> run(int jobs, int concurrency, IntFunction<Future<?>> work) {
         ParallelJobs runner = new ParallelJobs(jobs, work);
         return Future.all(IntStream.range(0, concurrency)

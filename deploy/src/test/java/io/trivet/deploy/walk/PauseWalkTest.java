@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Run by deploy/walk pause. */
+/** Pauses nodes under load and checks that they recover quickly. Run it with {@code deploy/walk pause}. */
 @Tag("walk")
 class PauseWalkTest {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(10);
@@ -47,7 +47,7 @@ class PauseWalkTest {
             walk.load().awaitEveryKeyServed();
             long startNanos = System.nanoTime();
             PAUSE_SECONDS.forEach(seconds -> pause(seconds, "w2"));
-            // The controller is the oldest member of the cluster, too.
+            // The controller is also the oldest node in the cluster.
             PAUSE_SECONDS.forEach(seconds -> pause(seconds, "c1"));
             List.of(3, 10).forEach(seconds -> pause(seconds, "c1", "w4"));
             for (int i = 0; i < REPEATS; i++) {
@@ -55,9 +55,9 @@ class PauseWalkTest {
             }
             pause(LONGEST_PAUSE_SECONDS, "w3");
             ClientSeconds.Summary seconds = walk.load().seconds().summarize(startNanos, System.nanoTime());
-            walk.log("In all: %s.", seconds);
+            walk.log("Total: %s.", seconds);
             seconds.assertAvailable();
-            walk.log("Two of four workers at once: some keys have no quorum then, and who asks for one waits.");
+            walk.log("Pausing two of four workers. Some keys lose their quorum, so their clients must wait.");
             List.of(3, 10).forEach(length -> pause(length, "w1", "w3"));
             walk.load().stop();
             walk.load().assertNoWriteLost();
@@ -72,27 +72,27 @@ class PauseWalkTest {
         long since = System.nanoTime();
         nodes.forEach(walk.load()::nodeDown);
         walk.cluster().pause(paused);
-        Waits.sleep(Duration.ofSeconds(seconds));
+        TimedWait.sleep(Duration.ofSeconds(seconds));
         walk.cluster().unpause(paused);
         long resumed = System.nanoTime();
-        Waits.untilPromptly(
-                paused + " carrying traffic again",
+        TimedWait.untilPromptly(
+                "waiting for " + paused + " to recover",
                 RECOVERY_TIMEOUT,
                 () -> nodes.stream().flatMap(node -> probe(node).stream()).findFirst());
         double back = ProgressLog.secondsSince(resumed);
         nodes.forEach(walk.load()::nodeUp);
         walk.load().awaitEveryKeyServed();
         walk.log(
-                "%s paused for %d s: back after %.1f s; %s.",
+                "%s paused for %d s: recovered after %.1f s; %s.",
                 String.join(" and ", paused),
                 seconds,
                 back,
                 walk.load().seconds().summarize(since, System.nanoTime()));
     }
 
-    /** It is ready, and writes and reads through its port are done. */
+    /** Checks readiness, a write and a read through the node. Returns the first error. */
     private Optional<String> probe(NodeUnderTest node) {
-        return Waits.result("asking " + node, RECOVERY_TIMEOUT, walk.loop().submit(() -> attempt(node)));
+        return TimedWait.result("probing " + node, RECOVERY_TIMEOUT, walk.loop().submit(() -> attempt(node)));
     }
 
     private Future<Optional<String>> attempt(NodeUnderTest node) {

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The processes behind what deploy/local runs, for what a command would take too long for. */
+/** Accesses the processes of a local cluster directly, for faults that deploy/local is too slow for or lacks. */
 final class ProcessFaults {
-    /** Part of every Linux, and of nothing else. */
+    /** Exists only on Linux. */
     static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
 
     private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(10));
 
     private ProcessFaults() {}
 
-    /** Of a node, or of the PostgreSQL of a worker, if it runs. */
+    /** Returns the node or PostgreSQL server that is running in the directory. */
     static Optional<LocalProcess> process(Path directory) {
         if (directory.getFileName().toString().startsWith("pg")) {
             return PostgresServer.in(directory).process();
@@ -40,10 +40,7 @@ final class ProcessFaults {
         }
     }
 
-    /**
-     * Whatever runs there can write to no file beyond its first few kilobytes, as if the disk were full; or can again.
-     * What it starts has the same limit.
-     */
+    /** Imitates a full disk with a file size limit of 8 KiB. New child processes inherit the limit. */
     static void setDiskFull(Path directory, boolean full) {
         process(directory).ifPresent(process -> process.processTree().forEach(pid -> limitFileSize(pid, full)));
     }
@@ -56,14 +53,14 @@ final class ProcessFaults {
                     PRLIMIT.toString(), "--pid", Long.toString(pid), full ? "--fsize=8192:" : "--fsize=unlimited:"));
             SHELL.run(command);
         } catch (IOException | AssertionError e) {
-            // A connection's process may end meanwhile; one that is still there has to have its limit.
+            // Ignore the error only if the process has exited, as a PostgreSQL backend may at any time.
             if (Files.exists(process)) {
-                throw new AssertionError("The disk of process " + pid + " cannot be set full.", e);
+                throw new AssertionError("Cannot set the file size limit of process " + pid + ".", e);
             }
         }
     }
 
-    /** In many containers not even root may limit what is another's. */
+    /** In many containers, even root cannot change the limits of another user's process. */
     private static List<String> asOwner(Path process) throws IOException {
         Object user = Files.getAttribute(process, "unix:uid");
         Object group = Files.getAttribute(process, "unix:gid");

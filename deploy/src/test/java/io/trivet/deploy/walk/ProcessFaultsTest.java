@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that the full-disk fault reaches every PostgreSQL process. */
 final class ProcessFaultsTest {
     @TempDir
     Path directory;
@@ -34,13 +35,13 @@ final class ProcessFaultsTest {
                         .map(line -> line.split(" {2,}")[1])
                         .forEach(limits::add);
             } catch (NoSuchFileException exited) {
-                assertTrue(pid != pids.get(0), "only a connection's process may have ended");
+                assertTrue(pid != pids.get(0), "only a backend process may have exited");
             }
         }
         return limits;
     }
 
-    /** At this level PostgreSQL writes nothing unasked: a write that fails right after its start would be its end. */
+    /** With this WAL level, an idle PostgreSQL writes nothing. A failed background write would crash it. */
     @Test
     @EnabledIf("hasPrlimit")
     void setsAndLiftsTheFileSizeLimit() throws IOException {

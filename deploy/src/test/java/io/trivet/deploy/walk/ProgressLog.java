@@ -2,7 +2,7 @@ package io.trivet.deploy.walk;
 
 import java.time.Duration;
 
-/** What is said while it goes on. */
+/** Prints progress messages with the elapsed time. */
 final class ProgressLog {
     private final long startNanos = System.nanoTime();
 
@@ -14,9 +14,8 @@ final class ProgressLog {
         return Duration.ofNanos(System.nanoTime() - since).toMillis() / 1000.0;
     }
 
-    /** So many of something within a time. */
     static String rate(long count, long since) {
         double seconds = secondsSince(since);
-        return "%,d in %.1f s, %,.0f a second".formatted(count, seconds, count / Math.max(seconds, 0.001));
+        return "%,d in %.1f s, %,.0f per second".formatted(count, seconds, count / Math.max(seconds, 0.001));
     }
 }

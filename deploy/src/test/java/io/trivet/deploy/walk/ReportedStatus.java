@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The cluster as one of its nodes has it. */
+/** One node's response to {@code GET /v1/cluster}. */
 record ReportedStatus(NodeUnderTest from, JsonObject json) {
     static final String PATH = "/v1/cluster";
 
@@ -26,23 +26,19 @@ record ReportedStatus(NodeUnderTest from, JsonObject json) {
         return json.getInteger("partitions");
     }
 
-    /** The active controller. */
     Optional<String> activeController() {
         return Optional.ofNullable(json.getString("active_controller"));
     }
 
-    /** What keeps it from being as planned. */
+    /** Describes the remaining work, or is empty if every partition is in place and fully replicated. */
     Optional<String> unsettled() {
         int left = moving() + waiting() + progress("under_replicated") + progress("unavailable");
         return left == 0
                 ? Optional.empty()
-                : Optional.of("%s says: %s"
+                : Optional.of("%s reports: %s"
                         .formatted(from.name(), json.getJsonObject("progress").encode()));
     }
 
-    // ---------------------------------------------------------------- workers
-
-    /** A worker as the cluster has it. */
     record Worker(String name, int number, String membership, int replicas) {
         boolean isRemoved() {
             return membership.equals("removed");
@@ -62,7 +58,7 @@ record ReportedStatus(NodeUnderTest from, JsonObject json) {
                 .toList();
     }
 
-    /** The one of that name that is not removed. */
+    /** Ignores removed workers, whose names can be reused. */
     Optional<Worker> worker(String name) {
         return workers().stream()
                 .filter(worker -> worker.name.equals(name) && !worker.isRemoved())

@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Many more requests than the cluster can carry. Whoever calls is not careful: a request is sent once, to one port, by
- * the clock and not when another one has been answered. What is not refused has to be done.
+ * Overloads the cluster and checks that the requests it accepts still succeed. Requests are sent at a fixed rate and
+ * are never retried.
  *
- * <p>Whether any has to be refused depends on the machine: a fast one is still getting faster while it is asked what it
- * can carry, and may then carry ten times that. That one too many is refused is for OverloadTest.
+ * <p>Rejections are not required here. A fast machine is still warming up while its capacity is measured, and may then
+ * handle the whole flood.
  */
 final class RequestFlood {
     static final int OVERLOAD_FACTOR = 10;
     static final int CONNECTIONS_PER_NODE = 400;
 
     private static final int KEYS = 5_000;
-    /** As many again wait for a connection as there are on the way; more would only wait here, past any limit. */
+    /** Further requests would only queue for a connection in the client, and time out there. */
     private static final int MAX_IN_FLIGHT = 8_000;
 
     private static final int BASELINE_CONCURRENCY = 64;
@@ -28,7 +28,7 @@ final class RequestFlood {
     private static final long FLOOD_MILLIS = 10_000;
     private static final long TICK_MILLIS = 5;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    /** Of what was not refused, so many of a thousand may end otherwise than done. */
+    /** The share of accepted requests that may fail. */
     private static final int TOLERATED_PER_THOUSAND = 5;
 
     private static final int REFUSED = 503;
@@ -47,12 +47,12 @@ final class RequestFlood {
         this.ports = ports;
     }
 
-    /** So many a second are done when the cluster is asked no more than it can do. */
+    /** Returns the throughput without overload, in requests per second. */
     double measureCapacity() {
         resetStatistics();
         long startNanos = System.nanoTime();
-        Waits.result(
-                "the calm before",
+        TimedWait.result(
+                "measuring the capacity",
                 TIMEOUT,
                 loop.submit(() -> ParallelJobs.run(BASELINE_REQUESTS, BASELINE_CONCURRENCY, i -> send())));
         double seconds = ProgressLog.secondsSince(startNanos);
@@ -60,12 +60,12 @@ final class RequestFlood {
         return BASELINE_REQUESTS / seconds;
     }
 
-    /** Returns the figures. */
+    /** Returns a summary for the log. */
     String run(double perSecond) {
         resetStatistics();
         long startNanos = System.nanoTime();
-        Waits.result("the flood", TIMEOUT, loop.submit(() -> sendAtRate(perSecond)));
-        String summary = ProgressLog.rate(sent, startNanos) + "; answers " + answers;
+        TimedWait.result("the flood", TIMEOUT, loop.submit(() -> sendAtRate(perSecond)));
+        String summary = ProgressLog.rate(sent, startNanos) + "; responses " + answers;
         assertAcceptedSucceeded(TOLERATED_PER_THOUSAND);
         return summary;
     }
@@ -123,7 +123,7 @@ final class RequestFlood {
             int other = sent - refused - done;
             if (other * 1_000L > (long) tolerated * (sent - refused)) {
                 throw new GuaranteeViolation(
-                        "Expected that what is not refused is done, found that of %,d requests: %s.", sent, answers);
+                        "Too many accepted requests failed. Responses to %,d requests: %s.", sent, answers);
             }
             return true;
         });

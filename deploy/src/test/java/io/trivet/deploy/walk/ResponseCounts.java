@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** How often what was answered, and what took longest. */
+/** Counts responses by status and remembers the slowest operation. */
 final class ResponseCounts {
-    static final String LOST = "no answer";
+    static final String LOST = "no response";
     static final String NOT_SENT = "no connection";
 
     private final Map<String, Long> counts = new TreeMap<>();
@@ -20,7 +20,6 @@ final class ResponseCounts {
         counts.merge(answer, 1L, Long::sum);
     }
 
-    /** @param attemptLog of an operation that has ended, attempt by attempt */
     void recordDuration(long nanos, Supplier<String> attemptLog) {
         if (nanos > longest) {
             longest = nanos;

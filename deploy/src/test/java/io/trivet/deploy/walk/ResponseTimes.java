@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts answers by their status, with the time they took. */
+/** Collects response times by HTTP status. Every 2xx status counts as 200. */
 final class ResponseTimes {
-    /** Stands for the status if the connection failed. */
+    /** The status of a request whose connection failed. */
     static final int NO_ANSWER = 0;
 
     private final Map<Integer, List<Long>> millis = new TreeMap<>();
@@ -25,7 +25,7 @@ final class ResponseTimes {
     }
 
     synchronized void assertOnly(Integer... statuses) {
-        assertTrue(List.of(statuses).containsAll(millis.keySet()), "unexpected answers: " + this);
+        assertTrue(List.of(statuses).containsAll(millis.keySet()), "Unexpected responses: " + this);
     }
 
     @Override
@@ -36,7 +36,7 @@ final class ResponseTimes {
             texts.add("%d x %s (median %d ms, %d above 1 s, longest %d ms)"
                     .formatted(
                             times.size(),
-                            status == NO_ANSWER ? "no answer" : status,
+                            status == NO_ANSWER ? "no response" : status,
                             times.get(times.size() / 2),
                             times.stream().filter(time -> time > 1_000).count(),
                             times.get(times.size() - 1)));

@@ -11,18 +11,20 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One operation, as a careful client sees to it: what was not answered, or not done, is sent again to another port, a
- * write under the same id, until its end is known or it has taken too long.
+ * Sends one operation, retrying on the next node until the outcome is known or time runs out. A write keeps its
+ * idempotency key across retries.
  */
 final class RetriedOperation {
-    /** An id may be used for 30 s. */
+    /** Shorter than the 30 s for which an idempotency key is valid. */
     private static final long LIMIT_NANOS = 20_000_000_000L;
 
     private static final long PAUSE_MILLIS = 40;
 
     /**
-     * @param home whom to ask first
-     * @param givesUp whether nothing is sent again any more
+     * The settings that a client's operations share.
+     *
+     * @param home the node to try first
+     * @param givesUp whether to stop retrying
      */
     record Sender(
             Vertx vertx,
@@ -122,7 +124,7 @@ final class RetriedOperation {
 
     private Future<Completion> unexpected(Answer answer, NodeUnderTest node) {
         return Future.failedFuture(new GuaranteeViolation(
-                "%s %s through %s: expected to be served, found %d after %d attempts: %s",
+                "%s %s through %s: unexpected status %d after %d attempts: %s",
                 request.method(), request.path(), node, answer.status(), attempts, answer.content()));
     }
 
@@ -135,6 +137,5 @@ final class RetriedOperation {
         return promise.future();
     }
 
-    /** Keeps the books about what clients ask and are told. */
     record Recorders(ResponseCounts counts, CallRecorder recorder) {}
 }

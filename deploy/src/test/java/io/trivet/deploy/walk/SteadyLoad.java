@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Clients of all ports that read and write the same few hundred keys as long as it runs. Which clients there are is
- * changed on their event loop only.
+ * Continuously reads and writes a few hundred keys through every node. The set of clients changes only on their event
+ * loop.
  */
 final class SteadyLoad {
-    /** All of them have to be served again after each fault, so fewer make a shorter walk. */
+    /** Every key must be served again after each fault, so fewer keys make the test faster. */
     private static final int COUNTERS = Math.min(200, BulkKeys.SIZE / 10);
 
     private static final int REGISTERS = COUNTERS;
@@ -79,31 +79,29 @@ final class SteadyLoad {
         });
     }
 
-    /** Returns when nothing is under way any more. */
+    /** Waits for the operations in flight. */
     void stop() {
         onLoop(() -> {
             running = false;
             clients().forEach(SteadyLoadClient::stop);
         });
-        Waits.result("the end of the load", TIMEOUT, Future.join(ends));
+        TimedWait.result("stopping the load", TIMEOUT, Future.join(ends));
     }
 
-    /** The same, when nobody is there any more who could answer. */
+    /** Stops without further retries. Use this when the whole cluster is down. */
     void abort() {
         aborting = true;
         stop();
         aborting = false;
     }
 
-    /** Fails if something happened that must not. */
+    /** Fails if any client has detected a violation. */
     void check() {
         List<Future<Void>> all = loop.call(() -> List.copyOf(ends));
-        all.stream().filter(Future::failed).forEach(end -> Waits.result("the load", TIMEOUT, end));
+        all.stream().filter(Future::failed).forEach(end -> TimedWait.result("the load", TIMEOUT, end));
     }
 
-    // ---------------------------------------------------------------- nodes that come and go
-
-    /** A node that serves: one that came, or came back. */
+    /** Call this when a new or restarted node is ready. */
     void nodeUp(NodeUnderTest node) {
         ports.add(node);
         onLoop(() -> {
@@ -118,23 +116,21 @@ final class SteadyLoad {
         });
     }
 
-    /** A node that is about to be away; its clients go to others meanwhile. */
+    /** Call this before a node is paused or killed. Its clients keep running and use other nodes. */
     void nodeDown(NodeUnderTest node) {
         onLoop(() -> clients.get(node).forEach(SteadyLoadClient::nodeDown));
     }
 
-    /** A node that never comes back; nor do its clients. */
+    /** Stops the node's clients permanently. */
     void nodeRemoved(NodeUnderTest node) {
         ports.remove(node);
         onLoop(() -> clients.remove(node).forEach(SteadyLoadClient::stop));
     }
 
-    // ---------------------------------------------------------------- coverage
-
-    /** Waits until every key has been read and written by something that began after now. */
+    /** Waits until every key has been read and written by operations that started after this call. */
     void awaitEveryKeyServed() {
         long since = System.nanoTime();
-        Waits.until("reads and writes of every key under load", TIMEOUT, () -> {
+        TimedWait.until("waiting for a read and a write of every key", TIMEOUT, () -> {
             check();
             return loop.call(() -> notServed(since));
         });
@@ -147,13 +143,13 @@ final class SteadyLoad {
                 .toList();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        missing.size() + " keys are not served, " + missing.get(0) + " among them; answers: " + counts);
+                : Optional.of(missing.size() + " keys are not served, " + missing.get(0) + " among them; responses: "
+                        + counts);
     }
 
-    /** Reads every key once more, the load being stopped, and compares it with all that is known of it. */
+    /** Compares each key's version with the number of writes to it. The load must be stopped. */
     void assertNoWriteLost() {
-        Waits.result(
+        TimedWait.result(
                 "reading the keys of the load",
                 TIMEOUT,
                 loop.submit(() -> ParallelJobs.run(
@@ -179,9 +175,6 @@ final class SteadyLoad {
         }
     }
 
-    // ---------------------------------------------------------------- figures
-
-    /** Begins a new span of time to measure. */
     void resetStatistics() {
         loop.call(() -> {
             counts.clear();
@@ -191,7 +184,7 @@ final class SteadyLoad {
     }
 
     String summary() {
-        return loop.call(() -> "answers " + counts + "; longest gap of each client in ms: "
+        return loop.call(() -> "responses " + counts + "; longest gap of each client in ms: "
                 + clients()
                         .map(client -> client.name() + " "
                                 + Duration.ofNanos(client.longestGap()).toMillis())

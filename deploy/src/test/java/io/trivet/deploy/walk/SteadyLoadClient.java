@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Goes round the keys for ever: reads one, and changes it according to what it has read. */
+/** Cycles through the keys, reading and then updating each one. */
 final class SteadyLoadClient {
-    /** So that nine processes on two cores have something left for what is to be seen. */
+    /** Leaves some CPU time for the cluster, whose nine processes may share two cores. */
     private static final long BETWEEN_VISITS_MILLIS = 4;
 
     private static final int UNCONDITIONAL_ONE_IN = 4;
@@ -39,7 +39,7 @@ final class SteadyLoadClient {
         Collections.shuffle(this.keys, random);
     }
 
-    /** Fails with the first thing that must not happen. */
+    /** The future completes after {@link #stop}, or fails on the first violation. */
     Future<Void> start() {
         running = true;
         end = Promise.promise();
@@ -54,7 +54,6 @@ final class SteadyLoadClient {
         seconds.stopped(name, System.nanoTime());
     }
 
-    /** It goes on through other ports. */
     void nodeDown() {
         seconds.nodeDown(name, System.nanoTime());
     }
@@ -106,21 +105,18 @@ final class SteadyLoadClient {
                 HttpCallMapper.stamp(read).map(Precondition::ifMatch).orElse(Precondition.ifAbsent()));
     }
 
-    // ---------------------------------------------------------------- figures
-
     private void succeeded() {
         longestGap = longestGap();
         lastSuccess = System.nanoTime();
         seconds.succeeded(name, lastSuccess);
     }
 
-    /** Begins a new span of time to measure. */
     void resetStatistics() {
         lastSuccess = System.nanoTime();
         longestGap = 0;
     }
 
-    /** Without a success, the present one included. */
+    /** Returns the longest time without a success in nanoseconds, including the current gap. */
     long longestGap() {
         return Math.max(longestGap, System.nanoTime() - lastSuccess);
     }

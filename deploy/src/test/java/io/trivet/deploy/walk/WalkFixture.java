@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A real cluster, and all that is done to it and looked up during a walk through it. */
+/** The cluster, clients and checks that the tests of deploy/walk share. */
 final class WalkFixture implements AutoCloseable {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
 
@@ -20,7 +20,9 @@ final class WalkFixture implements AutoCloseable {
     private final DatabaseChecker databases;
     private final ClusterInspector inspector;
 
-    /** @param logs where to leave what explains a failure */
+    /**
+     * @param logs the directory for diagnostics after a failure
+     */
     WalkFixture(int controllers, int workers, Path logs) throws IOException {
         this.logs = logs;
         cluster = new LocalTestCluster(controllers, workers);
@@ -68,8 +70,6 @@ final class WalkFixture implements AutoCloseable {
         progress.log(format, arguments);
     }
 
-    // ---------------------------------------------------------------- steps
-
     void run(Runnable steps) throws IOException {
         try {
             steps.run();
@@ -77,7 +77,7 @@ final class WalkFixture implements AutoCloseable {
             log("FAILED: %s", e.getMessage());
             cluster.saveDiagnostics(logs);
             recorder.save(logs.resolve("history"));
-            log("What the processes say of it is in %s, and so is what the clients saw.", logs.toAbsolutePath());
+            log("The logs and the call history are in %s.", logs.toAbsolutePath());
             throw e;
         }
     }
@@ -85,42 +85,40 @@ final class WalkFixture implements AutoCloseable {
     void start(String what) {
         long startNanos = System.nanoTime();
         cluster.start();
-        log("%s: serves after %.1f s.", what, ProgressLog.secondsSince(startNanos));
+        log("%s: ready after %.1f s.", what, ProgressLog.secondsSince(startNanos));
     }
 
-    void writeThroughEveryPort() {
-        log("Written through all %d ports: %s.", cluster.nodes().size(), bulkKeys.write());
+    void writeThroughEveryNode() {
+        log("Wrote the bulk keys through all %d nodes: %s.", cluster.nodes().size(), bulkKeys.write());
         databases.awaitThreeReplicas(BulkKeys.PREFIX, bulkKeys.values());
-        log("Every key is on exactly three workers, equal in stamp and value.");
+        log("Every key is on exactly three workers, with the same stamp and value.");
         awaitEqualReplicas();
     }
 
-    /** Ten times what it can carry, with no load besides. */
+    /** Sends ten times the measured capacity. The steady load must be stopped. */
     void flood() {
         double capacity = flood.measureCapacity();
-        log("Carries %,.0f requests a second.", capacity);
+        log("Capacity: %,.0f requests per second.", capacity);
         log("Flooded: %s.", flood.run(RequestFlood.OVERLOAD_FACTOR * capacity));
     }
 
-    /** With nothing under way, for every write changes the digests, and so does every move. */
+    /** The load must be stopped, because every write changes the digests. */
     void awaitEqualReplicas() {
         long startNanos = System.nanoTime();
         inspector.awaitSettled();
         databases.awaitEqualDigests(inspector.partitions());
-        log(
-                "All copies are where they should be, and equal by digest; that took %.1f s.",
-                ProgressLog.secondsSince(startNanos));
+        log("All replicas are in place and their digests match after %.1f s.", ProgressLog.secondsSince(startNanos));
     }
 
-    /** With no load. */
+    /** The load must be stopped. */
     void assertNothingLost() {
         load.assertNoWriteLost();
-        log("Of the load nothing is lost: %s.", load.writeTotals());
-        log("Of the other keys nothing is lost: read %s.", bulkKeys.read());
+        log("No write of the load was lost: %s.", load.writeTotals());
+        log("No bulk key was lost: read %s.", bulkKeys.read());
     }
 
     void assertLinearizable() {
-        log("As the simulation's checker has it: %s.", recorder.assertLinearizable(CHECK_TIMEOUT));
+        log("History checked: %s.", recorder.assertLinearizable(CHECK_TIMEOUT));
     }
 
     @Override
@@ -128,6 +126,6 @@ final class WalkFixture implements AutoCloseable {
         http.close();
         loop.close();
         cluster.close();
-        log("Ended and removed.");
+        log("Stopped and deleted the cluster.");
     }
 }

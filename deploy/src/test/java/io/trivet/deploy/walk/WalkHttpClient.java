@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Requests over connections that stay open. */
+/** Sends HTTP requests to nodes over pooled connections. */
 final class WalkHttpClient implements AutoCloseable {
     private static final int CONNECTIONS_PER_NODE = 32;
     private static final int CONNECT_MILLIS = 2_000;
-    /** A request has 5 s; whoever has not answered by then, and well beyond, will not. */
+    /** Well above the server's default request timeout of 5 s. */
     static final int RESPONSE_TIMEOUT_MILLIS = 9_000;
 
     private final LocalHttpClient connections;
@@ -26,7 +26,6 @@ final class WalkHttpClient implements AutoCloseable {
         this(vertx, CONNECTIONS_PER_NODE, RESPONSE_TIMEOUT_MILLIS);
     }
 
-    /** @param responseTimeoutMillis whoever has not answered by then is not waited for */
     WalkHttpClient(Vertx vertx, int connectionsPerNode, int responseTimeoutMillis) {
         this.responseTimeoutMillis = responseTimeoutMillis;
         connections = new LocalHttpClient(vertx, Duration.ofMillis(CONNECT_MILLIS), connectionsPerNode);
@@ -47,7 +46,7 @@ final class WalkHttpClient implements AutoCloseable {
         }
     }
 
-    /** Whoever is still at work gives up. */
+    /** Tells running operations to stop retrying. */
     @Override
     public void close() {
         closed = true;

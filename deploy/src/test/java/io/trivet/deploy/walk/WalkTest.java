@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Run by deploy/walk. */
+/** Takes a real cluster through overload, crashes and malformed requests. Run it with {@code deploy/walk}. */
 @Tag("walk")
 class WalkTest {
     private static final int MALFORMED = 10_000;
@@ -31,9 +31,9 @@ class WalkTest {
     void servesEveryKeyThroughEveryFaultAndLosesNothing() throws IOException {
         walk.run(() -> {
             walk.start("Starting a new cluster in " + walk.cluster().location());
-            walk.writeThroughEveryPort();
+            walk.writeThroughEveryNode();
             walk.bulkKeys().assertOnlyStatuses("201");
-            walk.log("Read back through other ports: %s.", walk.bulkKeys().read());
+            walk.log("Read back through other nodes: %s.", walk.bulkKeys().read());
             walk.bulkKeys().assertOnlyStatuses("200");
             walk.flood();
             walk.load().start();
@@ -46,8 +46,6 @@ class WalkTest {
             walk.assertLinearizable();
         });
     }
-
-    // ---------------------------------------------------------------- faults
 
     private void withFault(String what, String faultCommand, Runnable meanwhile, String repairCommand) {
         SteadyLoad load = walk.load();
@@ -63,17 +61,17 @@ class WalkTest {
         load.resetStatistics();
         startNanos = System.nanoTime();
         walk.cluster().run(repairCommand.split(" "));
-        walk.log("Mended by deploy/local %s, %.1f s.", repairCommand, ProgressLog.secondsSince(startNanos));
+        walk.log("Repaired with deploy/local %s in %.1f s.", repairCommand, ProgressLog.secondsSince(startNanos));
         load.awaitEveryKeyServed();
-        walk.log("After that: %s.", load.summary());
+        walk.log("After the repair: %s.", load.summary());
         load.stop();
         walk.awaitEqualReplicas();
         load.start();
     }
 
     private void writeAndReadAll() {
-        walk.log("All other keys written: %s.", walk.bulkKeys().write());
-        walk.log("All other keys read: %s.", walk.bulkKeys().read());
+        walk.log("Wrote the bulk keys: %s.", walk.bulkKeys().write());
+        walk.log("Read the bulk keys: %s.", walk.bulkKeys().read());
     }
 
     private void killEverything() {
@@ -81,29 +79,26 @@ class WalkTest {
         int killed = walk.cluster().killEverything();
         walk.log("All %d processes killed at once under load.", killed);
         walk.load().abort();
-        walk.start("Starting it again");
+        walk.start("Restarting the cluster");
         walk.assertNothingLost();
         walk.awaitEqualReplicas();
     }
 
-    // ---------------------------------------------------------------- nonsense
-
     private void sendMalformedRequests() {
         long startNanos = System.nanoTime();
         String answers = new HttpFuzzer(walk.cluster().nodes().subList(0, 2), SEED).send(MALFORMED);
-        walk.log("Malformed requests to c1 and w1: %s; answers %s.", ProgressLog.rate(MALFORMED, startNanos), answers);
+        walk.log(
+                "Malformed requests to c1 and w1: %s; responses %s.", ProgressLog.rate(MALFORMED, startNanos), answers);
         String truncated = walk.inspector()
                 .get("/v1/kv?prefix=" + FuzzRequests.TRUNCATED_PREFIX)
                 .getJsonArray("keys")
                 .encode();
-        assertEquals("[]", truncated, "keys of requests whose content was cut short");
+        assertEquals("[]", truncated, "keys written by truncated requests");
         walk.load().start();
         walk.load().awaitEveryKeyServed();
         walk.load().stop();
         walk.load().assertNoWriteLost();
-        walk.log(
-                "After that the cluster serves as before: read %s.",
-                walk.bulkKeys().read());
+        walk.log("The cluster still serves every key: read %s.", walk.bulkKeys().read());
         walk.bulkKeys().assertOnlyStatuses("200");
     }
 }

@@ -1,2 +1,5 @@
-/** A walk through a real cluster: every process a real one, started, broken and started again as a user would. */
+/**
+ * Fault tests on clusters of real processes. Start reading at {@code WalkTest} for scripted faults (deploy/walk), or at
+ * {@code ChaosRun} for random faults (deploy/chaos).
+ */
 package io.trivet.deploy.walk;

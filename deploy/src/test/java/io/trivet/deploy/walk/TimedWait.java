@@ -9,13 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Waits of the test's own thread, each with a limit. */
-final class Waits {
+/** Blocks the test thread until a result or condition arrives, with a time limit. */
+final class TimedWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    /** For what lasts a moment only. */
     private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(20);
 
-    private Waits() {}
+    private TimedWait() {}
 
     static <T> T result(String what, Duration limit, Future<T> future) {
         try {
@@ -26,19 +25,21 @@ final class Waits {
             }
             throw new AssertionError(what + ": failed with " + e.getCause(), e.getCause());
         } catch (TimeoutException e) {
-            throw new AssertionError(what + ": not done within " + limit.toSeconds() + " s", e);
+            throw new AssertionError(what + ": timed out after " + limit.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError(what + ": interrupted", e);
         }
     }
 
-    /** @param missing a sentence about what is not yet so, or nothing */
+    /**
+     * @param missing describes the unmet condition, or is empty once the condition holds
+     */
     static void until(String what, Duration limit, Supplier<Optional<String>> missing) {
         until(what, limit, POLL_INTERVAL, missing);
     }
 
-    /** The same, as soon as can be. */
+    /** Polls more often, to catch a short-lived state or to measure a time. */
     static void untilPromptly(String what, Duration limit, Supplier<Optional<String>> missing) {
         until(what, limit, FAST_POLL_INTERVAL, missing);
     }
@@ -47,7 +48,7 @@ final class Waits {
         long startNanos = System.nanoTime();
         for (Optional<String> why = missing.get(); why.isPresent(); why = missing.get()) {
             if (System.nanoTime() - startNanos > limit.toNanos()) {
-                throw new AssertionError(what + ": not within " + limit.toSeconds() + " s. " + why.get());
+                throw new AssertionError(what + ": timed out after " + limit.toSeconds() + " s. " + why.get());
             }
             sleep(between);
         }
