@@ -56,7 +56,7 @@ final class KeyVersionChecker {
         checkConsistent(seen);
         if (seen.version <= seen.known) {
             throw new GuaranteeViolation(
-                    "Key %s: a write through %s was acknowledged as version %d, but version %d was known before it began.",
+                    "Key %s: a write through %s was acknowledged as version %d, but version %d was known before.",
                     key, seen.through, seen.version, seen.known);
         }
         if (!acknowledged.add(seen.version)) {
