@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs in the image that Kubernetes calls, before a process that answers as it is told to. */
+/** Tests the container scripts that Kubernetes calls, against a stub HTTP server and a fake {@code java}. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(60)
 final class ContainerTest {
@@ -55,7 +55,7 @@ final class ContainerTest {
         server.stop(0);
     }
 
-    /** As told, the last of it again and again. */
+    /** Responds with the queued statuses in order, and then repeats the last one. */
     private void respond(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                 + exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
@@ -86,39 +86,38 @@ final class ContainerTest {
         return process.waitFor() + ": " + output;
     }
 
-    // ---------------------------------------------------------------- leave
-
     @Test
-    void whoIsNeededIsAskedAgain() throws Exception {
+    void leaveRetriesWhileRefused() throws Exception {
         statuses.addAll(List.of(409, 503, 204));
         assertEquals("0: ", run("leave", "60", "0"));
         assertEquals(List.of("POST /v1/leave []", "POST /v1/leave []", "POST /v1/leave []"), List.copyOf(requests));
     }
 
     @Test
-    void whoIsNeededForTooLongIsEndedAndItIsSaidWhy() throws Exception {
+    void leaveGivesUpAfterTimeoutAndPrintsTheReason() throws Exception {
         statuses.add(409);
-        assertEquals("0: It is ended although it had better stay: " + REFUSAL + "\n", run("leave", "1"));
+        assertEquals(
+                "0: The node could not leave safely within 1 s and will be stopped anyway. Its last response: "
+                        + REFUSAL + "\n",
+                run("leave", "1"));
     }
 
     @Test
-    void whoDoesNotAnswerIsNotAskedAgain() throws Exception {
+    void leaveDoesNotRetryAnUnreachableNode() throws Exception {
         server.stop(0);
         assertTrue(run("leave", "60").startsWith("0: "));
     }
 
     @Test
-    void theTokenIsShown() throws Exception {
+    void leaveSendsTheToken() throws Exception {
         statuses.add(204);
         assertEquals(
                 0, start(Map.of("TRIVET_TOKEN", "secret"), "leave", "60", "0").waitFor());
         assertEquals("POST /v1/leave [Bearer secret]", requests.remove());
     }
 
-    // ---------------------------------------------------------------- alive
-
     @Test
-    void aliveIsWhoAnswersAtAll() throws Exception {
+    void aliveSucceedsOnlyWhileTheNodeResponds() throws Exception {
         statuses.add(200);
         assertEquals("0: ", run("alive"));
         assertEquals("GET /health/live []", requests.remove());
@@ -126,9 +125,7 @@ final class ContainerTest {
         assertNotEquals("0", run("alive").split(":")[0]);
     }
 
-    // ---------------------------------------------------------------- run
-
-    /** In place of Java's. */
+    /** Returns an environment in which the given script replaces {@code java}. */
     private Map<String, String> fakeJava(String script) throws IOException {
         Path program = directory.resolve("java");
         Files.writeString(program, "#!/usr/bin/env bash\n" + script + "\n");
@@ -137,28 +134,28 @@ final class ContainerTest {
     }
 
     @Test
-    void whatEndsForItselfEndsTheContainerWithItsCode() throws Exception {
+    void runPassesOnTheExitCode() throws Exception {
         assertEquals(42, start(fakeJava("exit 42"), "run", "worker").waitFor());
     }
 
     @Test
-    void whoMustNotBeStartedAgainWaitsAndCountsAsAlive() throws Exception {
+    void runIdlesAndStaysAliveIfTheNodeMustNotRestart() throws Exception {
         server.stop(0);
         Process container = start(fakeJava("exit 3"), "run", "worker");
         try (var lines = container.inputReader()) {
-            assertTrue(lines.readLine().contains("until somebody has looked why"));
+            assertTrue(lines.readLine().contains("needs an operator"));
             assertEquals("0: ", run("alive"));
             container.toHandle().destroy();
             assertTrue(container.waitFor(10, TimeUnit.SECONDS));
         }
         assertEquals(3, container.exitValue());
-        // Started again, it is alive only if it is.
+        // After a restart, the liveness probe depends on the node again.
         assertEquals(1, start(fakeJava("exit 1"), "run", "worker").waitFor());
         assertNotEquals("0", run("alive").split(":")[0]);
     }
 
     @Test
-    void theProcessIsToldToEndAndWaitedFor() throws Exception {
+    void runForwardsSigtermAndWaits() throws Exception {
         Process container = start(fakeJava("""
                 sleep 60 &
                 trap 'kill "$!"; echo ending; exit 5' TERM
@@ -175,7 +172,7 @@ final class ContainerTest {
     }
 
     @Test
-    void itHasToBeSaidWhichProcess() throws Exception {
+    void runRequiresARole() throws Exception {
         assertTrue(run("run").startsWith("2: "));
     }
 }

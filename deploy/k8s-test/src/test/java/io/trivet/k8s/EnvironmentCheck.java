@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Variables: what they refer to is there, and before them, and what is secret is referred to. */
+/** Checks that references in environment variables resolve, and that passwords and tokens come from Secrets. */
 final class EnvironmentCheck implements ManifestCheck {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\(([A-Za-z_]+)\\)");
 
-    /** What docs/kubernetes.md says has to be made by hand, where no overlay makes it. */
+    /** The Secret that docs/how-to/kubernetes.md tells users to create if their overlay does not generate it. */
     private static final Map<String, Set<String>> SECRETS = Map.of("trivet", Set.of("postgres-password", "token"));
 
     @Override
@@ -33,17 +33,17 @@ final class EnvironmentCheck implements ManifestCheck {
                                     name));
                     container.getEnv().stream()
                             .flatMap(variable -> secret(variable).stream())
-                            .forEach(secret -> secret(manifests, secret, problems));
+                            .forEach(secret -> checkSecret(manifests, secret, problems));
                 }));
         manifests
                 .workloads()
                 .forEach(workload -> problems.require(
                         Boolean.FALSE.equals(workload.pod().getEnableServiceLinks()),
-                        "%s is told of Services by variables such as TRIVET_PORT, which are no settings",
+                        "%s gets service link variables such as TRIVET_PORT, which are not settings",
                         workload.name()));
     }
 
-    /** Kubernetes leaves a reference as it stands when what it refers to comes later. */
+    /** Kubernetes expands a reference only if its variable is defined earlier in the list. */
     private static void checkVariables(Container container, Problems problems) {
         Set<String> defined = new HashSet<>();
         for (EnvVar variable : container.getEnv()) {
@@ -54,14 +54,12 @@ final class EnvironmentCheck implements ManifestCheck {
                     .map(found -> found.group(1))
                     .forEach(name -> problems.require(
                             defined.contains(name),
-                            "%s refers to %s, which does not come before it",
+                            "%s refers to %s, which is not defined earlier",
                             variable.getName(),
                             name));
             problems.require(defined.add(variable.getName()), "%s is set twice", variable.getName());
             problems.require(
-                    value.isEmpty() || !isSecret(variable.getName()),
-                    "%s is there for all to read",
-                    variable.getName());
+                    value.isEmpty() || !isSecret(variable.getName()), "%s is set in plain text", variable.getName());
         }
     }
 
@@ -73,19 +71,19 @@ final class EnvironmentCheck implements ManifestCheck {
         return Optional.ofNullable(variable.getValueFrom()).map(from -> from.getSecretKeyRef());
     }
 
-    private static void secret(Manifests manifests, SecretKeySelector wanted, Problems problems) {
+    private static void checkSecret(Manifests manifests, SecretKeySelector wanted, Problems problems) {
         Optional<Secret> generated = manifests.find(Secret.class, wanted.getName());
         Set<String> keys = generated
                 .map(secret -> secret.getData().keySet())
                 .orElseGet(() -> SECRETS.getOrDefault(wanted.getName(), Set.of()));
         problems.require(
                 Boolean.TRUE.equals(wanted.getOptional()) || keys.contains(wanted.getKey()),
-                "nobody makes %s of Secret %s",
+                "missing key %s of Secret %s",
                 wanted.getKey(),
                 wanted.getName());
     }
 
-    /** With all references replaced, given what they stand for. */
+    /** Replaces each {@code $(NAME)} with its value. */
     static String expand(String value, Map<String, String> known) {
         return REFERENCE
                 .matcher(value)

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * A Deployment or a StatefulSet.
  *
- * @param claims the volumes that each pod gets for itself
+ * @param claims the templates for each pod's own volumes
  */
 record KubernetesWorkload(
         String name, LabelSelector selector, PodTemplateSpec template, List<PersistentVolumeClaim> claims) {
@@ -45,13 +45,13 @@ record KubernetesWorkload(
         return template.getSpec();
     }
 
-    /** Sidecars too. */
+    /** Includes sidecars. */
     List<Container> containers() {
         return Stream.concat(pod().getInitContainers().stream(), pod().getContainers().stream())
                 .toList();
     }
 
-    /** The one that runs Trivet; it is called like the workload. */
+    /** Returns the container that runs Trivet, which has the same name as the workload. */
     Container trivet() {
         return pod().getContainers().stream()
                 .filter(container -> container.getName().equals(name))

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** What {@code kubectl apply -k} would send: rendered by kubectl, or by kustomize itself; neither asks any cluster. */
+/** Renders an overlay as {@code kubectl apply -k} would, with kubectl or kustomize. It needs no cluster. */
 final class Kustomize {
-    /** From this module's directory, in which its tests run. */
+    /** Relative to this module's directory, where the tests run. */
     static final Path REPOSITORY_ROOT = Path.of("..", "..");
 
     private static final List<List<String>> PROGRAMS =
@@ -21,8 +21,7 @@ final class Kustomize {
 
     private Kustomize() {}
 
-    /** Without one of the two nothing of this can be tested. */
-    static boolean isThere() {
+    static boolean isInstalled() {
         return program().isPresent();
     }
 
@@ -45,7 +44,7 @@ final class Kustomize {
             String stderr = Files.readString(errors);
             Files.delete(errors);
             if (!exited || process.exitValue() != 0 || !stderr.isEmpty()) {
-                throw new AssertionError(command + " said: " + stderr);
+                throw new AssertionError(command + " failed: " + stderr);
             }
             return rendered;
         } catch (IOException e) {

@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.List;
 import java.util.Optional;
 
-/** How pods begin and end: one at a time, in order, and never for no good reason. */
+/** Checks that pods restart only when necessary, and that they shut down gracefully and one at a time. */
 final class LifecycleCheck implements ManifestCheck {
-    /** Seconds for the last question, what is lingered after it, and an end in order. */
+    /** Covers the last leave request, the wait after it, and a graceful shutdown. */
     private static final long SHUTDOWN_SECONDS = 30;
 
     private static final List<String> ALIVE = List.of("/trivet/alive");
@@ -36,27 +36,29 @@ final class LifecycleCheck implements ManifestCheck {
                 .ifPresent(scaler -> checkAutoscaler(manifests, scaler, problems));
     }
 
-    /** To one that has ended on purpose /health/live answers nothing; so liveness is asked of a program that knows. */
+    /**
+     * Liveness must use the script. A node that stopped on purpose does not serve /health/live, but must not be
+     * restarted.
+     */
     private static void checkProbes(Container trivet, Problems problems) {
         problems.require(
                 runsAliveScript(trivet.getLivenessProbe()) && runsAliveScript(trivet.getStartupProbe()),
-                "%s is started again when it must not be",
+                "%s is not probed with /trivet/alive",
                 trivet.getName());
         problems.require(
                 toleratedFailureSeconds(trivet.getLivenessProbe()) >= 60
                         && toleratedFailureSeconds(trivet.getStartupProbe()) >= 60,
-                "%s is killed for being slow for a moment",
+                "%s is killed after less than 60 s of failed probes",
                 trivet.getName());
         problems.require(
                 trivet.getReadinessProbe() != null
                         && trivet.getReadinessProbe().getHttpGet() != null
                         && "/health/ready"
                                 .equals(trivet.getReadinessProbe().getHttpGet().getPath()),
-                "%s is asked by clients when it is not ready",
+                "%s is not probed at /health/ready",
                 trivet.getName());
     }
 
-    /** For so many seconds it may fail. */
     private static int toleratedFailureSeconds(Probe probe) {
         return Optional.ofNullable(probe)
                 .map(present -> present.getPeriodSeconds() * present.getFailureThreshold())
@@ -76,33 +78,34 @@ final class LifecycleCheck implements ManifestCheck {
                 workload.trivet().getLifecycle().getPreStop().getExec().getCommand();
         problems.require(
                 preStop.size() == 2 && ProductFacts.hasScript(preStop.get(0)),
-                "%s does not hand over before it ends",
+                "%s has no valid preStop hook",
                 workload.name());
         long retrySeconds = Long.parseLong(preStop.get(preStop.size() - 1).replaceAll("\\D", "0"));
         problems.require(
                 workload.pod().getTerminationGracePeriodSeconds() >= retrySeconds + SHUTDOWN_SECONDS,
-                "%s is killed before it has ended in order",
+                "%s is killed before a graceful shutdown can finish",
                 workload.name());
     }
 
     private static void checkPostgres(Container postgres, Problems problems) {
         problems.require(
                 "Always".equals(postgres.getRestartPolicy()) && postgres.getStartupProbe() != null,
-                "PostgreSQL does not start before its worker and end after it");
+                "PostgreSQL does not start before its worker and stop after it");
         problems.require(
                 postgres.getLivenessProbe() == null && toleratedFailureSeconds(postgres.getStartupProbe()) >= 1_800,
                 "PostgreSQL is killed when it is slow");
         problems.require(
-                postgres.getArgs().contains("listen_addresses=127.0.0.1"), "others than its worker reach PostgreSQL");
+                postgres.getArgs().contains("listen_addresses=127.0.0.1"),
+                "PostgreSQL is reachable from outside its pod");
     }
 
     private static void checkWorkers(StatefulSet workers, Problems problems) {
         problems.require(
                 "Parallel".equals(workers.getSpec().getPodManagementPolicy()),
-                "each worker waits for the one before to be ready, which it is only with the others");
+                "workers must start in parallel, because a single worker cannot become ready");
         problems.require(
                 workers.getSpec().getMinReadySeconds() >= 10,
-                "the next worker is restarted before the last one leads again what is its own");
+                "the next worker is restarted before the previous one regains its partitions");
         var retention = workers.getSpec().getPersistentVolumeClaimRetentionPolicy();
         problems.require(
                 retention != null
@@ -114,16 +117,16 @@ final class LifecycleCheck implements ManifestCheck {
     private static void checkAutoscaler(Manifests manifests, HorizontalPodAutoscaler scaler, Problems problems) {
         problems.require(
                 manifests.workers().getSpec().getReplicas() == null,
-                "the number of workers is said twice: 'apply' would undo what the autoscaler did");
+                "the number of workers is set twice: 'apply' would undo what the autoscaler did");
         problems.require(
                 "Disabled".equals(scaler.getSpec().getBehavior().getScaleDown().getSelectPolicy()),
-                "workers are taken away undrained");
+                "workers are removed without being drained");
         String container =
                 scaler.getSpec().getMetrics().get(0).getContainerResource().getContainer();
         problems.require(
                 KubernetesWorkload.of(manifests.workers()).containers().stream()
                         .anyMatch(each -> each.getName().equals(container)),
-                "there is no container %s to be measured",
+                "there is no container %s for the autoscaler's metric",
                 container);
     }
 }

@@ -3,12 +3,12 @@ package io.trivet.k8s;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks at one side of all manifests of an overlay, and names what is wrong. */
+/** Checks one aspect of an overlay's manifests. */
 @FunctionalInterface
 interface ManifestCheck {
     void check(Manifests manifests, Problems problems);
 
-    /** What was found. */
+    /** Collects a message for each violated requirement. */
     final class Problems {
         private final List<String> messages = new ArrayList<>();
 

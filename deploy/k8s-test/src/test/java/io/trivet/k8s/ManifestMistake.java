@@ -3,10 +3,9 @@ package io.trivet.k8s;
 import java.util.stream.Stream;
 
 /**
- * Something that somebody might get wrong.
+ * A text replacement that breaks a rendered overlay in a way that a check must detect.
  *
- * @param problem a part of what has to be said of it
- * @param replacement what is put in the place of something right
+ * @param problem a fragment of the expected message
  */
 record ManifestMistake(String problem, String overlay, String original, String replacement) {
     static Stream<ManifestMistake> all() {
@@ -36,26 +35,23 @@ record ManifestMistake(String problem, String overlay, String original, String r
         String spec = "selector:\n    app.kubernetes.io/component: worker";
         return Stream.of(
                 minikube("Service workers selects nothing", spec, spec + "s"),
-                minikube("the workers' Service peers is not there", "serviceName: workers", "serviceName: peers"),
+                minikube("the workers' Service peers is missing", "serviceName: workers", "serviceName: peers"),
                 production(
-                        "nothing is called wroker",
+                        "unknown target wroker",
                         "kind: StatefulSet\n    name: worker",
                         "kind: StatefulSet\n    name: wroker"),
                 production(
-                        "is of more than one workload",
+                        "must select exactly one workload",
                         "selector:\n    matchLabels:\n      app.kubernetes.io/component: controller\n",
                         "selector:\n    matchLabels:\n"),
-                minikube(
-                        "keeps its pods apart from others",
-                        "            app.kubernetes.io/component: worker\n" + spread,
-                        spread),
+                minikube("has a spread rule", "            app.kubernetes.io/component: worker\n" + spread, spread),
                 new ManifestMistake(
                         "ServiceMonitor selects 0 Services",
                         "monitored",
                         "matchLabels:\n      app.kubernetes.io/component: members",
                         "matchLabels:\n      app.kubernetes.io/component: nobody"),
                 new ManifestMistake(
-                        "ServiceMonitor wants a port",
+                        "ServiceMonitor scrapes port",
                         "monitored",
                         "path: /metrics\n    port: http",
                         "path: /metrics\n    port: web"));
@@ -63,17 +59,17 @@ record ManifestMistake(String problem, String overlay, String original, String r
 
     private static Stream<ManifestMistake> ports() {
         return Stream.of(
-                minikube("goes to port web", "targetPort: http", "targetPort: web"),
+                minikube("targets port web", "targetPort: http", "targetPort: web"),
                 minikube("where nothing is served", "path: /health/ready", "path: /healthz"),
                 minikube(
-                        "which it has not",
+                        "which it does not declare",
                         "path: /health/ready\n            port: http",
                         "path: /health/ready\n            port: web"),
                 minikube(
-                        "scraped where there are no figures",
+                        "scraped at a port or path without metrics",
                         "prometheus.io/path: /metrics",
                         "prometheus.io/path: /prometheus"),
-                minikube("at which nobody listens", "- port: 5702", "- port: 5703"),
+                minikube("which no container declares", "- port: 5702", "- port: 5703"),
                 new ManifestMistake(
                         "nothing is served at /figures",
                         "monitored",
@@ -83,23 +79,25 @@ record ManifestMistake(String problem, String overlay, String original, String r
 
     private static Stream<ManifestMistake> environment() {
         return Stream.of(
-                minikube("which does not come before it", "$(NAMESPACE)", "$(LATER)"),
+                minikube("which is not defined earlier", "$(NAMESPACE)", "$(LATER)"),
                 minikube(
                         "there is no ConfigMap",
                         "configMapRef:\n            name: settings",
                         "configMapRef:\n            name: other"),
-                production("nobody makes password of Secret", "key: postgres-password", "key: password"),
+                production("missing key password of Secret", "key: postgres-password", "key: password"),
                 minikube(
-                        "TRIVET_POSTGRES_PASSWORD is there for all to read",
+                        "TRIVET_POSTGRES_PASSWORD is set in plain text",
                         "name: TRIVET_POSTGRES_PASSWORD\n          valueFrom:\n            secretKeyRef:\n"
                                 + "              key: postgres-password\n              name: trivet",
                         "name: TRIVET_POSTGRES_PASSWORD\n          value: trivet"),
-                minikube("by variables such as TRIVET_PORT", "enableServiceLinks: false", "enableServiceLinks: true"),
+                minikube("variables such as TRIVET_PORT", "enableServiceLinks: false", "enableServiceLinks: true"),
                 minikube("TRIVET_REPLACE", "TRIVET_REPLACE_AFTER: 45s", "TRIVET_REPLACE_AFTR: 45s"),
                 minikube("REPLACE_AFTER", "TRIVET_REPLACE_AFTER: 45s", "TRIVET_REPLACE_AFTER: soon"),
                 minikube("listens on port 5709 for 'bus'", "TRIVET_BUS_PORT: \"5702\"", "TRIVET_BUS_PORT: \"5709\""),
                 minikube(
-                        "does not listen where others reach it", "fieldPath: status.podIP", "fieldPath: status.hostIP"),
+                        "does not listen on a reachable address",
+                        "fieldPath: status.podIP",
+                        "fieldPath: status.hostIP"),
                 minikube(
                         "SEED_NODES is not the headless Service",
                         "TRIVET_SEED_NODES: members:5701",
@@ -110,19 +108,19 @@ record ManifestMistake(String problem, String overlay, String original, String r
                         "publishNotReadyAddresses: false"),
                 minikube("by the name of its Service", "trivet.$(NAMESPACE).svc", "kv.$(NAMESPACE).svc"),
                 minikube("by the name of its Service", "workers.$(NAMESPACE).svc,", "workers,"),
-                minikube("by a name of MORE_HOSTS", "$(MORE_HOSTS),", ""),
+                minikube("by a name in MORE_HOSTS", "$(MORE_HOSTS),", ""),
                 minikube(
-                        "no worker worker-5 to be an elector",
+                        "map voter worker-5 is not a worker",
                         "worker-0,worker-1,worker-2",
                         "worker-0,worker-1,worker-5"),
-                minikube("not made of the 5 workers", "replicas: 4", "replicas: 5"),
-                production("not made of the 3 workers", "minReplicas: 4", "minReplicas: 3"));
+                minikube("does not match the 5 workers", "replicas: 4", "replicas: 5"),
+                production("does not match the 3 workers", "minReplicas: 4", "minReplicas: 3"));
     }
 
     private static Stream<ManifestMistake> volumes() {
         return Stream.of(
                 minikube(
-                        "mounts",
+                        "mounts the volumes",
                         "/var/run/postgresql\n          name: postgres-run",
                         "/var/run/postgresql\n          name: run"),
                 minikube("cannot write to /tmp", "mountPath: /tmp", "mountPath: /var/tmp"),
@@ -138,9 +136,9 @@ record ManifestMistake(String problem, String overlay, String original, String r
 
     private static Stream<ManifestMistake> security() {
         return Stream.of(
-                minikube("takes pods with more rights", "enforce: restricted", "enforce: baseline"),
+                minikube("does not enforce the restricted security level", "enforce: restricted", "enforce: baseline"),
                 minikube(
-                        "rights on the API server",
+                        "mounts a service account token",
                         "automountServiceAccountToken: false",
                         "automountServiceAccountToken: true"),
                 minikube("may run as root", "runAsNonRoot: true", "runAsNonRoot: false"),
@@ -152,39 +150,42 @@ record ManifestMistake(String problem, String overlay, String original, String r
     private static Stream<ManifestMistake> memory() {
         return Stream.of(
                 minikube(
-                        "promised less memory",
+                        "equal values for memory",
                         "requests:\n            cpu: 100m\n            memory: 512Mi",
                         "requests:\n            cpu: 100m\n            memory: 256Mi"),
-                production("may take a heap of", "MaxDirectMemorySize=256m", "MaxDirectMemorySize=512m"),
+                production("may use a heap of", "MaxDirectMemorySize=256m", "MaxDirectMemorySize=512m"),
                 production("shared buffers do not fit", "shared_buffers=512MB", "shared_buffers=1536MB"));
     }
 
     private static Stream<ManifestMistake> lifecycle() {
         return Stream.of(
-                minikube("started again when it must not be", "/trivet/alive", "/bin/true"),
-                minikube("asked by clients when it is not ready", "path: /health/ready", "path: /health/live"),
+                minikube("not probed with /trivet/alive", "/trivet/alive", "/bin/true"),
+                minikube("not probed at /health/ready", "path: /health/ready", "path: /health/live"),
                 minikube(
-                        "killed for being slow for a moment",
+                        "killed after less than 60 s of failed probes",
                         "failureThreshold: 6\n          periodSeconds: 10",
                         "failureThreshold: 3\n          periodSeconds: 10"),
                 minikube("PostgreSQL is killed when it is slow", "failureThreshold: 900", "failureThreshold: 30"),
-                minikube("does not hand over", "/trivet/leave", "/trivet/left"),
+                minikube("has no valid preStop hook", "/trivet/leave", "/trivet/left"),
                 minikube(
-                        "killed before it has ended in order",
+                        "killed before a graceful shutdown can finish",
                         "terminationGracePeriodSeconds: 150",
                         "terminationGracePeriodSeconds: 130"),
                 minikube("start before its worker", "restartPolicy: Always\n", "\n"),
-                minikube("others than its worker reach PostgreSQL", "listen_addresses=127.0.0.1", "listen_addresses=*"),
                 minikube(
-                        "waits for the one before",
-                        "podManagementPolicy: Parallel",
-                        "podManagementPolicy: OrderedReady"),
-                minikube("before the last one leads again", "minReadySeconds: 10", "minReadySeconds: 0"),
+                        "PostgreSQL is reachable from outside its pod",
+                        "listen_addresses=127.0.0.1",
+                        "listen_addresses=*"),
+                minikube(
+                        "must start in parallel", "podManagementPolicy: Parallel", "podManagementPolicy: OrderedReady"),
+                minikube("before the previous one regains", "minReadySeconds: 10", "minReadySeconds: 0"),
                 minikube("deleted with their workers", "whenScaled: Retain", "whenScaled: Delete"),
                 minikube("more than one worker may be evicted", "maxUnavailable: 1\n", "maxUnavailable: 2\n"),
                 production(
-                        "said twice", "podManagementPolicy: Parallel", "podManagementPolicy: Parallel\n  replicas: 4"),
-                production("taken away undrained", "selectPolicy: Disabled", "selectPolicy: Max"),
+                        "workers is set twice",
+                        "podManagementPolicy: Parallel",
+                        "podManagementPolicy: Parallel\n  replicas: 4"),
+                production("removed without being drained", "selectPolicy: Disabled", "selectPolicy: Max"),
                 production("no container wroker", "container: worker", "container: wroker"),
                 minikube(
                         "PostgreSQL is killed when it is slow",
@@ -204,29 +205,32 @@ record ManifestMistake(String problem, String overlay, String original, String r
                 production("all controllers may be evicted", budget, budget.replace("controller", "nobody")),
                 minikube("workers are not spread over zones", zone, machine),
                 minikube("workers are not spread over zones", "ScheduleAnyway", "DoNotSchedule"),
-                minikube("do not know in which zone", "name: TRIVET_ZONE", "name: ZONE"));
+                minikube("do not get their zone", "name: TRIVET_ZONE", "name: ZONE"));
     }
 
     private static Stream<ManifestMistake> network() {
         return Stream.of(
-                minikube("is open to everybody", "policyTypes:\n  - Ingress\n  - Egress", "policyTypes:\n  - Ingress"),
-                minikube("everybody reaches the ports [TCP 5701]", "- port: 8000", "- port: 5701"),
                 minikube(
-                        "everybody reaches the ports [all]",
+                        "has no default-deny policy",
+                        "policyTypes:\n  - Ingress\n  - Egress",
+                        "policyTypes:\n  - Ingress"),
+                minikube("allows public ingress on [TCP 5701]", "- port: 8000", "- port: 5701"),
+                minikube(
+                        "allows public ingress on [all]",
                         "ingress:\n  - ports:\n    - port: 8000\n      protocol: TCP",
                         "ingress:\n  - {}"),
-                minikube("members reach the ports [TCP 5432", "- port: 5701", "- port: 5432"),
+                minikube("allows cluster ingress on [TCP 5432", "- port: 5701", "- port: 5432"),
                 minikube(
-                        "of members",
+                        "allows cluster egress",
                         "  egress:\n  - ports:\n    - port: 8000\n      protocol: TCP\n",
                         "  egress:\n  - ports:\n"),
-                minikube("reaches the ports [TCP 53] of everybody", "protocol: UDP", "protocol: TCP"),
+                minikube("allows public egress on [TCP 53]", "protocol: UDP", "protocol: TCP"),
                 minikube(
-                        "reaches the ports [TCP 53, TCP many, UDP 53] of everybody",
+                        "allows public egress on [TCP 53, TCP many, UDP 53]",
                         "- ports:\n    - port: 53\n",
                         "- ports:\n    - port: 5000\n      endPort: 6000\n      protocol: TCP\n    - port: 53\n"),
                 new ManifestMistake(
-                        "worker reaches the ports [TCP 53, UDP 53] of everybody",
+                        "worker allows public egress on [TCP 53, UDP 53]",
                         "production-outside",
                         "- port: 5432",
                         "- port: 53"));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All that one overlay sends, and what the checks ask of it. */
+/** The Kubernetes objects of one overlay, with lookups for the checks. */
 record Manifests(List<HasMetadata> objects) {
     <T extends HasMetadata> List<T> ofType(Class<T> type) {
         return objects.stream().filter(type::isInstance).map(type::cast).toList();
@@ -22,7 +22,6 @@ record Manifests(List<HasMetadata> objects) {
                 .findFirst();
     }
 
-    /** What makes pods, of whichever kind. */
     List<KubernetesWorkload> workloads() {
         return Stream.concat(
                         ofType(Deployment.class).stream().map(KubernetesWorkload::of),
@@ -48,7 +47,7 @@ record Manifests(List<HasMetadata> objects) {
         return selectedBy(service.getSpec().getSelector());
     }
 
-    /** Fabric8 has no map where there are no labels. */
+    /** Fabric8 returns null for a selector without labels. */
     static Map<String, String> labels(LabelSelector selector) {
         return Optional.ofNullable(selector.getMatchLabels()).orElse(Map.of());
     }

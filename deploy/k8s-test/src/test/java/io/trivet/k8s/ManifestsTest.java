@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every overlay of deploy/k8s as it would be applied; and that each check would find a mistake, by making some. */
-@EnabledIf("io.trivet.k8s.Kustomize#isThere")
+/** Runs all checks on every overlay of deploy/k8s, and tests the checks themselves by injecting mistakes. */
+@EnabledIf("io.trivet.k8s.Kustomize#isInstalled")
 final class ManifestsTest {
     private static final List<ManifestCheck> CHECKS = List.of(
             new SelectorCheck(),
@@ -49,7 +49,7 @@ final class ManifestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"minikube", "production", "production-outside", "monitored"})
-    void everythingFitsTogetherAndFitsTheProduct(String overlay) {
+    void overlayPassesAllChecks(String overlay) {
         assertEquals(List.of(), problems(rendered.get(overlay)));
         assertEquals(
                 1,
@@ -64,18 +64,18 @@ final class ManifestsTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aMistakeIsFound(ManifestMistake mistake) {
+    void detectsInjectedMistake(ManifestMistake mistake) {
         String valid = rendered.get(mistake.overlay());
         String broken = valid.replace(mistake.original(), mistake.replacement());
-        assertFalse(broken.equals(valid), "nothing to be replaced: " + mistake.original());
+        assertFalse(broken.equals(valid), "the overlay does not contain: " + mistake.original());
         List<String> found = problems(broken);
         assertTrue(
                 found.stream().anyMatch(problem -> problem.contains(mistake.problem())),
-                () -> "not found: " + mistake.problem() + ", but " + found);
+                () -> "expected: " + mistake.problem() + ", but found: " + found);
     }
 
     @Test
-    void whatKubernetesDoesNotKnowIsAnError() {
+    void rejectsUnknownFieldsKindsAndWrongTypes() {
         String valid = rendered.get("minikube");
         for (String broken : List.of(
                 valid.replaceFirst("minReadySeconds:", "minReadySecond:"),
@@ -86,7 +86,7 @@ final class ManifestsTest {
     }
 
     @Test
-    void eachWorkerHasItsOwnPostgresOrOneOutside() {
+    void workersUseSidecarOrExternalPostgres() {
         assertTrue(KubernetesWorkload.of(
                         StrictManifestReader.read(rendered.get("production")).workers())
                 .postgres()
@@ -101,7 +101,7 @@ final class ManifestsTest {
     }
 
     @Test
-    void theDashboardsAreThoseOfCompose() throws Exception {
+    void dashboardMatchesTheComposeDashboard() throws Exception {
         Manifests monitored = StrictManifestReader.read(rendered.get("monitored"));
         String dashboard = monitored
                 .find(ConfigMap.class, "trivet-dashboards")

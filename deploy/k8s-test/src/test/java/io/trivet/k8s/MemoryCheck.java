@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a program takes fits into what its container may have, and that is what it is promised. */
+/** Checks that each program fits into its container's memory limit, and that the request equals the limit. */
 final class MemoryCheck implements ManifestCheck {
     private static final long MEGABYTE = 1 << 20;
-    /** So much is left for classes, compiled code and threads, as it is by the limit of compose.yaml. */
+    /** Room for classes, compiled code and threads. The limit in compose.yaml leaves the same amount. */
     private static final long JVM_OVERHEAD_MEGABYTES = 200;
 
     private static final Pattern SHARED_BUFFERS = Pattern.compile("shared_buffers=(\\d+)MB");
@@ -26,7 +26,7 @@ final class MemoryCheck implements ManifestCheck {
                                 && limits.get("memory").equals(requests.get("memory"))
                                 && limits.containsKey("cpu")
                                 && requests.containsKey("cpu"),
-                        "%s may be promised less memory than it takes",
+                        "%s needs CPU and memory limits and requests, with equal values for memory",
                         container.getName());
             });
             checkJvm(workload.trivet(), problems);
@@ -47,7 +47,7 @@ final class MemoryCheck implements ManifestCheck {
                 KubernetesWorkload.envValue(trivet, "JAVA_OPTS").orElse(""));
         problems.require(
                 heap + direct + JVM_OVERHEAD_MEGABYTES <= limit,
-                "%s may take a heap of %s MB, %s MB of buffers and more, and has %s MB",
+                "%s may use a heap of %s MB and %s MB of buffers plus overhead, but its limit is %s MB",
                 trivet.getName(),
                 heap,
                 direct,

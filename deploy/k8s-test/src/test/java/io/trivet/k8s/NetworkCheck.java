@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * By whom a port is reached: HTTP by everybody, the cluster's by its members, and nothing else by anybody. A pod
- * reaches members and name servers, and PostgreSQL if that is outside.
+ * Checks the network policies. HTTP is open to all, the cluster ports only to nodes, and all other ports are closed. A
+ * pod may connect only to nodes, DNS and, if configured, an external PostgreSQL.
  */
 final class NetworkCheck implements ManifestCheck {
     private static final Set<String> PUBLIC_INGRESS = Set.of("TCP 8000");
@@ -21,7 +21,7 @@ final class NetworkCheck implements ManifestCheck {
     private static final Set<String> DNS = Set.of("UDP 53", "TCP 53");
     private static final Set<String> DNS_AND_POSTGRES = Set.of("UDP 53", "TCP 53", "TCP 5432");
 
-    /** One way through a policy: to or from whom, and at which ports. */
+    /** An ingress or egress rule. */
     private record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
         private static Stream<Rule> ingress(NetworkPolicy policy) {
             return policy.getSpec().getIngress().stream().map(rule -> new Rule(rule.getFrom(), rule.getPorts()));
@@ -60,24 +60,25 @@ final class NetworkCheck implements ManifestCheck {
                             .contains(workload))
                     .toList();
             String name = workload.name();
-            problems.require(policies.stream().anyMatch(NetworkCheck::isDefaultDeny), "%s is open to everybody", name);
+            problems.require(
+                    policies.stream().anyMatch(NetworkCheck::isDefaultDeny), "%s has no default-deny policy", name);
 
             Set<String> publicIngress = openPorts(policies, Rule::ingress, false, manifests);
             problems.require(
-                    publicIngress.equals(PUBLIC_INGRESS), "of %s everybody reaches the ports %s", name, publicIngress);
+                    publicIngress.equals(PUBLIC_INGRESS), "%s allows public ingress on %s", name, publicIngress);
             Set<String> clusterIngress = openPorts(policies, Rule::ingress, true, manifests);
             problems.require(
-                    clusterIngress.equals(CLUSTER_INGRESS), "of %s members reach the ports %s", name, clusterIngress);
+                    clusterIngress.equals(CLUSTER_INGRESS), "%s allows cluster ingress on %s", name, clusterIngress);
 
             Set<String> publicEgress = openPorts(policies, Rule::egress, false, manifests);
             problems.require(
                     publicEgress.equals(expectedPublicEgress(workload)),
-                    "%s reaches the ports %s of everybody",
+                    "%s allows public egress on %s",
                     name,
                     publicEgress);
             Set<String> clusterEgress = openPorts(policies, Rule::egress, true, manifests);
             problems.require(
-                    clusterEgress.equals(CLUSTER_EGRESS), "%s reaches the ports %s of members", name, clusterEgress);
+                    clusterEgress.equals(CLUSTER_EGRESS), "%s allows cluster egress on %s", name, clusterEgress);
         });
     }
 

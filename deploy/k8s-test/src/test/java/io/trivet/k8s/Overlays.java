@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Everything that can be applied, rendered once. */
+/** Renders all overlays of deploy/k8s. */
 final class Overlays {
-    /** The production overlay with the components that it names as optional. */
+    /** The production overlay with its optional components. */
     private static final String MONITORED = """
             apiVersion: kustomize.config.k8s.io/v1beta1
             kind: Kustomization

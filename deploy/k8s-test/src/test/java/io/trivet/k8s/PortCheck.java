@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Every port that is named is one at which somebody listens, and every path one that is served. */
+/** Checks that every port and HTTP path in the manifests is really served. */
 final class PortCheck implements ManifestCheck {
     private static final int DNS = 53;
     private static final int POSTGRES = 5432;
@@ -28,7 +28,7 @@ final class PortCheck implements ManifestCheck {
                                 .forEach(workload -> problems.require(
                                         workload.hasPort(
                                                 port.getTargetPort().getValue().toString()),
-                                        "Service %s goes to port %s, which %s has not",
+                                        "Service %s targets port %s, which %s does not declare",
                                         service.getMetadata().getName(),
                                         port.getTargetPort().getValue(),
                                         workload.name()))));
@@ -41,7 +41,7 @@ final class PortCheck implements ManifestCheck {
                         .workloads()
                         .forEach(workload -> problems.require(
                                 workload.hasPort("" + port),
-                                "a NetworkPolicy speaks of port %s, at which nobody listens",
+                                "a NetworkPolicy names port %s, which no container declares",
                                 port)));
         manifests
                 .ofType(ServiceMonitor.class)
@@ -69,7 +69,7 @@ final class PortCheck implements ManifestCheck {
         problems.require(
                 workload.hasPort(annotations.get("prometheus.io/port"))
                         && ProductFacts.serves(annotations.get("prometheus.io/path")),
-                "%s is scraped where there are no figures",
+                "%s is scraped at a port or path without metrics",
                 workload.name());
     }
 
@@ -84,6 +84,8 @@ final class PortCheck implements ManifestCheck {
         problems.require(
                 ProductFacts.serves(get.getPath()), "%s is probed at %s, where nothing is served", details.toArray());
         problems.require(
-                workload.hasPort(details.get(2)), "%s is probed at %s on port %s, which it has not", details.toArray());
+                workload.hasPort(details.get(2)),
+                "%s is probed at %s on port %s, which it does not declare",
+                details.toArray());
     }
 }

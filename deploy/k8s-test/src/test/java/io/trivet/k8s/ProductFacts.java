@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the product and its image are, from where that is written down. */
+/** Reads Trivet's routes, settings and image properties from their sources, for comparison with the manifests. */
 final class ProductFacts {
     private static final Path DEPLOY = Kustomize.REPOSITORY_ROOT.resolve("deploy");
-    /** A test holds it to be what the routes are. */
+    /** Another test keeps this document in line with the real routes. */
     private static final String ROUTES = "/io/trivet/http/openapi.yaml";
 
     private ProductFacts() {}
@@ -35,13 +35,12 @@ final class ProductFacts {
         return kind.equals("controller") ? ControllerVerticle.settings() : WorkerVerticle.settings();
     }
 
-    /** Whether the image has this program: what deploy/container has is copied to /trivet. */
+    /** The image holds the contents of deploy/container in /trivet. */
     static boolean hasScript(String path) {
         return path.startsWith("/trivet/")
                 && Files.isExecutable(DEPLOY.resolve("container").resolve(path.substring("/trivet/".length())));
     }
 
-    /** As which user the image runs. */
     static long imageUserId() {
         return firstNumber(read("Dockerfile"), "(?m)^USER (\\d+):\\d+$");
     }
@@ -54,7 +53,6 @@ final class ProductFacts {
         return (int) firstNumber(options + " " + read("container/run"), "MaxDirectMemorySize=(\\d+)m");
     }
 
-    /** The first that there is. */
     private static long firstNumber(String text, String pattern) {
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         if (!matcher.find()) {

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 
-/** Nothing has a right that it does not need. */
+/** Checks that pods and containers run with the least privileges. */
 final class SecurityCheck implements ManifestCheck {
     @Override
     public void check(Manifests manifests, Problems problems) {
@@ -14,12 +14,12 @@ final class SecurityCheck implements ManifestCheck {
                 manifests.ofType(Namespace.class).stream()
                         .allMatch(namespace -> "restricted"
                                 .equals(namespace.getMetadata().getLabels().get("pod-security.kubernetes.io/enforce"))),
-                "the namespace takes pods with more rights");
+                "the namespace does not enforce the restricted security level");
         manifests.workloads().forEach(workload -> {
             var pod = workload.pod();
             problems.require(
                     Boolean.FALSE.equals(pod.getAutomountServiceAccountToken()),
-                    "%s is given rights on the API server",
+                    "%s mounts a service account token",
                     workload.name());
             problems.require(
                     Boolean.TRUE.equals(pod.getSecurityContext().getRunAsNonRoot())

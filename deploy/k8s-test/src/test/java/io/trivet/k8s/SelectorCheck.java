@@ -1,6 +1,7 @@
 package io.trivet.k8s;
 
 import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodAntiAffinity;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whatever selects pods, or refers to an object by its name, finds it. */
+/** Checks that every label selector and every reference by name matches the intended objects. */
 final class SelectorCheck implements ManifestCheck {
     @Override
     public void check(Manifests manifests, Problems problems) {
@@ -28,7 +29,7 @@ final class SelectorCheck implements ManifestCheck {
             requireMatch(found, budget, problems);
             problems.require(
                     found.size() == 1,
-                    "%s is of more than one workload",
+                    "%s must select exactly one workload",
                     budget.getMetadata().getName());
         });
         manifests
@@ -37,7 +38,7 @@ final class SelectorCheck implements ManifestCheck {
                         requireMatch(manifests.selectedBy(policy.getSpec().getPodSelector()), policy, problems));
         manifests.ofType(HorizontalPodAutoscaler.class).forEach(scaler -> {
             String target = scaler.getSpec().getScaleTargetRef().getName();
-            problems.require(exists(manifests, target), "nothing is called %s, which is to be scaled", target);
+            problems.require(exists(manifests, target), "the autoscaler has the unknown target %s", target);
         });
         manifests.ofType(ServiceMonitor.class).forEach(monitor -> checkMonitor(manifests, monitor, problems));
         String governing = manifests.workers().getSpec().getServiceName();
@@ -46,7 +47,7 @@ final class SelectorCheck implements ManifestCheck {
                         .find(Service.class, governing)
                         .filter(service -> "None".equals(service.getSpec().getClusterIP()))
                         .isPresent(),
-                "the workers' Service %s is not there, or has an address of its own",
+                "the workers' Service %s is missing or not headless",
                 governing);
     }
 
@@ -60,7 +61,7 @@ final class SelectorCheck implements ManifestCheck {
         Stream.concat(antiAffinity(workload), spread(workload))
                 .forEach(selector -> problems.require(
                         Manifests.labels(selector).equals(Manifests.labels(workload.selector())),
-                        "%s keeps its pods apart from others than its own",
+                        "%s has a spread rule that does not select exactly its own pods",
                         workload.name()));
     }
 
@@ -79,8 +80,7 @@ final class SelectorCheck implements ManifestCheck {
         return workload.pod().getTopologySpreadConstraints().stream().map(each -> each.getLabelSelector());
     }
 
-    private static void requireMatch(
-            List<KubernetesWorkload> found, io.fabric8.kubernetes.api.model.HasMetadata owner, Problems problems) {
+    private static void requireMatch(List<KubernetesWorkload> found, HasMetadata owner, Problems problems) {
         problems.require(
                 !found.isEmpty(),
                 "%s %s selects nothing",
@@ -105,7 +105,7 @@ final class SelectorCheck implements ManifestCheck {
                 .forEach(endpoint -> problems.require(
                         service.getSpec().getPorts().stream()
                                 .anyMatch(port -> endpoint.getPort().equals(port.getName())),
-                        "the ServiceMonitor wants a port %s, which its Service has not",
+                        "the ServiceMonitor scrapes port %s, which its Service does not declare",
                         endpoint.getPort())));
     }
 }

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a process would be told: the product itself reads it, and it fits the other objects. */
+/** Checks that Trivet accepts each pod's settings, and that they agree with the other objects. */
 final class SettingsCheck implements ManifestCheck {
-    /** What Kubernetes puts in, as it might be. */
+    /** Sample values for the fields that Kubernetes fills in. */
     private static final Map<String, String> DOWNWARD_API = Map.of(
             "metadata.namespace", "trivet",
             "metadata.labels['topology.kubernetes.io/zone']", "europe-west1-b",
@@ -37,7 +37,7 @@ final class SettingsCheck implements ManifestCheck {
             problems.require(
                     "10.1.2.3".equals(environment.get("TRIVET_CLUSTER_HOST"))
                             && "0.0.0.0".equals(environment.get("TRIVET_HTTP_HOST")),
-                    "%s does not listen where others reach it",
+                    "%s does not listen on a reachable address",
                     workload.name());
             checkSeedNodes(manifests, environment, problems);
             checkAllowedHosts(workload, environment, problems);
@@ -81,12 +81,12 @@ final class SettingsCheck implements ManifestCheck {
                         : Stream.of("trivet" + domain))
                 .toList();
         problems.require(
-                hosts.containsAll(wanted), "%s refuses who asks for it by the name of its Service", workload.name());
+                hosts.containsAll(wanted), "%s rejects requests addressed by the name of its Service", workload.name());
         problems.require(
                 workload.trivet().getEnv().stream()
                         .anyMatch(variable -> variable.getName().equals("TRIVET_ALLOWED_HOSTS")
                                 && variable.getValue().contains("$(MORE_HOSTS)")),
-                "%s refuses who asks for it by a name of MORE_HOSTS",
+                "%s rejects requests addressed by a name in MORE_HOSTS",
                 workload.name());
     }
 
@@ -95,13 +95,13 @@ final class SettingsCheck implements ManifestCheck {
                 workload.trivet().getPorts().stream()
                         .anyMatch(port -> port.getName().equals(name)
                                 && number.equals(port.getContainerPort().toString())),
-                "%s listens on port %s for '%s', and its container says something else",
+                "%s listens on port %s for '%s', but its container does not declare that port",
                 workload.name(),
                 number,
                 name);
     }
 
-    /** One name for the addresses of all pods, be they ready or not: they are ready only when they have met. */
+    /** The seed name must resolve to unready pods too, because pods become ready only after they find each other. */
     private static void checkSeedNodes(Manifests manifests, Map<String, String> environment, Problems problems) {
         String[] seed =
                 environment.getOrDefault("TRIVET_SEED_NODES", "nobody:0").split(":");
@@ -130,11 +130,11 @@ final class SettingsCheck implements ManifestCheck {
                         .orElse(1));
         for (String voter : settings.getOrDefault("TRIVET_MAP_VOTERS", "").split(",")) {
             int ordinal = voter.matches("worker-\\d+") ? Integer.parseInt(voter.substring(7)) : workers;
-            problems.require(ordinal < workers, "there is no worker %s to be an elector", voter);
+            problems.require(ordinal < workers, "map voter %s is not a worker", voter);
         }
         problems.require(
                 ("" + workers).equals(settings.get("TRIVET_BOOTSTRAP_WORKERS")),
-                "the first map is not made of the %s workers that there are",
+                "BOOTSTRAP_WORKERS does not match the %s workers",
                 workers);
     }
 }

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Pods that do the same do not fail together: they are on several machines and in several zones, and know the zone. */
+/** Checks that pods of the same role are spread over machines and zones, and that workers know their zone. */
 final class SpreadCheck implements ManifestCheck {
     private static final String MACHINE = "kubernetes.io/hostname";
     private static final String ZONE = "topology.kubernetes.io/zone";
@@ -25,21 +25,21 @@ final class SpreadCheck implements ManifestCheck {
         problems.require(
                 workers.pod().getTopologySpreadConstraints().stream()
                         .anyMatch(each -> ZONE.equals(each.getTopologyKey()) && each.getMaxSkew() == 1 && isSoft(each)),
-                "workers are not spread over zones, or do not start where that cannot be");
+                "workers are not spread over zones, or the constraint can block scheduling");
         problems.require(
                 zone(workers)
                         .filter(("metadata.labels['" + ZONE + "']")::equals)
                         .isPresent(),
-                "workers do not know in which zone they are");
+                "workers do not get their zone in TRIVET_ZONE");
         checkControllers(manifests, problems);
     }
 
-    /** Where the number of workers is left to an autoscaler. */
+    /** Only the production overlays have an autoscaler. */
     private static boolean isForProduction(Manifests manifests) {
         return !manifests.ofType(HorizontalPodAutoscaler.class).isEmpty();
     }
 
-    /** A zone that is away must not keep its workers from starting elsewhere. */
+    /** If a zone is unavailable, its workers must be able to start elsewhere. */
     private static boolean isSoft(TopologySpreadConstraint constraint) {
         return "ScheduleAnyway".equals(constraint.getWhenUnsatisfiable());
     }
@@ -66,8 +66,6 @@ final class SpreadCheck implements ManifestCheck {
                                 .isPresent(),
                 "all controllers may be evicted at the same time");
     }
-
-    // ---------------------------------------------------------------- anti-affinity
 
     private static Stream<PodAntiAffinity> antiAffinity(KubernetesWorkload workload) {
         return Optional.ofNullable(workload.pod().getAffinity()).map(Affinity::getPodAntiAffinity).stream();

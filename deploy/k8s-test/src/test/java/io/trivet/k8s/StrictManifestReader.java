@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads rendered manifests into typed objects. Whatever these types do not know is an error, as it would be to {@code
- * kubectl apply --validate=strict}; by themselves they keep it aside.
+ * Parses rendered manifests into typed objects. It rejects unknown fields, like {@code kubectl apply
+ * --validate=strict}.
  */
 final class StrictManifestReader {
     private static final Map<String, Class<? extends HasMetadata>> TYPES = Stream.of(
@@ -67,11 +67,11 @@ final class StrictManifestReader {
     private static HasMetadata object(JsonNode node) {
         String type = node.path("apiVersion").asText() + " " + node.path("kind").asText();
         Class<? extends HasMetadata> known = Optional.<Class<? extends HasMetadata>>ofNullable(TYPES.get(type))
-                .orElseThrow(() -> new IllegalArgumentException("no such kind of object here: " + type));
+                .orElseThrow(() -> new IllegalArgumentException("unsupported kind: " + type));
         return YAML.convertValue(node, known);
     }
 
-    /** Fabric8's types have a map for what they do not know; here there is none. */
+    /** Stops Fabric8's types from collecting unknown fields in a map. */
     private static final class IgnoreAnySetters extends JacksonAnnotationIntrospector {
         @Serial
         private static final long serialVersionUID = 1;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Volumes and mounts fit, and each program may write where it has to, its root being read-only. */
+/** Checks that volumes match their mounts, and that each program has the writable directories it needs. */
 final class VolumeCheck implements ManifestCheck {
     private static final String DATA = "/var/lib/postgresql/data";
 
@@ -34,7 +34,7 @@ final class VolumeCheck implements ManifestCheck {
         Set<String> declared = Stream.concat(volumes.stream(), claims.stream()).collect(Collectors.toSet());
         problems.require(
                 mounted.equals(declared) && declared.size() == volumes.size() + claims.size(),
-                "%s mounts %s and has %s",
+                "%s mounts the volumes %s but declares %s",
                 workload.name(),
                 mounted,
                 declared);
@@ -50,7 +50,7 @@ final class VolumeCheck implements ManifestCheck {
                 path));
     }
 
-    /** Where the image's program writes: its data, its socket and lock, and /tmp. */
+    /** The PostgreSQL image writes to its data directory, its socket directory and /tmp. */
     private static void checkPostgres(KubernetesWorkload workload, Container postgres, Problems problems) {
         checkWritable(postgres, List.of(DATA, "/var/run/postgresql", "/tmp"), problems);
         Set<String> claims = workload.claims().stream()
