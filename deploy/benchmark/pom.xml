@@ -54,7 +54,7 @@
             <manifest>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
-              <mainClass>io.trivet.benchmark.Bench</mainClass>
+              <mainClass>io.trivet.benchmark.Benchmark</mainClass>
             </manifest>
           </archive>
         </configuration>

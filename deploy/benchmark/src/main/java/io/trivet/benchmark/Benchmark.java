@@ -1,85 +1,99 @@
 package io.trivet.benchmark;
 
-import io.trivet.benchmark.load.Http;
 import io.trivet.benchmark.plan.BenchmarkPlan;
-import io.trivet.benchmark.plan.Subject;
+import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.report.BenchmarkResults;
-import io.trivet.benchmark.report.HtmlReport;
-import io.trivet.benchmark.report.JsonReport;
-import io.trivet.benchmark.report.TextReport;
+import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
+import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
+import io.trivet.benchmark.report.HtmlResults;
+import io.trivet.benchmark.report.JsonResults;
+import io.trivet.benchmark.report.TextResults;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.EtcdSystem;
 import io.trivet.benchmark.system.HttpBaseline;
 import io.trivet.benchmark.system.MachineInfo;
 import io.trivet.benchmark.system.PostgresBaseline;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryBenchmark;
-import io.trivet.benchmark.system.RunningSystems;
-import io.trivet.benchmark.system.Sql;
+import io.trivet.benchmark.system.RecoveryResult;
+import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
 import io.trivet.benchmark.system.TrivetSystem;
 import io.trivet.benchmark.system.WorkDirectory;
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.CliSupport;
+import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
-import io.trivet.postgres.PostgresException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/**
- * Starts all that is compared, measures it in turn, and says what was found.
- *
- * @param program as it was typed
- * @param root the top of the source tree
- */
-record Benchmark(String program, Path root, Screen screen, Cancellation cancellation) {
-    int run(List<String> arguments) {
-        try {
-            BenchmarkOptions options = BenchmarkOptions.parse(arguments);
+/** The command behind {@code deploy/bench}. It starts the systems, measures them in turn and writes the reports. */
+public final class Benchmark {
+    private final Path repositoryRoot = Path.of(System.getProperty("trivet.root", "."));
+    private final BenchmarkOptions options;
+    private final BenchmarkPlan plan;
+    private final Terminal terminal;
+    private final Cancellation cancellation;
+
+    private final Map<Measurement, List<RoundResult>> rounds = new LinkedHashMap<>();
+    private Map<String, String> machine = Map.of();
+    private Map<ProcessKind, Double> idleCores = Map.of();
+    private Optional<RecoveryResult> recovery = Optional.empty();
+
+    private Benchmark(BenchmarkOptions options, Terminal terminal, Cancellation cancellation) {
+        this.options = options;
+        this.plan = options.plan();
+        this.terminal = terminal;
+        this.cancellation = cancellation;
+    }
+
+    public static void main(String[] arguments) {
+        String program = CliSupport.programName("deploy/bench");
+        Terminal terminal = Terminal.standard();
+        CliSupport.runAndExit(cancellation -> CliSupport.reportErrors(terminal, program + " --help", () -> {
+            BenchmarkOptions options = BenchmarkOptions.parse(List.of(arguments));
             if (options.help()) {
-                screen.say(Help.text(program));
+                terminal.println(BenchmarkOptions.helpText(program));
                 return 0;
             }
-            return measure(options);
-        } catch (UserError e) {
-            screen.terminal().err().println(e.getMessage());
-            return e.exitCode();
-        } catch (PostgresException e) {
-            screen.terminal().err().println(e.getMessage());
-            return 1;
-        }
+            return new Benchmark(options, terminal, cancellation).run();
+        }));
     }
 
-    private int measure(BenchmarkOptions options) {
-        BenchmarkPlan plan = options.plan();
+    private int run() {
         if (plan.groups().isEmpty() && !options.includesRecovery()) {
-            throw UserError.usage("That leaves nothing to measure.");
+            throw UserError.usage("These options select no measurement.");
         }
-        Findings findings = new Findings();
+
         try {
             if (!plan.groups().isEmpty()) {
-                compare(plan, options, findings);
+                compare();
             }
             if (options.includesRecovery()) {
-                measureRecovery(plan, options, findings);
+                measureRecovery();
             }
         } finally {
-            // Who ends it early wants to see what there is by then.
-            report(findings.results(), options);
+            // Report partial results after Ctrl-C or a failure.
+            report(results());
         }
-        return findings.results().errors() == 0 ? 0 : 1;
+        return results().errors() == 0 ? 0 : UserError.EXIT_FAILED;
     }
 
-    private void compare(BenchmarkPlan plan, BenchmarkOptions options, Findings findings) {
+    private void compare() {
         try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
-                Http http = new Http();
+                BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
                 RunningSystems systems = new RunningSystems()) {
-            findings.machine(machineInfo(directory, plan, options));
-            startSystems(systems, context(directory, http), plan, options);
-            BenchmarkRun run = new BenchmarkRun(systems, new Sql(http.vertx()), screen, cancellation);
-            findings.compared(run::results);
-            screen.say("%d cells, %d rounds of %d s each, of %s to begin with."
+            machine = machineInfo(directory);
+            startSystems(systems, context);
+            BenchmarkRun run = new BenchmarkRun(systems, context, this::addRound);
+            context.println("Running %d measurements, each in %d rounds of %d s. First data set: %s."
                     .formatted(
                             plan.count(),
                             options.rounds(),
@@ -87,51 +101,42 @@ record Benchmark(String program, Path root, Screen screen, Cancellation cancella
                             plan.groups().get(0).data()));
             run.warmUp(plan, options.warmUp());
             run.run(plan, options.rounds(), options.duration());
-            findings.idle(run.measureIdleCpu());
+            idleCores = run.measureIdleCpu();
         }
     }
 
-    /** On a cluster of its own, after all else has ended: it does not come out of this as it was. */
-    private void measureRecovery(BenchmarkPlan plan, BenchmarkOptions options, Findings findings) {
+    /** Runs last and on a separate cluster, because it destroys a worker. */
+    private void measureRecovery() {
         try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
-                Http http = new Http()) {
+                BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation)) {
             if (plan.groups().isEmpty()) {
-                findings.machine(machineInfo(directory, plan, options));
+                machine = machineInfo(directory);
             }
-            screen.progress("Starting a cluster that is to lose a worker");
-            BenchmarkContext context = context(directory, http);
-            try (TrivetSystem trivet = TrivetSystem.start(context, localScript(), options.port(), options.workers())) {
-                RecoveryBenchmark healing = new RecoveryBenchmark(context, trivet, options.recoveryData());
-                findings.recovery(healing.run(options.warmUp(), options.duration()));
+            context.showProgress("Starting a cluster for the recovery benchmark");
+            try (TrivetSystem trivet = startTrivet(context)) {
+                RecoveryBenchmark benchmark = new RecoveryBenchmark(context, trivet, options.recoveryData());
+                recovery = Optional.of(benchmark.run(options.warmUp(), options.duration()));
             }
         }
     }
 
-    private BenchmarkContext context(WorkDirectory directory, Http http) {
-        return new BenchmarkContext(
-                directory, directory.extractResource("load.lua"), http, cancellation, screen::progress);
+    private TrivetSystem startTrivet(BenchmarkContext context) {
+        String localScript = repositoryRoot.resolve("deploy/local").toString();
+        return TrivetSystem.start(context, localScript, options.port(), options.workers());
     }
 
-    private String localScript() {
-        return root.resolve("deploy").resolve("local").toString();
-    }
-
-    private void startSystems(
-            RunningSystems systems, BenchmarkContext context, BenchmarkPlan plan, BenchmarkOptions options) {
-        screen.progress("Starting all that is measured");
+    private void startSystems(RunningSystems systems, BenchmarkContext context) {
+        context.showProgress("Starting the systems");
         Set<Subject> subjects = plan.subjects();
         int bytes = plan.groups().get(0).data().valueBytes();
         systems.startIfNeeded(subjects, List.of(Subject.POSTGRES), () -> PostgresBaseline.start(context));
         systems.startIfNeeded(subjects, List.of(Subject.ROUTE), () -> HttpBaseline.start(context, bytes));
         systems.startIfNeeded(subjects, List.of(Subject.ETCD, Subject.ETCD_GRPC), () -> EtcdSystem.start(context));
-        systems.startIfNeeded(
-                subjects,
-                List.of(Subject.TRIVET),
-                () -> TrivetSystem.start(context, localScript(), options.port(), options.workers()));
+        systems.startIfNeeded(subjects, List.of(Subject.TRIVET), () -> startTrivet(context));
     }
 
-    private Map<String, String> machineInfo(WorkDirectory directory, BenchmarkPlan plan, BenchmarkOptions options) {
-        String commit = MachineInfo.version("git", "-C", root.toString(), "describe", "--always", "--dirty");
+    private Map<String, String> machineInfo(WorkDirectory directory) {
+        String commit = MachineInfo.version("git", "-C", repositoryRoot.toString(), "describe", "--always", "--dirty");
         Map<String, String> facts = MachineInfo.collect(directory, commit);
         facts.put("workers", Integer.toString(options.workers()));
         facts.put("wrk", MachineInfo.version("wrk", "-v"));
@@ -144,26 +149,37 @@ record Benchmark(String program, Path root, Screen screen, Cancellation cancella
         return facts;
     }
 
-    private void report(BenchmarkResults results, BenchmarkOptions options) {
+    private void addRound(Measurement measurement, RoundResult round) {
+        rounds.computeIfAbsent(measurement, ignored -> new ArrayList<>()).add(round);
+    }
+
+    private BenchmarkResults results() {
+        List<MeasurementResult> all = rounds.entrySet().stream()
+                .map(entry -> new MeasurementResult(entry.getKey(), List.copyOf(entry.getValue())))
+                .toList();
+        return new BenchmarkResults(machine, idleCores, all, recovery);
+    }
+
+    private void report(BenchmarkResults results) {
         if (!results.isEmpty()) {
-            screen.say("\n" + new TextReport(results).text());
+            terminal.println("\n" + new TextResults(results).text());
             write(
                     options.json().orElse(defaultReportFile("bench.json")),
-                    new JsonReport(results).json().encodePrettily());
-            write(options.html().orElse(defaultReportFile("bench.html")), new HtmlReport(results).html());
+                    new JsonResults(results).json().encodePrettily());
+            write(options.html().orElse(defaultReportFile("bench.html")), new HtmlResults(results).html());
         }
     }
 
     private Path defaultReportFile(String name) {
-        return root.resolve("deploy").resolve("benchmark").resolve("target").resolve(name);
+        return repositoryRoot.resolve("deploy/benchmark/target").resolve(name);
     }
 
     private void write(Path file, String text) {
         try {
             Files.writeString(file, text);
-            screen.say("Written: " + file);
+            terminal.println("Wrote " + file);
         } catch (IOException e) {
-            throw new UserError(file + " cannot be written (" + e + ").");
+            throw new UserError("Cannot write " + file + " (" + e + ").");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.trivet.benchmark;
 
 import io.trivet.benchmark.plan.BenchmarkPlan;
+import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.benchmark.plan.Preset;
 import io.trivet.deploy.tools.CliSupport;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
@@ -18,12 +18,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What was typed.
+ * Parses and validates the command line of {@code deploy/bench}.
  *
- * @param values options with a value
- * @param flags options without
+ * @param values the options that take a value, by name
  */
-public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
+record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
     private static final Set<String> GROUPS = Set.of("put", "get", "mix", "hot", "floor", "ceiling", "heal");
 
     private static final Set<String> WITH_VALUE = Set.of(
@@ -40,14 +39,51 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
             "--port",
             "--workers");
     private static final Set<String> FLAGS = Set.of("--quick", "--full", "--trivet-only", "--help", "-h");
-    /** So that 64 different ones can be written at once. */
+    /** The batched upsert of the PostgreSQL baseline needs 64 distinct keys. */
     private static final int MIN_KEYS = 64;
 
     private static final int DEFAULT_WORKERS = 4;
     private static final int DEFAULT_RECOVERY_KEYS = 135_000;
     private static final int MAX_CONNECTIONS = 1_000;
 
-    public static BenchmarkOptions parse(List<String> arguments) {
+    static String helpText(String program) {
+        return """
+                Usage: %s [OPTIONS]
+
+                Compares Trivet with a three-node etcd, plain PostgreSQL and an empty HTTP route.
+                All systems keep their data on the same disk and are measured in turn. The report shows the
+                median of the rounds. Finally, a separate cluster loses a worker, and its recovery is timed.
+                All processes and their data are removed afterwards.
+
+                Presets:
+                  --quick              10,000 keys, 100 bytes, 16 and 64 connections, no recovery (6 minutes)
+                  (default)            the measurements for the performance targets (about 25 minutes)
+                  --full               put, get and mix with 1 to 256 connections, 10,000 and 1,000,000 keys,
+                                       and values of 100 bytes and 10 kB (hours)
+
+                Options (defaults in parentheses):
+                  --only LIST          a subset of put,get,mix,hot,floor,ceiling,heal
+                                       hot: increments of one key; floor: plain PostgreSQL;
+                                       ceiling: the empty route; heal: recovery from a lost worker
+                  --trivet-only        skip the other systems, for example when profiling
+                  --connections LIST   connection counts for put, get and mix, such as 64,256
+                  --keys LIST          key counts, such as 10000,1000000; heal uses the first (135000)
+                  --values LIST        value sizes in bytes, such as 100,10000
+                  --seconds N          length of each measurement, after one second of warm-up (5)
+                  --warm-up N          seconds of JIT warm-up for each workload (40; with --quick 20)
+                  --rounds N           repetitions of each measurement (3; with --quick 1)
+                  --json FILE          results of all rounds (deploy/benchmark/target/bench.json)
+                  --html FILE          report with a chart (deploy/benchmark/target/bench.html)
+                  --data DIR           directory for temporary data; must be on a disk (/var/tmp)
+                  --port N             Trivet's first port (18000)
+                  --workers N          number of workers (4); 3 matches etcd, but heal needs at least 4
+
+                Requires Linux and the Debian packages wrk, etcd-server and postgresql-contrib (pgbench).
+                Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.
+                """.formatted(program);
+    }
+
+    static BenchmarkOptions parse(List<String> arguments) {
         Deque<String> remaining = new ArrayDeque<>(arguments);
         Map<String, String> values = new HashMap<>();
         Set<String> flags = new HashSet<>();
@@ -59,7 +95,7 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
             } else if (FLAGS.contains(next)) {
                 flags.add(next);
             } else {
-                throw UserError.usage("There is no option " + next + ".");
+                throw UserError.usage("Unknown option " + next + ".");
             }
         }
         BenchmarkOptions options = new BenchmarkOptions(Map.copyOf(values), Set.copyOf(flags));
@@ -69,7 +105,7 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
 
     private void validate() {
         if (flags.containsAll(Set.of("--quick", "--full"))) {
-            throw UserError.usage("--quick and --full do not go together.");
+            throw UserError.usage("--quick and --full cannot be combined.");
         }
         Stream.<Runnable>of(
                         this::plan,
@@ -82,7 +118,7 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                 .forEach(Runnable::run);
     }
 
-    public boolean help() {
+    boolean help() {
         return flags.contains("--help") || flags.contains("-h");
     }
 
@@ -90,23 +126,21 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
         return flags.contains("--quick") ? Preset.QUICK : flags.contains("--full") ? Preset.FULL : Preset.DEFAULT;
     }
 
-    public BenchmarkPlan plan() {
+    BenchmarkPlan plan() {
         return BenchmarkPlan.of(new BenchmarkPlan.Selection(
                 preset(), only(), connections(), keyCounts(), valueSizes(), flags.contains("--trivet-only")));
     }
 
-    /** Whether a worker is to be lost; that takes too long for a first look. */
-    public boolean includesRecovery() {
+    /** The recovery benchmark is too slow for {@code --quick}, unless {@code --only} names it. */
+    boolean includesRecovery() {
         return only().contains("heal") && (values.containsKey("--only") || preset() != Preset.QUICK);
     }
 
-    /** So many that each of four workers has about 100,000 of three copies, unless something else is wanted. */
-    public DataSet recoveryData() {
+    /** By default, each of four workers holds about 100,000 rows. */
+    DataSet recoveryData() {
         int keyCounts = keyCounts().stream().findFirst().orElse(DEFAULT_RECOVERY_KEYS);
         return new DataSet(keyCounts, valueSizes().stream().findFirst().orElse(DataSet.DEFAULT.valueBytes()));
     }
-
-    // ---------------------------------------------------------------- values
 
     private Optional<String> text(String name) {
         return Optional.ofNullable(values.get(name));
@@ -123,7 +157,7 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
         return text(name).map(text -> number(name, text, min, max));
     }
 
-    /** None if nothing is said. */
+    /** Returns an empty list if the option is absent. */
     private List<Integer> numbers(String name, int min, int max) {
         return text(name)
                 .map(text -> Stream.of(text.split(","))
@@ -140,7 +174,7 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                 .orElse(GROUPS);
         if (!GROUPS.containsAll(groups)) {
             throw UserError.usage(
-                    "--only needs some of put,get,mix,hot,floor,ceiling,heal, not '" + values.get("--only") + "'.");
+                    "--only takes a subset of put,get,mix,hot,floor,ceiling,heal, not '" + values.get("--only") + "'.");
         }
         return groups;
     }
@@ -157,38 +191,38 @@ public record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
         return numbers("--values", 1, DataSet.MAX_VALUE_BYTES);
     }
 
-    public Duration duration() {
+    Duration duration() {
         return Duration.ofSeconds(number("--seconds", 1, 600).orElse(5));
     }
 
-    /** Before the first round, for each work on what runs on Java. */
-    public Duration warmUp() {
+    /** Returns the JIT warm-up time for each workload, spent before the first round. */
+    Duration warmUp() {
         return Duration.ofSeconds(number("--warm-up", 1, 600).orElse(preset() == Preset.QUICK ? 20 : 40));
     }
 
-    public int rounds() {
+    int rounds() {
         return number("--rounds", 1, 100).orElse(preset() == Preset.QUICK ? 1 : 3);
     }
 
-    /** Of Trivet's controller; the other ports follow. */
-    public int port() {
+    /** Returns the controller's port. The workers use the following ports. */
+    int port() {
         return number("--port", 1_024, 30_000).orElse(18_000);
     }
 
-    /** Copies are three: whoever loses a worker for good needs a fourth. */
-    public int workers() {
+    /** Restoring three replicas after the loss of a worker requires a fourth worker. */
+    int workers() {
         return number("--workers", includesRecovery() ? 4 : 3, 16).orElse(DEFAULT_WORKERS);
     }
 
-    public Path dataDirectory() {
+    Path dataDirectory() {
         return Path.of(text("--data").orElse("/var/tmp"));
     }
 
-    public Optional<Path> json() {
+    Optional<Path> json() {
         return text("--json").map(Path::of);
     }
 
-    public Optional<Path> html() {
+    Optional<Path> html() {
         return text("--html").map(Path::of);
     }
 }

@@ -1,2 +1,2 @@
-/** The benchmark behind {@code deploy/bench}: what is asked for, and the course of it. */
+/** The command {@code deploy/bench}. Start with {@link io.trivet.benchmark.Benchmark}. */
 package io.trivet.benchmark;

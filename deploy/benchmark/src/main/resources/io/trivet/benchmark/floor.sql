@@ -1,4 +1,4 @@
--- A value's length is no longer the length of what is stored once it is compressed; Trivet does not compress either.
+-- The table of the PostgreSQL baseline. Like Trivet, it stores values uncompressed.
 create table entries (
   key bytea primary key,
   version bigint not null,

@@ -1,8 +1,8 @@
--- What one wrk asks one node: wrk -s load.lua URL -- DIALECT READS PREFIX KEYS BYTES SEED
---   DIALECT  trivet or etcd
---   READS    how many of 100 requests read; the others put
---   PREFIX   nine characters that all keys begin with; a number of six digits follows
--- All that can be made beforehand is made in init, so that wrk takes little from the machine that it measures.
+-- Generates the requests for one node: wrk -s load.lua URL -- API READS PREFIX KEYS BYTES SEED
+--   API      trivet or etcd
+--   READS    the percentage of gets; the other requests are puts
+--   PREFIX   the first nine characters of every key; a six-digit number follows
+-- init precomputes as much as possible, because wrk shares the CPU with the measured system.
 
 local reads, prefix, keys, value
 local get, put
@@ -14,7 +14,7 @@ local function letter(bits, shift)
   return letters:sub(at, at)
 end
 
--- Keys are made of whole groups of three bytes; what is left of a value at its end is padded.
+-- Only values need padding: the parts of a key are multiples of three bytes.
 local function base64(text)
   local parts = {}
   for i = 1, #text, 3 do
@@ -26,7 +26,7 @@ local function base64(text)
   return table.concat(parts)
 end
 
--- Letters and digits without a pattern, so that nothing on the way can make them shorter.
+-- Random letters and digits, which compress poorly.
 local function random_text(bytes)
   local parts = {}
   for i = 1, bytes do
@@ -36,42 +36,42 @@ local function random_text(bytes)
   return table.concat(parts)
 end
 
--- What follows method and path.
-local function rest(fields)
+-- Returns the part of the request head that follows the path.
+local function headers(fields)
   return " HTTP/1.1\r\nHost: " .. wrk.host .. ":" .. wrk.port .. "\r\n" .. fields .. "\r\n"
 end
 
-local dialects = {}
+local apis = {}
 
-function dialects.trivet()
+function apis.trivet()
   local path = " /v1/kv/" .. prefix
-  local reading, writing = rest(""), rest("Content-Length: " .. #value .. "\r\n") .. value
+  local reading, writing = headers(""), headers("Content-Length: " .. #value .. "\r\n") .. value
   get = function(number) return "GET" .. path .. string.format("%06d", number) .. reading end
   put = function(number) return "PUT" .. path .. string.format("%06d", number) .. writing end
 end
 
-function dialects.etcd()
+function apis.etcd()
   local groups = {}
   for i = 0, 999 do
     groups[i] = base64(string.format("%03d", i))
   end
-  local function asking(path, before, after)
+  local function request_builder(path, before, after)
     local length = #before + #base64(prefix .. "000000") + #after
     local fields = "Content-Type: application/json\r\nContent-Length: " .. length .. "\r\n"
-    local beginning = "POST " .. path .. rest(fields) .. before .. base64(prefix)
+    local beginning = "POST " .. path .. headers(fields) .. before .. base64(prefix)
     return function(number)
       return beginning .. groups[math.floor(number / 1000)] .. groups[number % 1000] .. after
     end
   end
-  get = asking("/v3/kv/range", '{"key":"', '"}')
-  put = asking("/v3/kv/put", '{"key":"', '","value":"' .. base64(value) .. '"}')
+  get = request_builder("/v3/kv/range", '{"key":"', '"}')
+  put = request_builder("/v3/kv/put", '{"key":"', '","value":"' .. base64(value) .. '"}')
 end
 
 function init(args)
   reads, prefix, keys = tonumber(args[2]), args[3], tonumber(args[4])
   math.randomseed(tonumber(args[6]))
   value = random_text(tonumber(args[5]))
-  dialects[args[1]]()
+  apis[args[1]]()
 end
 
 function request()
@@ -82,7 +82,7 @@ function request()
   return put(number)
 end
 
--- The latencies of several wrks are put together later, so there are many of them, most where they differ most.
+-- Prints many percentiles, most densely in the tail, so that the results of several wrk processes can be merged.
 function done(summary, latency)
   local errors = summary.errors
   print(string.format("bench %d requests %d us %d connect %d read %d write %d timeout %d status",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.benchmark.plan.Subject;
+import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void nothingIsTheUsual() {
+    void usesDefaultsWithoutOptions() {
         BenchmarkOptions options = parse("");
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(5), options.duration());
@@ -32,13 +32,13 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void aQuickOneHasOneRound() {
+    void quickDefaultsToOneRound() {
         assertEquals(1, parse("--quick").rounds());
         assertEquals(2, parse("--quick --rounds 2").rounds());
     }
 
     @Test
-    void valuesAreTakenEitherWay() {
+    void acceptsValuesAfterSpaceOrEqualsSign() {
         BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json a.json --html=b.html");
         assertEquals(12, options.plan().groups().get(0).measurements().size());
         assertEquals(Duration.ofSeconds(3), options.duration());
@@ -47,13 +47,13 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void forAProfilerThereIsNothingButTrivet() {
+    void trivetOnlySkipsOtherSystems() {
         assertEquals(Set.of(Subject.TRIVET), parse("--trivet-only").plan().subjects());
         assertTrue(parse("--trivet-only --only floor").plan().groups().isEmpty());
     }
 
     @Test
-    void threeWorkersCannotLoseOne() {
+    void recoveryRequiresFourWorkers() {
         assertEquals(4, parse("").workers());
         assertEquals(3, parse("--only put,get --workers 3").workers());
         assertThrows(UserError.class, () -> parse("--workers 3"));
@@ -61,7 +61,7 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void losingAWorkerIsNothingForAFirstLook() {
+    void quickSkipsRecoveryUnlessSelected() {
         assertTrue(parse("").includesRecovery());
         assertTrue(parse("--full --trivet-only").includesRecovery());
         assertFalse(parse("--quick").includesRecovery());
@@ -90,7 +90,7 @@ class BenchmarkOptionsTest {
                 "--port 80",
                 "--quick --full"
             })
-    void whatMakesNoSenseIsRefused(String text) {
+    void rejectsInvalidOptions(String text) {
         assertEquals(
                 UserError.EXIT_USAGE,
                 assertThrows(UserError.class, () -> parse(text)).exitCode());

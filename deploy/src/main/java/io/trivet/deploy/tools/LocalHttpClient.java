@@ -105,8 +105,10 @@ public final class LocalHttpClient {
         request.headers().forEach(options::putHeader);
         Promise<Response> response = Promise.promise();
         // Send from the event loop. On another thread, the body could arrive before its handler is set.
-        vertx.runOnContext(ignored ->
-                send(options, request.body()).compose(LocalHttpClient::read).onComplete(response));
+        vertx.runOnContext(ignored -> request(options)
+                .compose(opened -> request.body().length() == 0 ? opened.send() : opened.send(request.body()))
+                .compose(LocalHttpClient::read)
+                .onComplete(response));
         return response.future();
     }
 

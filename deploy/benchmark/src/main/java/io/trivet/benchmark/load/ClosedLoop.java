@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Clients of which each does its next operation when its last one has ended. */
+/** Runs clients that each send their next operation as soon as the previous one has finished. */
 public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 50;
 
-    /** An operation of one client; it never ends at once, and says what became of it. */
+    /** Sends one operation. It must complete asynchronously, or the loop would overflow the stack. */
     public interface Client extends Supplier<CompletionStage<Verdict>> {}
 
     public enum Verdict {
@@ -26,7 +26,9 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
         UNKNOWN
     }
 
-    /** @param unknown operations that may or may not have been done; they are among the errors */
+    /**
+     * @param unknown the number of errors whose operation may have been applied
+     */
     public record Outcome(LoadSample sample, long unknown) {}
 
     public Outcome run(Duration duration) {
@@ -39,20 +41,20 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
         List<Long> micros = all.stream().flatMap(loop -> loop.micros.stream()).toList();
         long unknown = all.stream().mapToLong(loop -> loop.unknown).sum();
         long errors = all.stream().mapToLong(loop -> loop.rejected).sum() + unknown;
-        List<String> remarks = errors == 0 ? List.of() : List.of(errors + " x no success");
+        List<String> remarks = errors == 0 ? List.of() : List.of(errors + " x failed operation");
         long meanIntervalMicros = Math.max(1, (long) (seconds * 1e6 * clients.size() / Math.max(1, micros.size())));
         LatencyHistogram latencies = LatencyHistogram.of(micros).corrected(meanIntervalMicros);
         return new Outcome(new LoadSample(micros.size(), errors, seconds, latencies, remarks), unknown);
     }
 
-    /** A store that is ended with all else answers no more, so nobody waits for it then. */
+    /** Polls for cancellation, because Ctrl-C also stops the store, which then never responds. */
     private void await(CompletableFuture<?>[] all, Duration timeout) {
         long startNanos = System.nanoTime();
         CompletableFuture<?> allDone = CompletableFuture.allOf(all);
         while (!pollDone(allDone)) {
             cancellation.throwIfCancelled();
             if (System.nanoTime() - startNanos > timeout.toNanos()) {
-                throw new UserError("Clients did not come to an end within " + timeout.toSeconds() + " s.");
+                throw new UserError("The clients did not finish within " + timeout.toSeconds() + " s.");
             }
         }
     }
@@ -62,7 +64,7 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
             allDone.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException e) {
-            throw new UserError("A client broke: " + e.getCause());
+            throw new UserError("A client failed: " + e.getCause());
         } catch (TimeoutException e) {
             return false;
         } catch (InterruptedException e) {
@@ -71,7 +73,7 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
         }
     }
 
-    /** Those of one client. One follows the other, and each end hands over to the next, whatever thread that is on. */
+    /** One client's loop. It needs no lock, because each completion starts the next operation. */
     private static final class ClientLoop {
         private final Client client;
         private final long deadlineNanos;

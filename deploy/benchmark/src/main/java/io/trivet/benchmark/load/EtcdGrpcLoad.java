@@ -14,18 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * etcd's own face: requests of gRPC, so many at a time, over one connection to each node.
+ * Sends gets and puts through etcd's native gRPC API, over one connection to each node.
  *
- * @param nodes a client of each node, bound to it
- * @param readPercent of 100 requests
- * @param firstNode the node that is asked when there are fewer loops than nodes
+ * @param connections the number of concurrent requests
+ * @param firstNode the node at which the round-robin assignment of clients starts
  */
 public record EtcdGrpcLoad(
         List<KV> nodes, DataSet data, int connections, int readPercent, int firstNode, Cancellation cancellation)
         implements Load {
     @Override
     public LoadSample run(Duration duration) {
-        ByteSequence value = value();
+        ByteSequence value = bytes(DataSet.randomText(data.valueBytes()));
         return new ClosedLoop(
                         IntStream.range(0, connections)
                                 .mapToObj(
@@ -43,13 +42,6 @@ public record EtcdGrpcLoad(
             CompletableFuture<?> operation = random.nextInt(100) < readPercent ? node.get(key) : node.put(key, value);
             return operation.handle((response, failure) -> failure == null ? Verdict.APPLIED : Verdict.UNKNOWN);
         };
-    }
-
-    private ByteSequence value() {
-        return bytes(new Random(data.valueBytes())
-                .ints(data.valueBytes(), 'a', 'z' + 1)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString());
     }
 
     private static ByteSequence bytes(String text) {

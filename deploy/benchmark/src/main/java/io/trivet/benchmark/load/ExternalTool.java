@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A program that runs beside us and says something at its end. It ends early when this whole command is to end. */
+/** Runs an external program and collects its output. Closing the tool kills the program. */
 public final class ExternalTool implements AutoCloseable {
     private static final long POLL_MILLIS = 50;
 
@@ -27,13 +27,13 @@ public final class ExternalTool implements AutoCloseable {
 
     public static ExternalTool start(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // What it says is read as it is in English, and somebody's PGHOST or ETCD_NAME is not about our servers.
+        // Ignore the user's settings such as PGHOST, and force the English output that the parsers expect.
         builder.environment().keySet().removeIf(name -> name.startsWith("PG") || name.startsWith("ETCD"));
         builder.environment().put("LC_ALL", "C");
         try {
             return new ExternalTool(command, builder.start());
         } catch (IOException e) {
-            throw UserError.usage(command.get(0) + " cannot be run (" + e.getMessage() + ").");
+            throw UserError.usage("Cannot run " + command.get(0) + " (" + e.getMessage() + ").");
         }
     }
 
@@ -43,21 +43,21 @@ public final class ExternalTool implements AutoCloseable {
         }
     }
 
-    /** What it says first, however it ends; such as its version. */
+    /** Returns the first line of output, regardless of the exit code. */
     public static String firstLine(List<String> command) {
         try (ExternalTool tool = start(command)) {
             return tool.output.join().lines().findFirst().orElse("");
         }
     }
 
-    /** What it said, once it has ended well. */
+    /** Returns the output, or throws a {@link UserError} if the program fails or times out. */
     public String await(Cancellation cancellation, Duration timeout) {
         long startNanos = System.nanoTime();
         try {
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 cancellation.throwIfCancelled();
                 if (System.nanoTime() - startNanos > timeout.toNanos()) {
-                    throw new UserError(command.get(0) + " did not end within " + timeout.toSeconds() + " s.");
+                    throw new UserError(command.get(0) + " did not finish within " + timeout.toSeconds() + " s.");
                 }
             }
         } catch (InterruptedException e) {
@@ -84,7 +84,7 @@ public final class ExternalTool implements AutoCloseable {
         }
     }
 
-    /** Not on the pool that all share: on two cores that is one thread, and several tools run at a time. */
+    /** Avoids the common pool, which has a single thread on two cores. Several tools run at the same time. */
     private static void runOnNewThread(Runnable reading) {
         Thread reader = new Thread(reading, "tool-output");
         reader.setDaemon(true);

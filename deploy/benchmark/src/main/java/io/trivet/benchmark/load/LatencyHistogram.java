@@ -7,9 +7,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * How long operations took.
+ * A distribution of latencies.
  *
- * @param weights of each time in microseconds; a part of an operation where only quantiles are known
+ * @param weights the number of operations for each latency in microseconds; fractional if derived from percentiles
  */
 public record LatencyHistogram(NavigableMap<Long, Double> weights) {
     public static final LatencyHistogram EMPTY = new LatencyHistogram(new TreeMap<>());
@@ -21,9 +21,7 @@ public record LatencyHistogram(NavigableMap<Long, Double> weights) {
     }
 
     /**
-     * That of so many operations.
-     *
-     * @param percentiles times in microseconds by percentile, from the first above 0 up to 100
+     * @param percentiles the latency in microseconds at each percentile, from above 0 up to 100
      */
     public static LatencyHistogram ofPercentiles(NavigableMap<Double, Long> percentiles, long operations) {
         NavigableMap<Long, Double> weights = new TreeMap<>();
@@ -42,10 +40,10 @@ public record LatencyHistogram(NavigableMap<Long, Double> weights) {
     }
 
     /**
-     * With what would have been measured if clients had not held back while they waited: who takes longer than usual
-     * keeps its client from sending others. wrk reckons so, and what is set beside it has to do the same.
+     * Corrects for coordinated omission: adds the operations that a client could not send while it waited for a slow
+     * response. The same correction is built into wrk, so other loads need it to be comparable.
      *
-     * @param meanIntervalMicros microseconds from one operation of a client to its next, on average
+     * @param meanIntervalMicros the mean time between two operations of one client
      */
     public LatencyHistogram corrected(long meanIntervalMicros) {
         NavigableMap<Long, Double> all = new TreeMap<>(weights);
@@ -61,12 +59,11 @@ public record LatencyHistogram(NavigableMap<Long, Double> weights) {
         return weights.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    /** In milliseconds: so many of a hundred operations took no longer. */
     public double percentileMillis(double percentile) {
         double remaining = total() * percentile / 100;
         for (Map.Entry<Long, Double> each : weights.entrySet()) {
             remaining -= each.getValue();
-            // What adding up loses must not move a quantile to the next time.
+            // The tolerance keeps rounding errors from selecting the next latency.
             if (remaining <= 1e-6) {
                 return each.getKey() / 1e3;
             }

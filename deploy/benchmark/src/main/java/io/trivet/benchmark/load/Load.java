@@ -2,8 +2,8 @@ package io.trivet.benchmark.load;
 
 import java.time.Duration;
 
-/** Closed loops: each connection sends its next request when the last one is answered. */
+/** A closed-loop load generator: each connection sends its next request when it receives a response. */
 public interface Load {
-    /** Waits for its end. */
+    /** Blocks until the run has finished. */
     LoadSample run(Duration duration);
 }

@@ -3,15 +3,15 @@ package io.trivet.benchmark.load;
 import java.util.List;
 
 /**
- * What one load found.
+ * The counts and latencies from one run of a load.
  *
- * @param operations that were acknowledged
- * @param errors operations that were not: refused, broken off, or without an answer
- * @param remarks what must not be overlooked
+ * @param operations the number of acknowledged operations
+ * @param errors the number of operations that were rejected, aborted or unanswered
+ * @param remarks descriptions of the errors, for the report
  */
 public record LoadSample(
         long operations, long errors, double seconds, LatencyHistogram latencies, List<String> remarks) {
-    /** That of several at the same time. */
+    /** Combines samples that were taken concurrently. */
     public static LoadSample merged(List<LoadSample> all) {
         return new LoadSample(
                 all.stream().mapToLong(LoadSample::operations).sum(),

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Clients that send by a timetable until they are told to stop. Each has one operation under way; who is late sends the
- * next at once, so that nothing that was to be sent is left out. All of it is on one event loop.
+ * Runs clients that send at a fixed rate until they are stopped. Each client has at most one operation in flight. A
+ * late client sends its next operation immediately, so none is skipped. All clients share one event loop.
  */
 public final class PacedLoad implements AutoCloseable {
     private final Vertx vertx;
@@ -20,7 +20,7 @@ public final class PacedLoad implements AutoCloseable {
     private final List<ClientLoop> clients;
     private boolean stopped;
 
-    /** Says whether it was answered with success. */
+    /** Sends one operation and reports whether it succeeded. */
     public interface Client extends Supplier<Future<Boolean>> {}
 
     private PacedLoad(Vertx vertx, Timetable timetable, List<Client> clients) {
@@ -39,7 +39,7 @@ public final class PacedLoad implements AutoCloseable {
         return load;
     }
 
-    /** All there were, once the last is answered. */
+    /** Stops sending, and returns all operations once the last one has finished. */
     public Future<List<TimedOperation>> stop() {
         context.runOnContext(ignored -> stopped = true);
         return Future.all(clients.stream().map(loop -> loop.finished.future()).toList())
@@ -48,7 +48,6 @@ public final class PacedLoad implements AutoCloseable {
                         .toList());
     }
 
-    /** As {@link #stop}, for whoever has lost interest. */
     @Override
     public void close() {
         stop();
@@ -87,6 +86,27 @@ public final class PacedLoad implements AutoCloseable {
                 operations.add(new TimedOperation(number, due, System.nanoTime(), succeeded));
                 next();
             });
+        }
+    }
+
+    /** A finished operation, with times from {@link System#nanoTime}. */
+    public record TimedOperation(int client, long dueNanos, long endNanos, boolean succeeded) {
+        /** Counts from the due time, because a real caller would also have waited for a late send. */
+        public long latencyMicros() {
+            return (endNanos - dueNanos) / 1_000;
+        }
+    }
+
+    /**
+     * Schedules the clients round-robin at equal intervals, regardless of response times.
+     *
+     * @param perSecond the total rate of all clients
+     */
+    record Timetable(long startNanos, double perSecond, int clients) {
+        private static final double NANOS_PER_SECOND = 1e9;
+
+        long dueNanos(int client, long sequence) {
+            return startNanos + (long) ((sequence * clients + client) * NANOS_PER_SECOND / perSecond);
         }
     }
 }

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Debian's pgbench, which runs a script over and over.
+ * Runs an SQL script repeatedly with pgbench.
  *
- * @param arguments of its options, but for how long and against what
+ * @param arguments the options for pgbench, except the duration and the database
  */
 public record PgbenchLoad(PostgresAccess access, List<String> arguments, Cancellation cancellation) implements Load {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
@@ -30,7 +30,7 @@ public record PgbenchLoad(PostgresAccess access, List<String> arguments, Cancell
         return parse(ExternalTool.run(cancellation, duration.plus(GRACE_PERIOD), command));
     }
 
-    /** All there is to know of its latencies is their average. */
+    /** The histogram holds only the mean latency, because pgbench reports no percentiles. */
     static LoadSample parse(String text) {
         double done = number(DONE, text);
         double rate = number(RATE, text);
@@ -42,7 +42,7 @@ public record PgbenchLoad(PostgresAccess access, List<String> arguments, Cancell
     private static double number(Pattern pattern, String text) {
         Matcher found = pattern.matcher(text);
         if (!found.find()) {
-            throw new UserError("pgbench said nothing that can be counted:\n" + text.strip());
+            throw new UserError("Cannot parse the output of pgbench:\n" + text.strip());
         }
         return Double.parseDouble(found.group(1));
     }

@@ -1,5 +1,7 @@
 package io.trivet.benchmark.plan;
 
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,16 +12,16 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All cells in the order in which they are measured, by the keys that they go over. */
+/** All measurements in the order in which they run, grouped by data set. */
 public record BenchmarkPlan(List<Group> groups) {
     private static final int HOT_CLIENTS = 64;
     private static final int ROUTE_CONNECTIONS = 64;
-    /** As many as four workers have connections that commit, on a machine of two cores. */
+    /** Matches the number of committing connections of four workers on two cores. */
     private static final int POSTGRES_CONNECTIONS = 8;
 
-    /** Cells that go over the same keys. Its rounds are done before the next group is begun. */
+    /** The measurements of one data set. All its rounds finish before the next group starts. */
     public record Group(DataSet data, List<Measurement> measurements) {
-        /** Each work on each subject, by as many connections as there will ever be. */
+        /** Returns the measurement with the most connections for each workload and subject. */
         public Collection<Measurement> warmUpMeasurements() {
             return measurements.stream()
                     .collect(Collectors.toMap(
@@ -32,9 +34,9 @@ public record BenchmarkPlan(List<Group> groups) {
     }
 
     /**
-     * What is asked for; an empty list stands for what is usual.
+     * The user's choices. An empty list selects the default.
      *
-     * @param workloads as they are named by --only
+     * @param workloads the names given to {@code --only}
      */
     public record Selection(
             Preset preset,
@@ -81,7 +83,7 @@ public record BenchmarkPlan(List<Group> groups) {
                 groups.stream().filter(group -> !group.measurements.isEmpty()).toList());
     }
 
-    /** The hot key, what PostgreSQL can do, and what HTTP can. */
+    /** Returns the hot-key and baseline measurements, which run only with the first data set. */
     private static Stream<Measurement> extras(DataSet data) {
         return Stream.of(
                 new Measurement(Workload.HOT, data, HOT_CLIENTS, Subject.TRIVET),
@@ -102,5 +104,57 @@ public record BenchmarkPlan(List<Group> groups) {
 
     public int count() {
         return groups.stream().mapToInt(group -> group.measurements.size()).sum();
+    }
+
+    /** A predefined set of measurements, which individual options can override. */
+    public enum Preset {
+        QUICK(List.of(Sweep.of(DataSet.DEFAULT, List.of(16, 64)))),
+        /** Covers the performance targets. */
+        DEFAULT(List.of(
+                Sweep.of(DataSet.DEFAULT, List.of(1, 64, 256)),
+                new Sweep(DataSet.LARGE_VALUES, List.of(Workload.PUT, Workload.GET), List.of(64), Sweep.STORES),
+                new Sweep(
+                        DataSet.MANY_KEYS,
+                        List.of(Workload.PUT, Workload.GET),
+                        List.of(64, 256),
+                        List.of(Subject.TRIVET)))),
+        /** Omits a million values of 10 kB, which would take 30 GB in each store. */
+        FULL(Stream.of(DataSet.DEFAULT, DataSet.LARGE_VALUES, DataSet.MANY_KEYS)
+                .map(data -> Sweep.of(data, Sweep.CONNECTIONS))
+                .toList());
+
+        private final List<Sweep> sweeps;
+
+        Preset(List<Sweep> sweeps) {
+            this.sweeps = sweeps;
+        }
+
+        List<Sweep> sweeps() {
+            return sweeps;
+        }
+    }
+
+    /** Every combination of some workloads, connection counts and subjects, on one data set. */
+    private record Sweep(DataSet data, List<Workload> workloads, List<Integer> connections, List<Subject> subjects) {
+        static final List<Workload> WORKLOADS = List.of(Workload.PUT, Workload.GET, Workload.MIX);
+        static final List<Subject> STORES = List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC);
+
+        static final List<Integer> CONNECTIONS = List.of(1, 16, 64, 256);
+
+        static Sweep of(DataSet data, List<Integer> connections) {
+            return new Sweep(data, WORKLOADS, connections, STORES);
+        }
+
+        Sweep withConnections(List<Integer> counts) {
+            return new Sweep(data, workloads, counts, subjects);
+        }
+
+        /** The subject varies fastest, so that compared measurements run back to back. */
+        Stream<Measurement> measurements() {
+            return workloads.stream()
+                    .flatMap(workload -> connections.stream()
+                            .flatMap(count ->
+                                    subjects.stream().map(subject -> new Measurement(workload, data, count, subject))));
+        }
     }
 }

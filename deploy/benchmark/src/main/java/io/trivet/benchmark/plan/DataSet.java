@@ -1,20 +1,22 @@
 package io.trivet.benchmark.plan;
 
-/**
- * The keys that a cell goes over, and how long their values are. Each has keys of its own, so that none finds what
- * another left behind.
- */
+import java.util.Random;
+
+/** The keys of a measurement and the size of their values. Different data sets share no keys. */
 public record DataSet(int keys, int valueBytes) {
-    /** The last six characters of a key are its number. */
+    /** A key ends with a six-digit number. */
     public static final int MAX_KEYS = 1_000_000;
-    /** Trivet takes as much by default, and etcd hardly more. */
+    /** Close to the default limits of both Trivet and etcd. */
     public static final int MAX_VALUE_BYTES = 1_000_000;
 
     public static final DataSet DEFAULT = new DataSet(10_000, 100);
     public static final DataSet LARGE_VALUES = new DataSet(10_000, 10_000);
     public static final DataSet MANY_KEYS = new DataSet(MAX_KEYS, 100);
 
-    /** Nine characters that no other set has. In base 64 they are whole groups, and so are six digits after them. */
+    /**
+     * Returns nine characters that are unique to this data set. The prefix and the number are multiples of three bytes,
+     * so load.lua can encode them in Base64 separately.
+     */
     public String prefix() {
         String name = Long.toString(keys * (MAX_VALUE_BYTES + 1L) + valueBytes, Character.MAX_RADIX);
         return "%8s/".formatted(name).replace(' ', '0');
@@ -22,6 +24,14 @@ public record DataSet(int keys, int valueBytes) {
 
     public String key(int number) {
         return prefix() + "%06d".formatted(number);
+    }
+
+    /** Returns pseudo-random letters, always the same for a given length. */
+    public static String randomText(int length) {
+        return new Random(length)
+                .ints(length, 'a', 'z' + 1)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
     }
 
     @Override

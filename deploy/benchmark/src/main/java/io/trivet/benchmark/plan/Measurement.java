@@ -1,12 +1,12 @@
 package io.trivet.benchmark.plan;
 
-/** One figure of the table, to be measured once in each round. */
+/** One combination of workload, data set, connection count and system. It is measured once in each round. */
 public record Measurement(Workload workload, DataSet data, int connections, Subject subject) {
     public Measurement withSubject(Subject other) {
         return new Measurement(workload, data, connections, other);
     }
 
-    /** What several subjects have in common. */
+    /** Returns the heading under which the report compares the subjects. */
     public String title() {
         return "%s, %d %s".formatted(workload.title(), connections, connections == 1 ? "connection" : "connections");
     }
@@ -14,5 +14,77 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
     @Override
     public String toString() {
         return subject.title() + ": " + title();
+    }
+
+    /** A measured system and the API used to reach it. The constant names appear in the JSON results. */
+    public enum Subject {
+        TRIVET("Trivet", true),
+        ETCD("etcd, JSON", false),
+        ETCD_GRPC("etcd, gRPC", true),
+        POSTGRES("PostgreSQL", false),
+        ROUTE("vertx-web", true);
+
+        private final String title;
+        private final boolean needsJitWarmUp;
+
+        Subject(String title, boolean needsJitWarmUp) {
+            this.title = title;
+            this.needsJitWarmUp = needsJitWarmUp;
+        }
+
+        /** Returns whether the server or its load generator runs on a JVM. */
+        public boolean needsJitWarmUp() {
+            return needsJitWarmUp;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    /** The operations that clients repeat. The constant names appear in the JSON results. */
+    public enum Workload {
+        PUT("put", "put"),
+        GET("get", "linearizable get"),
+        MIX("mix", "95 % get, 5 % put"),
+        /** The load of the recovery benchmark. */
+        HALVES("heal", "50 % get, 50 % put"),
+        HOT("hot", "increment of one key"),
+        SINGLE("floor", "upsert of 1 row"),
+        SORTED("floor", "upsert of 64 rows"),
+        EMPTY_PUT("ceiling", "empty route, put"),
+        EMPTY_GET("ceiling", "empty route, get");
+
+        /** The name that selects this workload in {@code --only}. */
+        private final String group;
+
+        private final String title;
+
+        Workload(String group, String title) {
+            this.group = group;
+            this.title = title;
+        }
+
+        public String group() {
+            return group;
+        }
+
+        public String title() {
+            return title;
+        }
+
+        public int readPercent() {
+            return switch (this) {
+                case GET, EMPTY_GET -> 100;
+                case MIX -> 95;
+                case HALVES -> 50;
+                default -> 0;
+            };
+        }
+
+        /** Returns the number of rows that one upsert of the PostgreSQL baseline writes. */
+        public int rows() {
+            return this == SORTED ? 64 : 1;
+        }
     }
 }

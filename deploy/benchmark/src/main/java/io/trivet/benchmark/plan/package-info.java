@@ -1,2 +1,2 @@
-/** What is measured, and in which order. */
+/** The measurements and their order. Start with {@link io.trivet.benchmark.plan.BenchmarkPlan}. */
 package io.trivet.benchmark.plan;

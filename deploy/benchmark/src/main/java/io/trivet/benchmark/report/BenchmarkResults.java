@@ -1,21 +1,24 @@
 package io.trivet.benchmark.report;
 
+import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Subject;
-import io.trivet.benchmark.plan.Workload;
-import io.trivet.benchmark.system.ProcessKind;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryResult;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /**
- * All there is to report.
+ * The results of a benchmark run, from which all reports are made.
  *
- * @param machine and versions, by name
- * @param idleCores shares of one core that processes take while nobody asks for anything
- * @param recovery if a worker was lost
+ * @param machine hardware details and software versions, by name
+ * @param idleCores the cores that each kind of process uses without load
  */
 public record BenchmarkResults(
         Map<String, String> machine,
@@ -32,7 +35,7 @@ public record BenchmarkResults(
                 .findFirst();
     }
 
-    /** How often the rate of another subject at the same work goes into this one's. */
+    /** Returns the measurement's rate divided by the other subject's rate for the same workload. */
     Optional<Double> ratio(Measurement measurement, Subject to) {
         return find(measurement)
                 .flatMap(one -> find(measurement.withSubject(to))
@@ -47,5 +50,99 @@ public record BenchmarkResults(
     public long errors() {
         return all.stream().mapToLong(MeasurementResult::errors).sum()
                 + recovery.map(RecoveryResult::errors).orElse(0L);
+    }
+
+    static double median(double... figures) {
+        double[] sorted = DoubleStream.of(figures).sorted().toArray();
+        int half = sorted.length / 2;
+        if (sorted.length == 0) {
+            return 0;
+        }
+        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
+    }
+
+    /**
+     * One round of one measurement.
+     *
+     * @param memoryMegabytes the memory in use after the round
+     * @param heapMegabytes the largest heap use of any worker
+     */
+    public record RoundResult(
+            LoadSample sample,
+            Map<ProcessKind, Double> cpuSeconds,
+            long walBytes,
+            Map<ProcessKind, Double> memoryMegabytes,
+            double heapMegabytes) {}
+
+    /** All rounds of one measurement. Rates, latencies and costs per operation are medians of the rounds. */
+    public record MeasurementResult(Measurement measurement, List<RoundResult> rounds) {
+        private double median(ToDoubleFunction<RoundResult> figure) {
+            return BenchmarkResults.median(rounds.stream().mapToDouble(figure).toArray());
+        }
+
+        public double rate() {
+            return median(round -> round.sample().rate());
+        }
+
+        public double minRate() {
+            return rounds.stream()
+                    .mapToDouble(round -> round.sample().rate())
+                    .min()
+                    .orElse(0);
+        }
+
+        public double maxRate() {
+            return rounds.stream()
+                    .mapToDouble(round -> round.sample().rate())
+                    .max()
+                    .orElse(0);
+        }
+
+        public double percentileMillis(double percentile) {
+            return median(round -> round.sample().latencies().percentileMillis(percentile));
+        }
+
+        public long operations() {
+            return rounds.stream()
+                    .mapToLong(round -> round.sample().operations())
+                    .sum();
+        }
+
+        public long errors() {
+            return rounds.stream().mapToLong(round -> round.sample().errors()).sum();
+        }
+
+        public List<String> remarks() {
+            return rounds.stream()
+                    .flatMap(round -> round.sample().remarks().stream())
+                    .toList();
+        }
+
+        public Map<ProcessKind, Double> cpuMicrosPerOperation() {
+            Map<ProcessKind, Double> cpu = new EnumMap<>(ProcessKind.class);
+            for (ProcessKind kind : ProcessKind.values()) {
+                if (rounds.stream().anyMatch(round -> round.cpuSeconds().containsKey(kind))) {
+                    cpu.put(
+                            kind,
+                            median(round -> round.cpuSeconds().getOrDefault(kind, 0.0) * 1e6 / operations(round)));
+                }
+            }
+            return cpu;
+        }
+
+        public double walBytesPerOperation() {
+            return median(round -> (double) round.walBytes() / operations(round));
+        }
+
+        public Map<ProcessKind, Double> peakMemoryMegabytes() {
+            Map<ProcessKind, Double> memory = new EnumMap<>(ProcessKind.class);
+            rounds.forEach(
+                    round -> round.memoryMegabytes().forEach((kind, size) -> memory.merge(kind, size, Math::max)));
+            return memory;
+        }
+
+        private static double operations(RoundResult round) {
+            return Math.max(1, round.sample().operations());
+        }
     }
 }

@@ -3,17 +3,18 @@ package io.trivet.benchmark.report;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Subject;
-import io.trivet.benchmark.plan.Workload;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.system.RecoveryResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What we hold ourselves to, and what was measured. */
+/** Defines Trivet's performance targets and checks the results against them. */
 record PerformanceTargets(BenchmarkResults results) {
-    private static final DataSet USUAL = DataSet.DEFAULT;
+
     private static final int ROWS_PER_PUT = 3;
     private static final long MIN_LOST_ROWS = 100_000;
 
@@ -61,19 +62,19 @@ record PerformanceTargets(BenchmarkResults results) {
     }
 
     private Optional<Double> ratio(Workload workload, int connections) {
-        // Increments are counted under the first data set of the plan, whatever that is.
+        // The hot key is measured with the plan's first data set, which need not be the default one.
         return results.all().stream()
                 .map(MeasurementResult::measurement)
                 .filter(measurement -> measurement.workload() == workload && measurement.connections() == connections)
                 .filter(measurement ->
-                        workload == Workload.HOT || measurement.data().equals(USUAL))
+                        workload == Workload.HOT || measurement.data().equals(DataSet.DEFAULT))
                 .filter(measurement -> measurement.subject() == Subject.TRIVET)
                 .findFirst()
                 .flatMap(measurement -> results.ratio(measurement, Subject.ETCD));
     }
 
     private Optional<Double> latencyRatio() {
-        Measurement measurement = new Measurement(Workload.PUT, USUAL, 1, Subject.TRIVET);
+        Measurement measurement = new Measurement(Workload.PUT, DataSet.DEFAULT, 1, Subject.TRIVET);
         return results.find(measurement)
                 .flatMap(one -> results.find(measurement.withSubject(Subject.ETCD))
                         .filter(other -> other.percentileMillis(50) > 0)
@@ -85,7 +86,7 @@ record PerformanceTargets(BenchmarkResults results) {
                 .filter(result -> result.measurement().workload() == Workload.HOT
                         && result.measurement().subject() == Subject.TRIVET)
                 .map(result -> (double) result.remarks().stream()
-                        .filter(remark -> HotKeyLoad.isViolation(remark))
+                        .filter(HotKeyLoad::isViolation)
                         .count())
                 .findFirst();
     }
@@ -94,7 +95,7 @@ record PerformanceTargets(BenchmarkResults results) {
         Optional<MeasurementResult> sorted = results.all().stream()
                 .filter(result -> result.measurement().workload() == Workload.SORTED)
                 .findFirst();
-        return results.find(Workload.PUT, USUAL, 256, Subject.TRIVET)
+        return results.find(Workload.PUT, DataSet.DEFAULT, 256, Subject.TRIVET)
                 .flatMap(put -> sorted.filter(baseline -> baseline.rate() > 0)
                         .map(baseline -> put.rate() * ROWS_PER_PUT / (baseline.rate() * Workload.SORTED.rows())));
     }
@@ -107,9 +108,38 @@ record PerformanceTargets(BenchmarkResults results) {
                                 0.8,
                                 "",
                                 results.find(workload, DataSet.MANY_KEYS, connections, Subject.TRIVET)
-                                        .flatMap(many -> results.find(workload, USUAL, connections, Subject.TRIVET)
+                                        .flatMap(many -> results.find(
+                                                        workload, DataSet.DEFAULT, connections, Subject.TRIVET)
                                                 .filter(few -> few.rate() > 0)
                                                 .map(few -> many.rate() / few.rate())))))
                 .toList();
+    }
+
+    /** A bound and the measured value, which is empty if the run skipped that measurement. */
+    record Target(String name, boolean higherIsBetter, double bound, String unit, Optional<Double> measured) {
+        static Target atLeast(String name, double bound, String unit, Optional<Double> measured) {
+            return new Target(name, true, bound, unit, measured);
+        }
+
+        static Target atMost(String name, double bound, String unit, Optional<Double> measured) {
+            return new Target(name, false, bound, unit, measured);
+        }
+
+        String wanted() {
+            return (higherIsBetter ? ">= " : "<= ") + text(bound);
+        }
+
+        String found() {
+            return measured.map(this::text).orElse("-");
+        }
+
+        private String text(double figure) {
+            return (figure >= 100 ? "%.0f%s" : "%.2f%s").formatted(figure, unit);
+        }
+
+        String verdict() {
+            return measured.map(figure -> (higherIsBetter ? figure >= bound : figure <= bound) ? "met" : "NOT MET")
+                    .orElse("not measured");
+        }
     }
 }

@@ -1,2 +1,2 @@
-/** Medians, and how they are shown. */
+/** The results as text, HTML and JSON. Start with {@link io.trivet.benchmark.report.BenchmarkResults}. */
 package io.trivet.benchmark.report;

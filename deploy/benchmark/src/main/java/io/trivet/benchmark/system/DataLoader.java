@@ -2,68 +2,72 @@ package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.plan.DataSet;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/**
- * Stores all keys of a data set, many at a time.
- *
- * @param writer stores some keys; at which node, it chooses by the number of the batch
- * @param progress is told how many keys are stored
- */
-record DataLoader(Vertx vertx, DataSet data, int most, Writer writer, IntConsumer progress) {
-    private static final int AT_ONCE = 8;
-    private static final int BYTES = 1_000_000;
-    private static final int ATTEMPTS = 20;
-    private static final long BETWEEN_ATTEMPTS = 500;
+/** Fills a store with all keys of a data set, in parallel batches. */
+final class DataLoader {
+    private static final int PARALLEL_BATCHES = 8;
+    private static final int MAX_BATCH_BYTES = 1_000_000;
+    private static final int MAX_ATTEMPTS = 20;
+    private static final long RETRY_MILLIS = 500;
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-    /** Fails if not all of them are stored. */
-    interface Writer {
+    private final BenchmarkContext context;
+    private final DataSet data;
+    private final String storeName;
+    private final int batchSize;
+    private final BatchWriter writer;
+    private final String value;
+    private final AtomicInteger nextBatch = new AtomicInteger();
+    private final AtomicInteger storedKeys = new AtomicInteger();
+
+    interface BatchWriter {
+        /** Fails unless all keys were stored. The batch number selects the node. */
         Future<?> write(int batch, List<String> keys, String value);
     }
 
-    Future<?> run() {
-        int size = Math.max(1, Math.min(most, BYTES / data.valueBytes()));
-        Course course = new Course(size, text(data.valueBytes()), new AtomicInteger(), new AtomicInteger());
-        return Future.all(
-                IntStream.range(0, AT_ONCE).mapToObj(i -> lane(course)).toList());
+    DataLoader(BenchmarkContext context, DataSet data, String storeName, int maxBatchSize, BatchWriter writer) {
+        this.context = context;
+        this.data = data;
+        this.storeName = storeName;
+        this.batchSize = Math.max(1, Math.min(maxBatchSize, MAX_BATCH_BYTES / data.valueBytes()));
+        this.writer = writer;
+        this.value = DataSet.randomText(data.valueBytes());
     }
 
-    private record Course(int size, String value, AtomicInteger next, AtomicInteger done) {}
+    /** Blocks until all keys are stored. */
+    void run() {
+        List<Future<Void>> writers = IntStream.range(0, PARALLEL_BATCHES)
+                .mapToObj(i -> writeRemaining())
+                .toList();
+        context.await("Loading " + storeName, TIMEOUT, Future.all(writers));
+    }
 
-    private Future<Void> lane(Course course) {
-        int batch = course.next.getAndIncrement();
-        int first = batch * course.size;
+    private Future<Void> writeRemaining() {
+        int batch = nextBatch.getAndIncrement();
+        int first = batch * batchSize;
         if (first >= data.keys()) {
             return Future.succeededFuture();
         }
-        List<String> keys = IntStream.range(first, Math.min(first + course.size, data.keys()))
+        List<String> keys = IntStream.range(first, Math.min(first + batchSize, data.keys()))
                 .mapToObj(data::key)
                 .toList();
-        return stored(batch, keys, course.value, ATTEMPTS).compose(stored -> {
-            progress.accept(course.done.addAndGet(keys.size()));
-            return lane(course);
+        return write(batch, keys, MAX_ATTEMPTS).compose(ignored -> {
+            int stored = storedKeys.addAndGet(keys.size());
+            context.showProgress("Loading %s: %,d of %,d keys".formatted(storeName, stored, data.keys()));
+            return writeRemaining();
         });
     }
 
-    /** A store that has too much to do says so, and to put once more does no harm. */
-    private Future<Void> stored(int batch, List<String> keys, String value, int attempts) {
+    /** Retries, because an overloaded store rejects writes. Repeating these puts is harmless. */
+    private Future<Void> write(int batch, List<String> keys, int attempts) {
         Future<Void> attempt = writer.write(batch, keys, value).mapEmpty();
         return attempts == 1
                 ? attempt
                 : attempt.recover(failure ->
-                        vertx.timer(BETWEEN_ATTEMPTS).compose(waited -> stored(batch, keys, value, attempts - 1)));
-    }
-
-    /** Letters without a pattern. */
-    static String text(int length) {
-        return new Random(length)
-                .ints(length, 'a', 'z' + 1)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+                        context.vertx().timer(RETRY_MILLIS).compose(ignored -> write(batch, keys, attempts - 1)));
     }
 }

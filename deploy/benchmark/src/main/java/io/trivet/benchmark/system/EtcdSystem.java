@@ -1,16 +1,17 @@
 package io.trivet.benchmark.system;
 
 import io.etcd.jetcd.Client;
-import io.trivet.benchmark.load.EtcdCounter;
 import io.trivet.benchmark.load.EtcdGrpcLoad;
 import io.trivet.benchmark.load.HotKeyLoad;
-import io.trivet.benchmark.load.Http;
+import io.trivet.benchmark.load.HotKeyLoad.EtcdCounter;
 import io.trivet.benchmark.load.Load;
-import io.trivet.benchmark.load.Waits;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Subject;
-import io.trivet.benchmark.plan.Workload;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import io.trivet.deploy.tools.EtcdProcess;
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.UserError;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -23,39 +24,41 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three nodes of etcd, with the times that it has by default. It syncs before it answers, and so do they. */
+/** A three-node etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
 public final class EtcdSystem implements SystemUnderTest {
     private static final int NODES = 3;
     private static final int LOWEST_PORT = 23_790;
-    /** What a transaction of etcd may hold. */
+    /** The default limit of etcd for operations in one transaction. */
     private static final int MAX_BATCH_SIZE = 128;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /** Raises the quota to 8 GB, because etcd rejects writes beyond its default of 2 GB. */
+    private static final String[] OPTIONS = {"--log-level", "warn", "--quota-backend-bytes", Long.toString(8L << 30)};
 
     private final BenchmarkContext context;
     private final List<Integer> ports;
-    private final List<EtcdNode> nodes;
+    private final List<EtcdProcess> nodes;
     private final List<Client> clients;
 
-    private EtcdSystem(BenchmarkContext context, List<Integer> ports, List<EtcdNode> nodes) {
+    private EtcdSystem(BenchmarkContext context, List<Integer> ports, List<EtcdProcess> nodes) {
         this.context = context;
         this.ports = ports;
         this.nodes = nodes;
         this.clients = ports.stream()
-                .map(port -> Client.builder().endpoints(EtcdNode.url(port)).build())
+                .map(port -> Client.builder().endpoints(LocalPorts.url(port)).build())
                 .toList();
     }
 
     public static EtcdSystem start(BenchmarkContext context) {
-        List<Integer> free = WorkDirectory.freePorts(LOWEST_PORT, 2 * NODES);
+        List<Integer> free = BenchmarkContext.freePorts(LOWEST_PORT, 2 * NODES);
         List<Integer> ports = free.subList(0, NODES);
         List<Integer> peers = free.subList(NODES, 2 * NODES);
         String cluster = IntStream.range(0, NODES)
-                .mapToObj(i -> name(i) + "=" + EtcdNode.url(peers.get(i)))
+                .mapToObj(i -> EtcdProcess.clusterEntry(name(i), peers.get(i)))
                 .collect(Collectors.joining(","));
-        List<EtcdNode> nodes = IntStream.range(0, NODES)
-                .mapToObj(i -> EtcdNode.start(context.directory(), name(i), ports.get(i), peers.get(i), cluster))
+        List<EtcdProcess> nodes = IntStream.range(0, NODES)
+                .mapToObj(i -> EtcdProcess.start(
+                        context.directory().path(), name(i), ports.get(i), peers.get(i), cluster, OPTIONS))
                 .toList();
         EtcdSystem etcd = new EtcdSystem(context, ports, nodes);
         try {
@@ -72,21 +75,10 @@ public final class EtcdSystem implements SystemUnderTest {
     }
 
     private void awaitHealth() {
-        long startNanos = System.nanoTime();
-        while (!ports.stream().allMatch(this::isHealthy)) {
-            if (context.cancellation().await(POLL_INTERVAL) || System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
-                context.cancellation().throwIfCancelled();
-                throw new UserError("etcd does not get ready within " + TIMEOUT.toSeconds() + " s:\n"
-                        + nodes.get(0).lastWords());
-            }
+        if (!context.awaitReady(ports, "/health", TIMEOUT)) {
+            throw new UserError("etcd was not ready within " + TIMEOUT.toSeconds() + " s:\n"
+                    + nodes.get(0).logTail());
         }
-    }
-
-    private boolean isHealthy(int port) {
-        return Waits.result(
-                "etcd",
-                TIMEOUT,
-                context.http().get(port, "/health").map(Http.Answer::isOk).otherwise(false));
     }
 
     @Override
@@ -106,11 +98,9 @@ public final class EtcdSystem implements SystemUnderTest {
                         context.cancellation());
     }
 
-    // ---------------------------------------------------------------- loading
-
     @Override
     public void preload(DataSet data) {
-        context.preload(data, "etcd", MAX_BATCH_SIZE, this::write);
+        new DataLoader(context, data, "etcd", MAX_BATCH_SIZE, this::write).run();
     }
 
     private Future<JsonObject> write(int batch, List<String> keys, String value) {
@@ -134,8 +124,8 @@ public final class EtcdSystem implements SystemUnderTest {
     }
 
     /**
-     * etcd keeps all former values until it is told to forget them; Kubernetes does so every five minutes. Here it is
-     * done between measurements, so that they do not have to bear it.
+     * Compacts the history between measurements, so that they do not bear that cost. Without compaction, etcd keeps
+     * every old value.
      */
     @Override
     public void beforeMeasurement() {
@@ -148,18 +138,20 @@ public final class EtcdSystem implements SystemUnderTest {
                                         "revision",
                                         response.getJsonObject("header").getString("revision"))
                                 .put("physical", true)));
-        // That of a revision that was forgotten before is refused, and that is as well.
-        Waits.result("etcd's compaction", TIMEOUT, compacted.otherwise(new JsonObject()));
+        // Ignore failures: etcd rejects a revision that is already compacted.
+        context.await("Compacting etcd", TIMEOUT, compacted.otherwise(new JsonObject()));
     }
 
     @Override
     public Map<ProcessKind, List<Long>> processes() {
-        return Map.of(ProcessKind.ETCD, nodes.stream().map(EtcdNode::pid).toList());
+        return Map.of(
+                ProcessKind.ETCD,
+                nodes.stream().map(node -> node.process().pid()).toList());
     }
 
     @Override
     public void close() {
         clients.forEach(Client::close);
-        nodes.forEach(EtcdNode::close);
+        nodes.forEach(EtcdProcess::close);
     }
 }

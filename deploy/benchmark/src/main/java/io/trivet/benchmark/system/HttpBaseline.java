@@ -1,23 +1,32 @@
 package io.trivet.benchmark.system;
 
-import io.trivet.benchmark.load.Http;
 import io.trivet.benchmark.load.Load;
-import io.trivet.benchmark.load.Waits;
+import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.deploy.tools.UserError;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** An empty route of vertx-web, in a Java like a worker's: what is above us. */
+/** An empty vertx-web route in a JVM configured like a worker's. It shows the cost of HTTP alone. */
 public final class HttpBaseline implements SystemUnderTest {
     private static final int LOWEST_PORT = 19_000;
     private static final int PORTS = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final BenchmarkContext context;
     private final List<Integer> ports;
@@ -29,9 +38,11 @@ public final class HttpBaseline implements SystemUnderTest {
         this.process = process;
     }
 
-    /** @param bytes that it answers to whoever reads */
+    /**
+     * @param bytes the size of the response to a GET
+     */
     public static HttpBaseline start(BenchmarkContext context, int bytes) {
-        List<Integer> ports = WorkDirectory.freePorts(LOWEST_PORT, PORTS);
+        List<Integer> ports = BenchmarkContext.freePorts(LOWEST_PORT, PORTS);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command = new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-Xms32m", "-Xmx192m"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), EmptyRouteServer.class.getName()));
@@ -46,26 +57,19 @@ public final class HttpBaseline implements SystemUnderTest {
             route.awaitStart();
             return route;
         } catch (IOException e) {
-            throw new UserError("The empty route cannot be started (" + e.getMessage() + ").");
+            throw new UserError("Cannot start the HTTP baseline (" + e.getMessage() + ").");
         }
     }
 
     private void awaitStart() {
-        long startNanos = System.nanoTime();
-        while (!ports.stream().allMatch(this::answers)) {
-            if (context.cancellation().await(POLL_INTERVAL) || System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
-                close();
-                context.cancellation().throwIfCancelled();
-                throw new UserError("The empty route does not answer within " + TIMEOUT.toSeconds() + " s.");
+        try {
+            if (!context.awaitReady(ports, "/v1/kv/-", TIMEOUT)) {
+                throw new UserError("The HTTP baseline was not ready within " + TIMEOUT.toSeconds() + " s.");
             }
+        } catch (RuntimeException e) {
+            close();
+            throw e;
         }
-    }
-
-    private boolean answers(int port) {
-        return Waits.result(
-                "the empty route",
-                TIMEOUT,
-                context.http().get(port, "/v1/kv/-").map(Http.Answer::isOk).otherwise(false));
     }
 
     @Override
@@ -81,5 +85,45 @@ public final class HttpBaseline implements SystemUnderTest {
     @Override
     public void close() {
         process.destroyForcibly();
+    }
+
+    /**
+     * The server process, which reads each request and responds immediately. It has one event loop and one port for
+     * each worker of a default Trivet cluster.
+     */
+    public static final class EmptyRouteServer extends VerticleBase {
+        private static final String PORT = "port";
+        private static final String BYTES = "bytes";
+
+        /** Exits when standard input closes, so that the server never outlives the benchmark. */
+        public static void main(String[] arguments) throws IOException {
+            Vertx vertx = Vertx.vertx();
+            List<String> values = List.of(arguments);
+            int bytes = Integer.parseInt(values.get(0));
+            values.subList(1, values.size()).forEach(port -> {
+                JsonObject config =
+                        new JsonObject().put(PORT, Integer.valueOf(port)).put(BYTES, bytes);
+                vertx.deployVerticle(new EmptyRouteServer(), new DeploymentOptions().setConfig(config))
+                        .onFailure(failure -> System.exit(1));
+            });
+            System.in.transferTo(OutputStream.nullOutputStream());
+            System.exit(0);
+        }
+
+        @Override
+        public Future<?> start() {
+            Router router = Router.router(vertx);
+            Buffer content = Buffer.buffer(DataSet.randomText(config().getInteger(BYTES)));
+            router.route("/v1/kv/*").handler(context -> respond(context, content));
+            return vertx.createHttpServer().requestHandler(router).listen(config().getInteger(PORT), "127.0.0.1");
+        }
+
+        private static void respond(RoutingContext context, Buffer content) {
+            if (context.request().method() == HttpMethod.GET) {
+                context.response().end(content);
+            } else {
+                context.request().body().onSuccess(read -> context.response().end());
+            }
+        }
     }
 }

@@ -3,22 +3,28 @@ package io.trivet.benchmark.system;
 import io.trivet.benchmark.load.ExternalTool;
 import io.trivet.postgres.PostgresBinaries;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** On what it was measured, and with what. */
+/** Describes the hardware, disk speed and software versions for the report. */
 public final class MachineInfo {
     private static final Pattern PROCESSOR = Pattern.compile("(?m)^model name\\s*: (.*)$");
     private static final Pattern MEMORY = Pattern.compile("(?m)^MemTotal:\\s*(\\d+) kB");
+    private static final int SYNC_BYTES = 4_096;
+    private static final int SYNCS = 201;
 
     private MachineInfo() {}
 
-    /** @param commit of the source, or what else is known of it */
     public static Map<String, String> collect(WorkDirectory directory, String commit) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Trivet", commit);
@@ -28,13 +34,13 @@ public final class MachineInfo {
         facts.put("memory", Long.parseLong(find(MEMORY, "/proc/meminfo", "0")) / 1024 + " MB");
         facts.put("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
         facts.put("load before", read("/proc/loadavg").strip());
-        facts.put("disk", "a sync of 4 kB takes %.2f ms (median)".formatted(Disk.medianSyncMillis(directory)));
+        facts.put("disk", "a sync of 4 kB takes %.2f ms (median)".formatted(medianSyncMillis(directory)));
         facts.put("Java", System.getProperty("java.runtime.version"));
         facts.put("PostgreSQL", Integer.toString(PostgresBinaries.current().version()));
         return facts;
     }
 
-    /** Such as {@code etcd Version: 3.4.23}. */
+    /** Runs a version command and returns its first line, such as {@code etcd Version: 3.4.23}. */
     public static String version(String... command) {
         return ExternalTool.firstLine(List.of(command)).replaceFirst(" \\[.*| Copyright.*", "");
     }
@@ -50,5 +56,23 @@ public final class MachineInfo {
         } catch (IOException e) {
             return "";
         }
+    }
+
+    /** Times a small append followed by a sync, which is the minimum cost of a commit. */
+    private static double medianSyncMillis(WorkDirectory directory) {
+        Path file = directory.resolve("sync");
+        double[] millis = new double[SYNCS];
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (int i = 0; i < SYNCS; i++) {
+                long startNanos = System.nanoTime();
+                channel.write(ByteBuffer.allocate(SYNC_BYTES));
+                channel.force(false);
+                millis[i] = (System.nanoTime() - startNanos) / 1e6;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Arrays.sort(millis);
+        return millis[SYNCS / 2];
     }
 }

@@ -2,10 +2,10 @@ package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.PgbenchLoad;
-import io.trivet.benchmark.load.Waits;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Workload;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A PostgreSQL with the settings of those of Trivet, on which pgbench writes rows: what is under us. */
+/** Plain PostgreSQL with Trivet's server settings, driven by pgbench. It shows the cost of storage alone. */
 public final class PostgresBaseline implements SystemUnderTest {
     private static final int LOWEST_PORT = 25_400;
     private static final int BATCH_ROWS = 64;
@@ -32,23 +32,23 @@ public final class PostgresBaseline implements SystemUnderTest {
 
     public static PostgresBaseline start(BenchmarkContext context) {
         PostgresServer server = PostgresServer.in(context.directory().resolve("floor"));
-        server.start(WorkDirectory.freePorts(LOWEST_PORT, 1).get(0));
+        server.start(BenchmarkContext.freePorts(LOWEST_PORT, 1).get(0));
         return new PostgresBaseline(context, server);
     }
 
     @Override
     public void preload(DataSet data) {
-        context.said().accept("Loading PostgreSQL");
-        Sql sql = new Sql(context.http().vertx());
+        context.showProgress("Loading PostgreSQL");
+
         String insert = "insert into entries select int4send(n), 1, '%s' from generate_series(0, %d) n order by 1"
-                .formatted(DataLoader.text(data.valueBytes()), data.keys() - 1);
-        Waits.result(
-                "the table",
+                .formatted(DataSet.randomText(data.valueBytes()), data.keys() - 1);
+        context.await(
+                "Loading PostgreSQL",
                 TIMEOUT,
-                sql.run(server.access(), readResource("floor.sql"))
-                        .compose(created -> sql.run(server.access(), insert))
-                        .compose(filled -> sql.run(server.access(), "vacuum analyze entries"))
-                        .compose(cleaned -> sql.run(server.access(), "checkpoint")));
+                context.query(server.access(), readResource("floor.sql"))
+                        .compose(created -> context.query(server.access(), insert))
+                        .compose(filled -> context.query(server.access(), "vacuum analyze entries"))
+                        .compose(cleaned -> context.query(server.access(), "checkpoint")));
     }
 
     private String readResource(String name) {
@@ -67,7 +67,7 @@ public final class PostgresBaseline implements SystemUnderTest {
                 "--file=" + context.directory().extractResource(script),
                 "--define=keys=" + data.keys(),
                 "--define=stride=" + data.keys() / BATCH_ROWS,
-                "--define=content=" + DataLoader.text(data.valueBytes()),
+                "--define=content=" + DataSet.randomText(data.valueBytes()),
                 "--client=" + measurement.connections(),
                 "--jobs=1");
         return new PgbenchLoad(server.access(), arguments, context.cancellation());

@@ -3,19 +3,29 @@ package io.trivet.benchmark.system;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.postgres.PostgresAccess;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 
-/** Something that runs to be measured. It ends, and nothing of it is left, when it is closed. */
+/** A running system that the benchmark measures. Closing it stops all its processes. */
 public interface SystemUnderTest extends AutoCloseable {
-    /** @param round counted from 0: in each, other nodes get the connections of which there are not enough for all */
+    /**
+     * @param round counted from 0; rotates the nodes that get a connection more than the others
+     */
     Load createLoad(Measurement measurement, int round);
 
-    /** Stores all keys. */
+    /** Stores all keys of the data set. */
     default void preload(DataSet data) {}
 
-    /** Does what would otherwise have to be done while it is measured. */
+    /** Does maintenance that would otherwise distort the measurement. */
     default void beforeMeasurement() {}
 
     Map<ProcessKind, List<Long>> processes();
@@ -24,11 +34,53 @@ public interface SystemUnderTest extends AutoCloseable {
         return List.of();
     }
 
-    /** Megabytes of live and dead objects in the heap of the worker that has most, where there are workers. */
+    /** Returns the largest heap use of any worker, including garbage, or 0 for a system without workers. */
     default double maxHeapMegabytes() {
         return 0;
     }
 
     @Override
     void close();
+
+    /** The started systems. While one is measured, the others keep running without load. */
+    final class RunningSystems implements AutoCloseable {
+        private final Map<Subject, SystemUnderTest> bySubject = new EnumMap<>(Subject.class);
+        private final Deque<SystemUnderTest> started = new ArrayDeque<>();
+
+        /** Starts the system that serves {@code subjects} if any of them is wanted. */
+        public void startIfNeeded(Set<Subject> wanted, List<Subject> subjects, Supplier<SystemUnderTest> starter) {
+            if (subjects.stream().anyMatch(wanted::contains)) {
+                SystemUnderTest system = starter.get();
+                started.push(system);
+                subjects.forEach(subject -> bySubject.put(subject, system));
+            }
+        }
+
+        public SystemUnderTest of(Subject subject) {
+            return bySubject.get(subject);
+        }
+
+        public Set<SystemUnderTest> of(List<Subject> subjects) {
+            Set<SystemUnderTest> systems = new LinkedHashSet<>();
+            subjects.forEach(subject -> systems.add(of(subject)));
+            return systems;
+        }
+
+        public List<SystemUnderTest> all() {
+            return List.copyOf(started);
+        }
+
+        /** Stops all systems in reverse order, even if one fails to stop. */
+        @Override
+        public void close() {
+            if (!started.isEmpty()) {
+                SystemUnderTest last = started.pop();
+                try {
+                    last.close();
+                } finally {
+                    close();
+                }
+            }
+        }
+    }
 }

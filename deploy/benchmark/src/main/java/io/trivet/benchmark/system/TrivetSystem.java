@@ -2,12 +2,12 @@ package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.load.ExternalTool;
 import io.trivet.benchmark.load.HotKeyLoad;
+import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
 import io.trivet.benchmark.load.Load;
-import io.trivet.benchmark.load.TrivetCounter;
-import io.trivet.benchmark.load.Waits;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Workload;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.LocalProcess;
@@ -20,17 +20,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A cluster of Trivet, started as its users start one: one controller, some workers, and a PostgreSQL for each. */
+/** A Trivet cluster started by {@code deploy/local}: one controller, and workers with a PostgreSQL each. */
 public final class TrivetSystem implements SystemUnderTest {
     private static final int MAX_BATCH_SIZE = 500;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Pattern HEAP_USED = Pattern.compile("(?m)^jvm_memory_used_bytes\\{area=\"heap\".*} (\\S+)$");
 
     private final BenchmarkContext context;
     private final String localScript;
@@ -47,9 +50,7 @@ public final class TrivetSystem implements SystemUnderTest {
     }
 
     /**
-     * @param localScript the command deploy/local
-     * @param port of the controller
-     * @param workers how many
+     * @param port the controller's port; the workers use the following ports
      */
     public static TrivetSystem start(BenchmarkContext context, String localScript, int port, int workers) {
         TrivetSystem trivet = new TrivetSystem(context, localScript, port, workers);
@@ -69,25 +70,20 @@ public final class TrivetSystem implements SystemUnderTest {
     }
 
     private void runLocal(Cancellation cancellation, String... arguments) {
-        ExternalTool.run(
-                cancellation,
-                TIMEOUT,
-                Stream.concat(Stream.of(localScript), Stream.concat(Stream.of(arguments), where()))
-                        .toList());
+        List<String> command = new ArrayList<>(List.of(localScript));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--data", dataDirectory.toString()));
+        ExternalTool.run(cancellation, TIMEOUT, command);
     }
 
-    private Stream<String> where() {
-        return Stream.of("--data", dataDirectory.toString());
-    }
-
-    /** A worker is a gateway too, so whoever wants speed leaves the controller alone. */
+    /** The load goes directly to the workers. Going through the controller would add a hop. */
     private List<Integer> workerPorts() {
         return IntStream.rangeClosed(1, workers)
                 .mapToObj(number -> port + number)
                 .toList();
     }
 
-    /** Of the nodes that stay when a worker is lost; the controller's comes first. */
+    /** Returns the ports of all nodes except one worker, starting with the controller's. */
     public List<Integer> portsWithout(int worker) {
         return IntStream.rangeClosed(0, workers)
                 .filter(number -> number != worker)
@@ -110,11 +106,9 @@ public final class TrivetSystem implements SystemUnderTest {
                 : context.wrk(measurement, "trivet", workerPorts(), round);
     }
 
-    // ---------------------------------------------------------------- loading
-
     @Override
-    public void preload(DataSet keys) {
-        context.preload(keys, "Trivet", MAX_BATCH_SIZE, this::write);
+    public void preload(DataSet data) {
+        new DataLoader(context, data, "Trivet", MAX_BATCH_SIZE, this::write).run();
     }
 
     private Future<?> write(int batch, List<String> keys, String value) {
@@ -135,8 +129,6 @@ public final class TrivetSystem implements SystemUnderTest {
                 .map(JsonObject.class::cast)
                 .allMatch(result -> result.getInteger("status") / 100 == 2);
     }
-
-    // ---------------------------------------------------------------- watching
 
     @Override
     public Map<ProcessKind, List<Long>> processes() {
@@ -160,7 +152,7 @@ public final class TrivetSystem implements SystemUnderTest {
             return Long.parseLong(
                     Files.readString(dataDirectory.resolve(name).resolve("pid")).strip());
         } catch (IOException e) {
-            throw new UserError("There is no " + name + " of Trivet any more (" + e + ").");
+            throw new UserError("Cannot read the process ID of node " + name + " (" + e + ").");
         }
     }
 
@@ -178,13 +170,14 @@ public final class TrivetSystem implements SystemUnderTest {
     @Override
     public double maxHeapMegabytes() {
         return workerPorts().stream()
-                .map(each -> Waits.result("figures", TIMEOUT, context.http().get(each, "/metrics")))
-                .mapToDouble(response -> Heap.parseHeapMegabytes(response.text()))
+                .map(each ->
+                        context.await("Reading metrics", TIMEOUT, context.http().get(each, "/metrics")))
+                .mapToDouble(response -> parseHeapMegabytes(response.text()))
                 .max()
                 .orElse(0);
     }
 
-    /** A worker and its PostgreSQL, on the spot, as {@code deploy/local kill} does. */
+    /** Kills a worker and its PostgreSQL, as {@code deploy/local kill} does. */
     public void kill(int worker) {
         String name = "w" + worker;
         new LocalProcess(pid(name), dataDirectory.resolve(name) + "/").kill(KILL_TIMEOUT);
@@ -194,8 +187,17 @@ public final class TrivetSystem implements SystemUnderTest {
     @Override
     public void close() {
         if (Files.exists(dataDirectory)) {
-            // Also when all of it is to end: nothing must be left behind.
+            // Use a new cancellation, so that the cluster is stopped even after Ctrl-C.
             runLocal(new Cancellation(), "down");
         }
+    }
+
+    static double parseHeapMegabytes(String metrics) {
+        return HEAP_USED
+                        .matcher(metrics)
+                        .results()
+                        .mapToDouble(pool -> Double.parseDouble(pool.group(1)))
+                        .sum()
+                / (1 << 20);
     }
 }

@@ -1,2 +1,5 @@
-/** What is measured: started, filled, and ended. */
+/**
+ * Starts, preloads, observes and stops the measured systems. Start with {@link
+ * io.trivet.benchmark.system.SystemUnderTest}.
+ */
 package io.trivet.benchmark.system;

@@ -22,7 +22,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void countsEachByWhatBecameOfIt() {
+    void countsOperationsByVerdict() {
         AtomicInteger asked = new AtomicInteger();
         AtomicInteger unknown = new AtomicInteger();
         ClosedLoop loop = new ClosedLoop(
@@ -44,7 +44,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void aClientThatBreaksIsSaid() {
+    void reportsAClientException() {
         ClosedLoop loop = new ClosedLoop(
                 List.of(() -> CompletableFuture.failedFuture(new IllegalStateException("broken"))), new Cancellation());
         assertTrue(assertThrows(UserError.class, () -> loop.run(SHORT))

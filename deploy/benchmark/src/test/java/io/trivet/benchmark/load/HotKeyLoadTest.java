@@ -13,18 +13,18 @@ class HotKeyLoadTest {
     }
 
     @Test
-    void whatWasAcknowledgedIsThereOnce() {
+    void acceptsAnExactCount() {
         assertTrue(verify(10, 0, 10).remarks().isEmpty());
     }
 
     @Test
-    void whatNobodyKnowsMayBeThereOrNot() {
+    void unknownOutcomesMayOrMayNotBeApplied() {
         assertTrue(verify(10, 2, 10).remarks().isEmpty());
         assertTrue(verify(10, 2, 12).remarks().isEmpty());
     }
 
     @Test
-    void whatIsMissingOrTooMuchIsSaid() {
+    void reportsLostAndDuplicatedIncrements() {
         assertEquals(List.of("1 increments LOST"), verify(10, 2, 9).remarks());
         assertEquals(List.of("1 increments DONE TWICE"), verify(10, 2, 13).remarks());
         assertTrue(verify(10, 0, 9).remarks().stream().allMatch(HotKeyLoad::isViolation));

@@ -17,19 +17,19 @@ class LatencyHistogramTest {
     }
 
     @Test
-    void aPercentileIsTheTimeThatSoManyDidNotExceed() {
+    void percentilesUseTheNearestRank() {
         assertEquals(50, upTo(100).percentileMillis(50));
         assertEquals(99, upTo(100).percentileMillis(99));
         assertEquals(100, upTo(100).percentileMillis(99.9));
     }
 
     @Test
-    void whereNothingIsThereIsNoTime() {
+    void emptyHistogramReportsZero() {
         assertEquals(0, LatencyHistogram.EMPTY.percentileMillis(50));
     }
 
     @Test
-    void mergedOnesWeighAsMuchAsTheirOperations() {
+    void mergingWeightsByOperationCount() {
         LatencyHistogram fast = LatencyHistogram.ofPercentiles(new TreeMap<>(Map.of(100.0, 1_000L)), 900);
         LatencyHistogram slow = LatencyHistogram.ofPercentiles(new TreeMap<>(Map.of(100.0, 5_000L)), 100);
         LatencyHistogram both = LatencyHistogram.merged(List.of(fast, slow));
@@ -38,7 +38,7 @@ class LatencyHistogramTest {
     }
 
     @Test
-    void percentilesAreFoundAgainAfterMerging() {
+    void mergingPreservesPercentiles() {
         TreeMap<Double, Long> percentiles = new TreeMap<>();
         for (int i = 1; i <= 1_000; i++) {
             percentiles.put(i / 10.0, i * 10L);
@@ -51,7 +51,7 @@ class LatencyHistogramTest {
     }
 
     @Test
-    void whatASlowOperationKeptFromBeingSentCounts() {
+    void correctsForCoordinatedOmission() {
         LatencyHistogram corrected = LatencyHistogram.of(List.of(10L, 10L, 50L)).corrected(10);
         assertEquals(new TreeMap<>(Map.of(10L, 2.0, 20L, 1.0, 30L, 1.0, 40L, 1.0, 50L, 1.0)), corrected.weights());
     }

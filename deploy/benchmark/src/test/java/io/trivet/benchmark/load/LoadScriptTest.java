@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.deploy.tools.BlockingWait;
 import io.trivet.deploy.tools.Cancellation;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
@@ -21,7 +23,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What wrk really sends, where it is installed: an etcd would answer 200 to a read of a key that is not there. */
+/**
+ * Checks the requests that wrk sends, if wrk is installed. Wrong keys would otherwise go unnoticed, because etcd
+ * returns status 200 for a missing key.
+ */
 class LoadScriptTest {
     private static final DataSet DATA = new DataSet(1_000, 10);
 
@@ -31,12 +36,12 @@ class LoadScriptTest {
         assumeTrue(Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "wrk"))));
         Queue<Sent> all = new ConcurrentLinkedQueue<>();
-        try (Http http = new Http()) {
-            HttpServer server = Waits.result(
-                    "a server",
+        Vertx vertx = Vertx.vertx();
+        try {
+            HttpServer server = BlockingWait.result(
+                    "Starting the server",
                     Duration.ofSeconds(10),
-                    http.vertx()
-                            .createHttpServer()
+                    vertx.createHttpServer()
                             .requestHandler(request -> take(request, all))
                             .listen(0, "127.0.0.1"));
             Path script = Path.of(LoadScriptTest.class
@@ -49,6 +54,8 @@ class LoadScriptTest {
             assertEquals(0, sample.errors());
             assertTrue(sample.operations() > 0);
             assertTrue(sample.latencies().percentileMillis(50) > 0);
+        } finally {
+            vertx.close();
         }
         return all;
     }
@@ -69,7 +76,7 @@ class LoadScriptTest {
     }
 
     @Test
-    void trivetIsAskedForKeysThatThereAre() throws URISyntaxException {
+    void trivetRequestsUsePreloadedKeys() throws URISyntaxException {
         Queue<Sent> all = sent("trivet", 50);
         all.forEach(each -> assertIsKey(each.path.substring("/v1/kv/".length())));
         all.forEach(each -> assertEquals(each.method.equals("PUT") ? 10 : 0, each.content.length()));
@@ -77,7 +84,7 @@ class LoadScriptTest {
     }
 
     @Test
-    void etcdIsAskedForTheSameKeys() throws URISyntaxException {
+    void etcdRequestsUsePreloadedKeys() throws URISyntaxException {
         sent("etcd", 100).forEach(each -> {
             assertEquals("/v3/kv/range", each.path);
             assertIsKey(decoded(new JsonObject(each.content).getString("key")));

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class PgbenchLoadTest {
     @Test
-    void readsWhatPgbenchSays() {
+    void parsesTheSummary() {
         LoadSample sample = PgbenchLoad.parse("""
                 number of transactions actually processed: 4850
                 number of failed transactions: 0 (0.000%)

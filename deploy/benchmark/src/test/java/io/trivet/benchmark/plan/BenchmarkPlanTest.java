@@ -3,6 +3,9 @@ package io.trivet.benchmark.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,7 +18,7 @@ class BenchmarkPlanTest {
     }
 
     @Test
-    void aQuickOneHasOneDataSet() {
+    void quickPresetHasOneDataSet() {
         BenchmarkPlan plan = BenchmarkPlan.of(selection(Preset.QUICK));
         assertEquals(
                 List.of(DataSet.DEFAULT),
@@ -25,7 +28,7 @@ class BenchmarkPlanTest {
     }
 
     @Test
-    void stepsOfOneComparisonFollowOneAnother() {
+    void comparedSubjectsRunBackToBack() {
         List<Subject> first = BenchmarkPlan.of(selection(Preset.DEFAULT)).groups().get(0).measurements().stream()
                 .limit(3)
                 .map(Measurement::subject)
@@ -34,7 +37,7 @@ class BenchmarkPlanTest {
     }
 
     @Test
-    void aMillionKeysAreTrivetsAloneUnlessAllIsAskedFor() {
+    void onlyFullPresetGivesEtcdAMillionKeys() {
         BenchmarkPlan.Group many =
                 BenchmarkPlan.of(selection(Preset.DEFAULT)).groups().get(2);
         assertEquals(DataSet.MANY_KEYS, many.data());
@@ -45,7 +48,7 @@ class BenchmarkPlanTest {
     }
 
     @Test
-    void ownKeysAndValuesAreCrossed() {
+    void combinesEveryKeyCountWithEveryValueSize() {
         BenchmarkPlan plan = BenchmarkPlan.of(new BenchmarkPlan.Selection(
                 Preset.DEFAULT, Set.of("put"), List.of(8), List.of(100, 200), List.of(10, 20), true));
         assertEquals(4, plan.count());
@@ -56,7 +59,7 @@ class BenchmarkPlanTest {
     }
 
     @Test
-    void warmingUpTakesEachWorkOnceAtItsHardest() {
+    void warmsUpEachWorkloadOnceWithMostConnections() {
         BenchmarkPlan.Group group =
                 BenchmarkPlan.of(selection(Preset.DEFAULT)).groups().get(0);
         assertTrue(group.warmUpMeasurements()

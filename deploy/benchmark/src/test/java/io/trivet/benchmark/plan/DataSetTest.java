@@ -16,7 +16,7 @@ class DataSetTest {
     }
 
     @Test
-    void eachSetHasKeysOfItsOwn() {
+    void dataSetsHaveDistinctPrefixes() {
         assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.LARGE_VALUES.prefix());
         assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.MANY_KEYS.prefix());
     }

@@ -7,8 +7,11 @@ import io.trivet.benchmark.load.LatencyHistogram;
 import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Subject;
-import io.trivet.benchmark.plan.Workload;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
+import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
+import io.trivet.benchmark.report.PerformanceTargets.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +38,7 @@ class PerformanceTargetsTest {
     }
 
     @Test
-    void ratesAreSetAgainstEtcds() {
+    void comparesRatesWithEtcd() {
         Target target = target(
                 "PUT, 64 connections: times",
                 result(Workload.PUT, 64, Subject.TRIVET, 100, 900, 300),
@@ -45,14 +48,14 @@ class PerformanceTargetsTest {
     }
 
     @Test
-    void whatWasNotMeasuredIsNotMissed() {
+    void missingComparisonCountsAsNotMeasured() {
         assertEquals(
                 "not measured",
                 target("GET, 64", result(Workload.GET, 64, Subject.TRIVET, 100)).verdict());
     }
 
     @Test
-    void latenciesAreNotToBeWorse() {
+    void higherLatencyThanEtcdMissesTheTarget() {
         Target target = target(
                 "PUT, 1 connection:",
                 result(Workload.PUT, 1, Subject.TRIVET, 100),
@@ -77,11 +80,11 @@ class PerformanceTargetsTest {
                 Map.of(),
                 List.of(result(Workload.PUT, 64, Subject.TRIVET, 1_234)),
                 Optional.empty());
-        assertTrue(new TextReport(results).text().contains("1,234"));
-        assertTrue(new HtmlReport(results).html().contains("3 &lt; 4"));
+        assertTrue(new TextResults(results).text().contains("1,234"));
+        assertTrue(new HtmlResults(results).html().contains("3 &lt; 4"));
         assertEquals(
                 1_234,
-                new JsonReport(results)
+                new JsonResults(results)
                         .json()
                         .getJsonArray("cells")
                         .getJsonObject(0)
@@ -89,9 +92,9 @@ class PerformanceTargetsTest {
     }
 
     @Test
-    void mediansAreTheMiddle() {
-        assertEquals(0, Median.of());
-        assertEquals(2, Median.of(3, 1, 2));
-        assertEquals(2.5, Median.of(1, 4, 3, 2));
+    void computesMedians() {
+        assertEquals(0, BenchmarkResults.median());
+        assertEquals(2, BenchmarkResults.median(3, 1, 2));
+        assertEquals(2.5, BenchmarkResults.median(1, 4, 3, 2));
     }
 }

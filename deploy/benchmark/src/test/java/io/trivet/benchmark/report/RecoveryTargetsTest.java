@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.benchmark.load.LatencyHistogram;
 import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.benchmark.system.Interval;
-import io.trivet.benchmark.system.LostWorker;
 import io.trivet.benchmark.system.RecoveryResult;
+import io.trivet.benchmark.system.RecoveryResult.Interval;
+import io.trivet.benchmark.system.RecoveryResult.LostWorker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class RecoveryTargetsTest {
     }
 
     @Test
-    void allThreeAreJudged() {
+    void checksRecoveryTimeLatencyAndAvailability() {
         BenchmarkResults good = results(101_000, interval(6, 1_000, 0), interval(10, 100_000, 0));
         assertEquals("met", verdict(good, "100,000 rows"));
         assertEquals("met", verdict(good, "meanwhile"));
@@ -53,19 +53,18 @@ class RecoveryTargetsTest {
     }
 
     @Test
-    void fewerRowsSayNothing() {
+    void tooFewRowsCountAsNotMeasured() {
         BenchmarkResults few = results(9_000, interval(6, 1_000, 0), interval(1, 1_000, 0));
         assertEquals("not measured", verdict(few, "100,000 rows"));
     }
 
     @Test
-    void theReportsShowIt() {
+    void allReportsIncludeTheRecovery() {
         BenchmarkResults results = results(101_000, interval(6, 1_000, 0), interval(8, 2_000, 0));
-        assertTrue(new TextReport(results)
-                .text()
-                .contains("three copies of all 8.0 s after that: 101,000 rows, 12,625 per s"));
-        assertTrue(new HtmlReport(results).html().contains("12,625"));
+        assertTrue(
+                new TextResults(results).text().contains("fully replicated 8.0 s later: 101,000 rows, 12,625 per s"));
+        assertTrue(new HtmlResults(results).html().contains("12,625"));
         assertEquals(
-                12_625, new JsonReport(results).json().getJsonObject("heal").getDouble("rows_per_second"));
+                12_625, new JsonResults(results).json().getJsonObject("heal").getDouble("rows_per_second"));
     }
 }

@@ -3,25 +3,26 @@ package io.trivet.benchmark.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProcessStatisticsTest {
     @Test
-    void processorTimeIsThatOfItselfAndOfEndedChildren() {
+    void cpuTimeIncludesReapedChildren() {
         String stat = "42 (a (strange) name) S 1 42 42 0 -1 4194304 9 8 7 6 250 50 100 25 20 0 1 0 5 6 7";
-        assertEquals(4.25, ProcFiles.cpuSeconds(stat));
+        assertEquals(4.25, ProcessStatistics.cpuSeconds(stat));
     }
 
     @Test
-    void ofOneThatHasEndedNothingIsKnown() {
-        assertEquals(0, ProcFiles.cpuSeconds(Long.MAX_VALUE));
-        assertEquals(0, ProcFiles.megabytes(Long.MAX_VALUE));
+    void exitedProcessCountsAsZero() {
+        assertEquals(0, ProcessStatistics.cpuSeconds(Long.MAX_VALUE));
+        assertEquals(0, ProcessStatistics.megabytes(Long.MAX_VALUE));
     }
 
     @Test
     void thisProcessHasMemory() {
-        assertTrue(ProcFiles.megabytes(ProcessHandle.current().pid()) > 1);
+        assertTrue(ProcessStatistics.megabytes(ProcessHandle.current().pid()) > 1);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.benchmark.system.RecoveryBenchmark.RecoveryProgress;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class RecoveryBenchmarkTest {
     }
 
     @Test
-    void oneWorkerIsLookedAtAndNoOther() {
+    void considersOnlyTheLostWorker() {
         String underReplicated = "{\"moving\": 3, \"waiting\": 4, \"under_replicated\": 7}";
         assertFalse(parse("SUSPECT", underReplicated).isDeclaredDown());
         assertTrue(parse("DOWN", underReplicated).isDeclaredDown());
@@ -23,13 +24,13 @@ class RecoveryBenchmarkTest {
     }
 
     @Test
-    void whoIsDownBeforeAnybodyMissesItIsNotYet() {
+    void declaredDownRequiresUnderReplicatedPartitions() {
         assertFalse(parse("DOWN", "{\"moving\": 0, \"waiting\": 0, \"under_replicated\": 0}")
                 .isDeclaredDown());
     }
 
     @Test
-    void allIsThereWhenNothingIsMissingNorMoving() {
+    void fullyReplicatedRequiresNoMissingOrMovingReplicas() {
         assertTrue(parse("DOWN", "{\"moving\": 0, \"waiting\": 0, \"under_replicated\": 0}")
                 .isFullyReplicated());
         assertFalse(parse("DOWN", "{\"moving\": 0, \"waiting\": 0, \"under_replicated\": 1}")

@@ -2,8 +2,12 @@ package io.trivet.benchmark.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.benchmark.load.TimedOperation;
+import io.trivet.benchmark.load.PacedLoad.TimedOperation;
+import io.trivet.benchmark.system.RecoveryResult.Interval;
+import io.trivet.benchmark.system.RecoveryResult.TimelineSecond;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RecoveryResultTest {
@@ -23,7 +27,7 @@ class RecoveryResultTest {
     }
 
     @Test
-    void latencyCountsFromWhenItWasDue() {
+    void latencyCountsFromTheDueTime() {
         Interval interval = of(1, 1_000, done(0, 0, 10), done(0, 5, 25), done(0, 8, 26));
         assertEquals(18, interval.sample().latencies().percentileMillis(50));
         assertEquals(20, interval.sample().latencies().percentileMillis(100));
@@ -31,7 +35,7 @@ class RecoveryResultTest {
     }
 
     @Test
-    void whatWasDueBeforeOrAfterwardsBelongsToOthers() {
+    void excludesOperationsDueOutsideTheInterval() {
         Interval interval = of(1, 1_000, done(0, -1, 10), done(0, 999, 1_400), done(0, 1_000, 1_001));
         assertEquals(1, interval.sample().operations());
         assertEquals(401, interval.sample().latencies().percentileMillis(100));
@@ -52,7 +56,7 @@ class RecoveryResultTest {
     }
 
     @Test
-    void aSuccessCountsWhenItComes() {
+    void successCountsInTheSecondOfItsResponse() {
         assertEquals(1, of(1, 2_000, done(0, 0, 1_200)).lostClientSeconds());
     }
 
@@ -60,5 +64,23 @@ class RecoveryResultTest {
     void theLastSecondReachesBeyondTheEnd() {
         assertEquals(0, of(1, 1_100, done(0, 0, 10), done(0, 1_300, 1_400)).lostClientSeconds());
         assertEquals(1, of(1, 1_100, done(0, 0, 10)).lostClientSeconds());
+    }
+
+    @Test
+    void timelineReportsLatencyAndUnderReplicationPerSecond() {
+        List<TimelineSecond> timeline = TimelineSecond.timeline(
+                List.of(done(0, 0, 900), done(0, 1_000, 1_020), done(0, 2_100, 2_101)),
+                1,
+                FROM,
+                FROM + 2_200 * MILLI,
+                new TreeMap<>(Map.of(FROM + 1_500 * MILLI, 96, FROM + 1_900 * MILLI, 90, FROM + 2_200 * MILLI, 0)));
+        assertEquals(
+                List.of(900.0, 20.0, 1.0),
+                timeline.stream()
+                        .map(each -> each.interval().sample().latencies().percentileMillis(100))
+                        .toList());
+        assertEquals(
+                List.of(0, 90, 0),
+                timeline.stream().map(TimelineSecond::underReplicated).toList());
     }
 }

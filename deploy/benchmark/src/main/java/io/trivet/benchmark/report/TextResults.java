@@ -1,14 +1,17 @@
 package io.trivet.benchmark.report;
 
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
+import io.trivet.benchmark.report.ReportRows.MeasurementRow;
+import io.trivet.benchmark.report.ReportRows.RecoveryRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The figures in lines of text. */
-public record TextReport(BenchmarkResults results) {
+/** Formats the results as text tables for the terminal. */
+public record TextResults(BenchmarkResults results) {
     private static final String FACT = "%-14s %s%n";
 
     public String text() {
@@ -45,7 +48,7 @@ public record TextReport(BenchmarkResults results) {
         });
     }
 
-    /** One for each result, under what they have in common. */
+    /** Formats one line for each result, under headings for the data set and the workload. */
     private String lines(String headers, Function<MeasurementResult, String> line) {
         StringBuilder text = new StringBuilder();
         Optional<DataSet> data = Optional.empty();
@@ -70,7 +73,7 @@ public record TextReport(BenchmarkResults results) {
     private String recovery() {
         return results.recovery()
                 .map(RecoveryRows::new)
-                .map(TextReport::recovery)
+                .map(TextResults::recovery)
                 .orElse("");
     }
 
@@ -87,7 +90,7 @@ public record TextReport(BenchmarkResults results) {
                 .all().stream()
                         .map(target -> "%-66s %9s %10s  %s%n"
                                 .formatted(target.name(), target.wanted(), target.found(), target.verdict()))
-                        .collect(
-                                Collectors.joining("", "%-66s %9s %10s%n".formatted("Targets", "wanted", "found"), ""));
+                        .collect(Collectors.joining(
+                                "", "%-66s %9s %10s%n".formatted("Targets", "target", "measured"), ""));
     }
 }

@@ -2,17 +2,20 @@ package io.trivet.benchmark.report;
 
 import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.system.Interval;
-import io.trivet.benchmark.system.LostWorker;
-import io.trivet.benchmark.system.ProcessKind;
+import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
+import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
+import io.trivet.benchmark.report.PerformanceTargets.Target;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryResult;
+import io.trivet.benchmark.system.RecoveryResult.Interval;
+import io.trivet.benchmark.system.RecoveryResult.LostWorker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Map;
 
-/** All of it for programs, every round by itself. */
-public record JsonReport(BenchmarkResults results) {
+/** Formats the results as JSON, including every single round. */
+public record JsonResults(BenchmarkResults results) {
     public JsonObject json() {
         JsonObject machine = new JsonObject();
         results.machine().forEach(machine::put);
