@@ -1,10 +1,10 @@
-# A whole cluster: a controller, four workers, and a PostgreSQL for each worker.
+# A complete cluster: one controller, four workers, and one PostgreSQL server per worker.
 #
 #   docker compose up --build
 #
-# Every port from 8000 to 8004 takes reads and writes of every key. docs/operations.md says what can be set, and how.
+# Ports 8000 to 8004 all accept reads and writes for any key. For settings, see docs/reference/settings.md.
 
-x-part: &part
+x-service: &service
   restart: unless-stopped
   cpus: 1.0
   mem_limit: 512m
@@ -13,29 +13,29 @@ x-part: &part
     options: {max-size: 10m, max-file: "3"}
 
 x-node: &node
-  <<: *part
+  <<: *service
   image: trivet
   read_only: true
-  # Netty unpacks there what it runs.
+  # Netty extracts its native library to /tmp and loads it from there.
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   stop_grace_period: 20s
 
 x-worker: &worker
   <<: *node
-  # The image that is built for c1.
+  # Workers reuse the image that is built for c1.
   pull_policy: never
   command: [worker]
 
 x-postgres: &postgres
-  <<: *part
+  <<: *service
   image: postgres:17
   environment:
     POSTGRES_USER: trivet
     POSTGRES_PASSWORD: &password ${POSTGRES_PASSWORD:-trivet}
     POSTGRES_INITDB_ARGS: --data-checksums
   healthcheck:
-    # Not by its socket: while it is made, that one answers too early.
+    # Use TCP, because the Unix socket already accepts connections while the database is being initialized.
     test: [CMD, pg_isready, -q, -h, 127.0.0.1, -U, trivet]
     interval: 5s
     timeout: 4s
@@ -104,7 +104,7 @@ services:
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}4:8000"]
     depends_on: {pg4: {condition: service_healthy}}
 
-  # One more, for later: deploy/demos/add-worker starts it.
+  # An optional fifth worker, started by deploy/demos/add-worker.
   w5:
     <<: *worker
     profiles: [grow]
@@ -140,7 +140,7 @@ services:
 
   # docker compose --profile metrics up
   prometheus:
-    <<: *part
+    <<: *service
     profiles: [metrics]
     image: prom/prometheus:v3.5.0
     volumes:
@@ -149,11 +149,11 @@ services:
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
 
   grafana:
-    <<: *part
+    <<: *service
     profiles: [metrics]
     image: grafana/grafana:12.1.0
     environment:
-      # Listens on this machine only, and has nothing that anybody could change.
+      # Anonymous access is safe here: it is read-only, and the port is published only on localhost.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"

@@ -16,7 +16,7 @@
     </license>
   </licenses>
 
-  <!-- The order is the order of the arrows: benchmark -> deploy -> controller-verticle, worker-verticle -> common. -->
+  <!-- Module dependencies: benchmark -> deploy -> controller-verticle, worker-verticle -> common. -->
   <modules>
     <module>common</module>
     <module>deploy/embedded-postgres</module>
@@ -27,7 +27,7 @@
     <module>deploy/k8s-test</module>
   </modules>
 
-  <!-- Every version there is stands here and nowhere else. -->
+  <!-- All versions are defined here. -->
   <properties>
     <vertx.version>5.2.3</vertx.version>
     <!-- These two are not available in the version above: the base of jetcd (benchmark only), and "vertx run". -->
@@ -37,7 +37,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <!-- Reads with Jackson 2, as Vert.x does; 8.0 needs Jackson 3. -->
+    <!-- This version uses Jackson 2, like Vert.x. Version 8.0 needs Jackson 3. -->
     <fabric8.version>7.7.0</fabric8.version>
     <jetcd.version>0.8.7</jetcd.version>
     <playwright.version>1.64.0</playwright.version>
@@ -47,7 +47,7 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <xz.version>1.12</xz.version>
-    <!-- Of each version that there is for all four platforms, the newest. Profiles below have the others. -->
+    <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <!-- 12.x is the last line of Checkstyle that runs on Java 17. -->
@@ -65,15 +65,15 @@
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
-    <!-- Options of Java for tests and all that they start. Most live for seconds, half of which would go into
-         optimizing what is never run again. Those that do not, deploy/walk and its like, set others. -->
+    <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
+         pay off. Long tests such as deploy/walk override these options. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
-    <!-- Many tests wait, for a timeout or for PostgreSQL; others run meanwhile. -->
+    <!-- Run tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
     <tests.forks>2</tests.forks>
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- A fixed time stamp in the archives: the same sources give the same bytes. -->
+    <!-- A fixed timestamp makes the archives reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
@@ -234,13 +234,11 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
-            <!-- No annotation processor is used; saying so keeps one on the class path from running by accident. -->
+            <!-- Prevents an annotation processor on the class path from running by accident. -->
             <proc>none</proc>
             <compilerArgs>
-              <!--
-                Every warning is an error, but for two kinds. serial: nothing here is ever serialized by Java.
-                classfile: other people's class files name annotations that are not on our class path.
-              -->
+              <!-- All warnings are errors, with two exceptions. serial: Trivet does not use Java serialization.
+                   classfile: some dependencies refer to annotations that are not on the class path. -->
               <arg>-Xlint:all,-serial,-classfile</arg>
               <arg>-Werror</arg>
             </compilerArgs>
@@ -273,7 +271,7 @@
           <version>${maven-install-plugin.version}</version>
         </plugin>
         <plugin>
-          <!-- For deploy/simulate, which asks it for the class path. -->
+          <!-- deploy/simulate uses this plugin to get the class path. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>${maven-dependency-plugin.version}</version>
@@ -311,7 +309,7 @@
         </executions>
       </plugin>
 
-      <!-- The two style checks run at the end of the build, so that a half-written change can be compiled and tested. -->
+      <!-- The style checks run last, so that you can compile and test an unfinished change. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -375,7 +373,7 @@
   </build>
 
   <profiles>
-    <!-- The console in a browser, which needs one and a large download: deploy/console-test. -->
+    <!-- The browser tests need Chromium and a large download. Run them with deploy/console-test. -->
     <profile>
       <id>browser</id>
       <modules>

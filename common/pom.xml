@@ -11,10 +11,10 @@
 
   <artifactId>common</artifactId>
   <name>Trivet common</name>
-  <description>What both kinds of node are made of; starts nothing by itself</description>
+  <description>The protocol, transport and HTTP API that workers and controllers share</description>
 
   <properties>
-    <!-- The longest of them wait for processes that are frozen. -->
+    <!-- The slowest tests mostly wait for paused processes. -->
     <tests.forks>3</tests.forks>
   </properties>
 
@@ -32,12 +32,12 @@
       <artifactId>vertx-hazelcast</artifactId>
     </dependency>
     <dependency>
-      <!-- Named although it comes with vertx-hazelcast: io.trivet.node configures it itself. -->
+      <!-- vertx-hazelcast already includes Hazelcast, but io.trivet.transport.cluster uses it directly. -->
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
     </dependency>
     <dependency>
-      <!-- Vert.x uses the system's own event notification where it finds this: fewer system calls, exact timers. -->
+      <!-- The native transport gives Vert.x fewer system calls and more precise timers. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-x86_64</classifier>
@@ -96,7 +96,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The simulation lives among the tests, and other modules and scripts run it from this jar. -->
+            <!-- Other modules and scripts run the simulation from the test jar. -->
             <id>tests</id>
             <goals>
               <goal>test-jar</goal>

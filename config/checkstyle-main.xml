@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- For src/main only, on top of checkstyle.xml: a command among the tests, such as the simulation's, may print. -->
+<!-- Additional rules for src/main. Commands in the test sources, such as the simulation, may print. -->
 <module name="Checker">
   <property name="severity" value="error"/>
   <property name="charset" value="UTF-8"/>
@@ -8,6 +8,6 @@
 
   <module name="RegexpSingleline">
     <property name="format" value="\bSystem\s*\.\s*(out|err)\b|\bprintStackTrace\s*\("/>
-    <property name="message" value="Product code does not print: use the logger."/>
+    <property name="message" value="Use the logger instead of printing."/>
   </module>
 </module>

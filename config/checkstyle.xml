@@ -1,12 +1,12 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- For every Java file, main and test. All of it is an error, and no file is exempt: there is no suppression filter. -->
+<!-- Rules for all Java files, main and test. Every violation is an error and cannot be suppressed. -->
 <module name="Checker">
   <property name="severity" value="error"/>
   <property name="charset" value="UTF-8"/>
   <property name="fileExtensions" value="java"/>
 
-  <!-- Size: what does not fit is two things. -->
+  <!-- Size limits. Split code that exceeds them. -->
   <module name="FileLength">
     <property name="max" value="400"/>
   </module>
@@ -18,14 +18,14 @@
     <property name="eachLine" value="true"/>
   </module>
 
-  <!-- What waits by sleeping is either slow or flaky: compose futures, and in tests await the condition. -->
+  <!-- Sleeping makes code slow or flaky. Compose futures instead, and in tests await the condition. -->
   <module name="RegexpSingleline">
     <property name="format" value="\bThread\s*\.\s*sleep\b|\bTimeUnit\s*\.\s*\w+\s*\.\s*sleep\b|\bLockSupport\s*\.\s*park"/>
     <property name="message" value="Do not sleep: await the condition."/>
   </module>
   <module name="RegexpSingleline">
     <property name="format" value="@(Disabled|Ignore)"/>
-    <property name="message" value="Do not switch a test off: mend it or take it out."/>
+    <property name="message" value="Do not disable a test. Fix it or delete it."/>
   </module>
   <module name="RegexpSingleline">
     <property name="format" value="\b(TODO|FIXME|XXX)\b"/>
@@ -33,7 +33,7 @@
   </module>
   <module name="RegexpSingleline">
     <property name="format" value="\b(spotless|CHECKSTYLE|formatter):\s*(off|OFF)\b"/>
-    <property name="message" value="No file and no line is exempt."/>
+    <property name="message" value="Do not suppress a check. Fix the violation."/>
   </module>
 
   <module name="TreeWalker">

@@ -11,7 +11,7 @@
 
   <artifactId>controller-verticle</artifactId>
   <name>Trivet controller</name>
-  <description>The registry, the failure detector, the planner, the map keeper, the gateway</description>
+  <description>The controller, which manages the cluster map and serves the console</description>
 
   <dependencies>
     <dependency>

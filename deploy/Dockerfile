@@ -1,9 +1,9 @@
-# The image of every process of Trivet; its command says which: worker or controller. Built from the top of the tree:
+# The image for every Trivet node. Its command is "worker" or "controller". Build it from the repository root:
 #   docker build -t trivet -f deploy/Dockerfile .
 
 FROM maven:3-eclipse-temurin-25 AS build
 WORKDIR /build
-# Building nothing fetches all that building takes, into a layer that lasts until a pom changes.
+# A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY pom.xml ./
 COPY common/pom.xml common/
 COPY deploy/embedded-postgres/pom.xml deploy/embedded-postgres/
@@ -18,18 +18,18 @@ COPY deploy/embedded-postgres/src deploy/embedded-postgres/src
 COPY worker-verticle/src worker-verticle/src
 COPY controller-verticle/src controller-verticle/src
 COPY deploy/src deploy/src
-# Our own jars go into a layer of their own, a small one. Servers for tests are of no use in an image.
+# Trivet's jars get their own small layer. The image does not need the embedded PostgreSQL.
 RUN mvn -B -q -pl deploy -am package -DskipTests \
  && mkdir own \
  && mv deploy/target/trivet.jar deploy/target/lib/common-*.jar deploy/target/lib/*-verticle-*.jar own/ \
  && rm deploy/target/lib/embedded-postgres*.jar deploy/target/lib/xz-*.jar
 
-# Whoever runs it may read it, whatever the rights were where it was checked out.
+# Make the files readable for every user, regardless of their permissions in the checkout.
 COPY deploy/container/ LICENSE NOTICE container/
 RUN chmod -R a+rX container
 
 FROM eclipse-temurin:25-jre
-# What looks after a container asks it by HTTP, and since Java 22 this image has nothing for that.
+# The health checks and the preStop hook need curl, which the base image lacks.
 RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends curl \
  && rm -rf /var/lib/apt/lists/*
@@ -37,7 +37,7 @@ WORKDIR /trivet
 COPY --from=build /build/deploy/target/lib/ lib/
 COPY --from=build /build/own/ own/
 COPY --from=build /build/container/ ./
-# Needs no name and no home, and writes to /tmp only.
+# The user needs no name or home directory. A node writes only to /tmp.
 USER 10001:10001
 EXPOSE 8000 5701
 HEALTHCHECK --interval=5s --timeout=4s --start-period=300s --retries=2 \

@@ -11,7 +11,7 @@
 
   <artifactId>worker-verticle</artifactId>
   <name>Trivet worker</name>
-  <description>One worker: lanes, store, catching up, heartbeats</description>
+  <description>The worker, which stores its replicas in PostgreSQL</description>
 
   <dependencies>
     <dependency>

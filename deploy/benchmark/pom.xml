@@ -12,7 +12,7 @@
 
   <artifactId>benchmark</artifactId>
   <name>Trivet benchmark</name>
-  <description>How fast it is, beside etcd, PostgreSQL and an empty HTTP route; packed apart from what it measures</description>
+  <description>Benchmarks that compare Trivet with etcd, PostgreSQL and an empty HTTP route</description>
 
   <dependencies>
     <dependency>
@@ -44,7 +44,7 @@
 
   <build>
     <plugins>
-      <!-- benchmark.jar runs where lib/ is beside it. -->
+      <!-- benchmark.jar needs lib/ in the same directory. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>browser</artifactId>
   <name>Trivet browser</name>
-  <description>The console in a real browser, before a real cluster: deploy/console-test runs it</description>
+  <description>Browser tests of the console against a real cluster, run by deploy/console-test</description>
 
   <dependencies>
     <dependency>
@@ -20,7 +20,7 @@
       <artifactId>deploy</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Brings the program that drives a browser, and no browser: it is given the one that is installed. -->
+    <!-- Provides only the browser driver. The tests use the installed browser. -->
     <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
@@ -39,7 +39,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Each test has a cluster of its own, and a browser to draw it: one at a time. -->
+          <!-- Run one test at a time, because each starts its own cluster and browser. -->
           <forkCount>1</forkCount>
         </configuration>
       </plugin>

@@ -1,4 +1,4 @@
-# Not a command: what can be done to a cluster of docker compose (stage.sh).
+# Cluster operations for Docker Compose. Sourced by stage.sh.
 # shellcheck shell=bash disable=SC2154
 
 compose() {
@@ -9,25 +9,25 @@ compose() {
 
 project=
 
-# Whether there is such a cluster, if only a stopped one.
-is_there() {
-  local one
+# Succeeds if the cluster exists, even if it is stopped. Sets the project name and the token.
+detect_cluster() {
+  local controller
   command -v docker >/dev/null || return 1
-  one=$(compose ps -a -q c1 2>/dev/null | head -n 1)
-  [ -n "$one" ] || return 1
-  project=$(docker inspect -f '{{index .Config.Labels "com.docker.compose.project"}}' "$one")
-  # It may stand in .env, which only Compose reads.
-  TRIVET_TOKEN=${TRIVET_TOKEN:-$(docker inspect -f '{{range .Config.Env}}{{println .}}{{end}}' "$one" |
+  controller=$(compose ps -a -q c1 2>/dev/null | head -n 1)
+  [ -n "$controller" ] || return 1
+  project=$(docker inspect -f '{{index .Config.Labels "com.docker.compose.project"}}' "$controller")
+  # The token may be set in .env, which only Compose reads.
+  TRIVET_TOKEN=${TRIVET_TOKEN:-$(docker inspect -f '{{range .Config.Env}}{{println .}}{{end}}' "$controller" |
     sed -n 's/^TRIVET_TOKEN=//p')}
 }
 
-# One without a network is isolated.
-list_parts() {
-  local form
-  form='{{index .Config.Labels "com.docker.compose.service"}} {{.State.Status}}{{len .NetworkSettings.Networks}} '
+# A running container without a network counts as isolated.
+list_services() {
+  local format
+  format='{{index .Config.Labels "com.docker.compose.service"}} {{.State.Status}}{{len .NetworkSettings.Networks}} '
   # shellcheck disable=SC2016
-  form+='{{range .Config.Env}}{{$it := split . "="}}{{if eq (index $it 0) "TRIVET_PUBLIC_URL"}}{{index $it 1}}{{end}}{{end}}'
-  docker ps -aq --filter "label=com.docker.compose.project=$project" | xargs docker inspect -f "$form" |
+  format+='{{range .Config.Env}}{{$it := split . "="}}{{if eq (index $it 0) "TRIVET_PUBLIC_URL"}}{{index $it 1}}{{end}}{{end}}'
+  docker ps -aq --filter "label=com.docker.compose.project=$project" | xargs docker inspect -f "$format" |
     sed -E 's/^([^ ]+) paused[0-9]/\1 paused/; t
       s/^([^ ]+) running0/\1 isolated/; t
       s/^([^ ]+) running[0-9]/\1 up/; t
@@ -38,11 +38,11 @@ container() {
   docker ps -aq --filter "label=com.docker.compose.project=$project" --filter "label=com.docker.compose.service=$1"
 }
 
-log_of() {
+log_command() {
   echo "docker compose logs $1"
 }
 
-status_of_all() {
+status_command() {
   echo "docker compose ps"
 }
 
@@ -54,25 +54,25 @@ unpause() {
   docker unpause "$(container "$1")" >/dev/null
 }
 
-# Docker takes it for the wish of somebody, and does not start it again by itself.
-kill_part() {
+# Docker treats this as a manual stop and does not restart the container.
+kill_service() {
   docker kill "$(container "$1")" >/dev/null
 }
 
-start_part() {
+start_service() {
   docker start "$(container "$1")" >/dev/null
 }
 
-isolate_part() {
+isolate_service() {
   docker network disconnect "${project}_default" "$(container "$1")"
 }
 
-# By the name that the others know.
-rejoin_part() {
+# The alias restores the host name that the other nodes use.
+rejoin_service() {
   docker network connect --alias "$1" "${project}_default" "$(container "$1")"
 }
 
-can_be_isolated() {
+require_isolation_support() {
   :
 }
 
@@ -80,25 +80,25 @@ add() {
   compose --profile grow up -d --no-recreate w5
 }
 
-# Drained, removed, and never let in again: so its database goes too.
+# Also deletes the worker's database, because the cluster never accepts that database again.
 remove() {
   local worker=$1 node
   node=$(url "$(gateway)")/v1/workers/$worker
-  # It may have been broken off the last time.
-  ask GET "$node" | grep -q '"membership":"removed"' || give_up "$worker" "$node"
+  # An interrupted run may already have removed the worker.
+  request GET "$node" | grep -q '"membership":"removed"' || drain_and_remove "$worker" "$node"
   docker rm -f "$(container "$worker")" "$(container "pg${worker#w}")" >/dev/null
   docker volume rm "${project}_pg${worker#w}" >/dev/null
 }
 
-give_up() {
-  local begun=$SECONDS worker=$1 node=$2 left said=
-  ask POST "$node/drain" -f >/dev/null || fail "$worker cannot be drained."
-  until ask GET "$node" | grep -q '"replicas":0,"map_voter":false'; do
-    [ $((SECONDS - begun)) -lt 300 ] || fail "$worker is not empty yet, and goes on being drained: try again."
-    left=$(held_by "$worker")
-    [ "$left" = "$said" ] || echo "  left on $worker: $left copies of partitions"
-    said=$left
+drain_and_remove() {
+  local started=$SECONDS worker=$1 node=$2 left last_printed=
+  request POST "$node/drain" -f >/dev/null || fail "Cannot drain $worker. Check the cluster: $(status_command)"
+  until request GET "$node" | grep -q '"replicas":0,"map_voter":false'; do
+    [ $((SECONDS - started)) -lt 300 ] || fail "$worker is still draining after 300 s. Run this command again."
+    left=$(replica_count "$worker")
+    [ "$left" = "$last_printed" ] || echo "  replicas left on $worker: $left"
+    last_printed=$left
     sleep 1
   done
-  ask DELETE "$node" -f >/dev/null || fail "$worker is empty, but cannot be removed yet: try again."
+  request DELETE "$node" -f >/dev/null || fail "$worker is drained but cannot be removed yet. Try again."
 }

@@ -1,26 +1,26 @@
-# Not a command: what can be done to a cluster of deploy/local (stage.sh).
+# Cluster operations for deploy/local. Sourced by stage.sh.
 # shellcheck shell=bash disable=SC2154
 
 local_cluster() {
   "$root/deploy/local" "$@" ${data:+--data "$data"}
 }
 
-# Without its program nothing can run, and deploy/local would build it first.
-is_there() {
+# No cluster can be running without the jar, and calling deploy/local would start a build.
+detect_cluster() {
   [ -f "$root/deploy/target/trivet.jar" ]
 }
 
-list_parts() {
+list_services() {
   { local_cluster status 2>/dev/null || :; } |
     sed -nE 's/^  ([a-z]+[0-9]+) +(ready|not ready) +([^ ]+).*/\1 up \3/p
       s/^  ([a-z]+[0-9]+) +(paused|down) +([^ ]+).*/\1 \2 \3/p'
 }
 
-log_of() {
+log_command() {
   echo "deploy/local logs $1"
 }
 
-status_of_all() {
+status_command() {
   echo "deploy/local status"
 }
 
@@ -32,16 +32,16 @@ unpause() {
   local_cluster unpause "$1" >/dev/null
 }
 
-kill_part() {
+kill_service() {
   local_cluster kill "$1" >/dev/null
 }
 
-start_part() {
+start_service() {
   local_cluster start "$1" >/dev/null
 }
 
-can_be_isolated() {
-  echo "The processes of deploy/local share one machine, so there is no network to cut: use docker compose for this." >&2
+require_isolation_support() {
+  echo "Cannot isolate a node of deploy/local, because all its nodes share one network. Use Docker Compose." >&2
   exit 2
 }
 

@@ -1,34 +1,34 @@
-# Not a command, but what the demos share: what was typed, which cluster runs, and what a client sees of it.
-# What can be done to its parts is in on-compose.sh and on-local.sh, under the same names.
+# Shared by the demos: parses arguments, finds the running cluster and sends client requests. on-compose.sh and
+# on-local.sh implement the same cluster operations for the two kinds of cluster.
 # shellcheck shell=bash disable=SC2034
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 demos=${BASH_SOURCE[0]%/*}
-# What runs here is not asked by way of a proxy.
+# Bypass any HTTP proxy for local requests.
 export no_proxy="127.0.0.1,localhost${no_proxy:+,$no_proxy}"
-key=plum  # what is written and read
+key=plum  # the key that the demos write and read
 on=       # compose or local
-data=     # the directory of a cluster of deploy/local, if not the usual one
-name=     # the part that was named
+data=     # the data directory of deploy/local; empty for the default
+name=     # the node or database named on the command line
 yes=      # do not wait for Enter
-uses=0    # how often it was written
+write_count=0
 
 fail() {
   echo "$*" >&2
   exit 1
 }
 
-misuse() {
+usage_error() {
   echo "$*" >&2
   echo "Try $0 --help." >&2
   exit 2
 }
 
-# begin KIND ARGUMENT...: what was typed. Standard input says what the demo does. KIND is the letters of parts that may
-# be named (w, pg, c), - for none.
-begin() {
-  local kind=$1 about
-  about=$(cat)
+# init_demo KIND ARGUMENT...: parses the arguments and finds the cluster. Reads the help text from standard input. KIND
+# is the prefix of the names that the demo accepts (w, pg or c), or - if it takes no name.
+init_demo() {
+  local kind=$1 help_text
+  help_text=$(cat)
   shift
   while [ $# -gt 0 ]; do
     case $1 in
@@ -36,201 +36,200 @@ begin() {
       --data) data=${2:-} && shift ;;
       --yes) yes=yes ;;
       -h | --help)
-        printf '%s\n\n%s\n%s\n' "$about" \
-          "  --on compose|local   which cluster, if both run: that of docker compose, or that of deploy/local" \
-          "  --data DIR           of deploy/local, if not the usual one"
+        printf '%s\n\n%s\n%s\n' "$help_text" \
+          "  --on compose|local   the cluster to use if both Docker Compose and deploy/local are running" \
+          "  --data DIR           the data directory of deploy/local, if it is not the default"
         exit 0
         ;;
-      -*) misuse "There is no option $1." ;;
+      -*) usage_error "Unknown option $1." ;;
       *)
-        [ -z "$name" ] || misuse "One name is enough."
+        [ -z "$name" ] || usage_error "Give at most one name."
         name=$1
         ;;
     esac
-    shift || misuse "That option needs a value."
+    shift || usage_error "The last option needs a value."
   done
   command -v curl >/dev/null || fail "The demos need curl."
-  [ -z "$name" ] || [[ $name =~ ^${kind}[0-9]+$ ]] || misuse "There is nothing to be done here to '$name'."
+  [ -z "$name" ] || [[ $name =~ ^${kind}[0-9]+$ ]] || usage_error "This demo does not apply to '$name'."
   find_cluster
   [ -z "$name" ] || [ -n "$(state "$name")" ] || fail "There is no $name in this cluster."
 }
 
-# Which cluster runs, and from then on the functions for that one.
+# Finds the running cluster and loads its operations.
 find_cluster() {
   local each found=
   case $on in
     '' | compose | local) ;;
-    *) misuse "--on needs compose or local, not '$on'." ;;
+    *) usage_error "--on needs compose or local, not '$on'." ;;
   esac
   for each in ${on:-compose local}; do
     # shellcheck source=/dev/null
     . "$demos/on-$each.sh"
-    is_there || continue
-    survey
+    detect_cluster || continue
+    refresh_services
     [ -z "$(in_state '[cw]' 'up|paused')" ] || found="$found $each"
   done
   case $found in
-    '') fail "No cluster runs${on:+ on $on}. Start one: docker compose up --build -d, or deploy/local -d" ;;
-    ' compose local') misuse "Two clusters run: say --on compose or --on local." ;;
+    '') fail "No cluster is running${on:+ on $on}. Start one: docker compose up --build -d, or deploy/local -d" ;;
+    ' compose local') usage_error "Two clusters are running. Choose one with --on compose or --on local." ;;
   esac
   on=${found# }
   # shellcheck source=/dev/null
   . "$demos/on-$on.sh"
-  is_there
-  survey
+  detect_cluster
+  refresh_services
 }
 
-# ---------------------------------------------------------------- parts
+# ---------------------------------------------------------------- services (nodes and databases)
 
-# A line for each part: its name; up, paused, down or isolated; and the URL of a node.
-table=
+# One line per service: its name, its state (up, paused, down or isolated) and, for a node, its URL.
+services=
 
-survey() {
-  table=$(list_parts | sort)
+refresh_services() {
+  services=$(list_services | sort)
 }
 
-# Something that changes the state of a part.
-act() {
+# Runs a cluster operation, then reloads the states of the services.
+change_cluster() {
   "$@"
-  survey
+  refresh_services
 }
 
-# The state of a part; nothing when there is no such part.
+# Prints the state of a service, or nothing if the service does not exist.
 state() {
-  sed -n "s/^$1 \([a-z]*\).*/\1/p" <<<"$table"
+  sed -n "s/^$1 \([a-z]*\).*/\1/p" <<<"$services"
 }
 
 url() {
-  sed -n "s/^$1 [a-z]* //p" <<<"$table"
+  sed -n "s/^$1 [a-z]* //p" <<<"$services"
 }
 
-# in_state LETTERS STATES: the names of parts.
+# in_state PREFIX_REGEX STATE_REGEX: prints the names of the matching services.
 in_state() {
-  sed -nE "s/^($1[0-9]+) ($2) ?.*/\1/p" <<<"$table"
+  sed -nE "s/^($1[0-9]+) ($2) ?.*/\1/p" <<<"$services"
 }
 
-# All workers, the newest last: no number is given twice.
+# Prints all workers, newest last. Worker numbers are never reused.
 workers() {
   in_state w '[a-z]+' | sort -k 1.2n
 }
 
-# The newest, if there are more than the usual four.
+# Prints the newest worker if the cluster has more than the default four.
 extra_worker() {
   workers | tail -n +5 | tail -n 1
 }
 
-# must_be_whole VICTIM DONE UNDO: of a key's three workers and their databases one may be away, not two.
-must_be_whole() {
-  local away
-  away=$(in_state '(w|pg)' 'paused|down|isolated' | head -n 1)
-  [ -n "$away" ] || return 0
-  if [ "$away" = "$1" ] && [ "$(state "$away")" = "$2" ]; then
-    echo "$away is $2 already. '$demos/$3' ends that."
+# require_no_other_fault TARGET FAULT_STATE UNDO_DEMO: a key can lose only one of its three replicas.
+require_no_other_fault() {
+  local faulty
+  faulty=$(in_state '(w|pg)' 'paused|down|isolated' | head -n 1)
+  [ -n "$faulty" ] || return 0
+  if [ "$faulty" = "$1" ] && [ "$(state "$faulty")" = "$2" ]; then
+    echo "$faulty is already $2. Run '$demos/$3' to undo that."
     exit 0
   fi
-  fail "$away is $(state "$away"). With two of a key's three workers away nothing is answered, so end that first."
+  fail "$faulty is $(state "$faulty"). Undo that first, because a second fault would make some keys unavailable."
 }
 
-# ---------------------------------------------------------------- a client
+# ---------------------------------------------------------------- client requests
 
-# ask METHOD URL CURL-OPTION...
-ask() {
+# request METHOD URL CURL-OPTION...
+request() {
   local method=$1 url=$2
   shift 2
   curl -sS -m 30 ${TRIVET_TOKEN:+-H "Authorization: Bearer $TRIVET_TOKEN"} -X "$method" "$url" "$@"
 }
 
-answers() {
-  [ "$(ask GET "$(url "$1")/health/$2" -m 2 -o /dev/null -w '%{http_code}' 2>/dev/null)" = 200 ]
+is_healthy() {
+  [ "$(request GET "$(url "$1")/health/$2" -m 2 -o /dev/null -w '%{http_code}' 2>/dev/null)" = 200 ]
 }
 
-# The name of a node that clients may use; which one does not matter. Given "last", another one if there is one.
+# Prints the first node that responds. With the argument "last", prints the last such node.
 gateway() {
   local each order=cat
   [ -z "${1:-}" ] || order='sort -r'
   for each in $(in_state '[cw]' up | $order); do
-    ! answers "$each" live || { echo "$each" && return; }
+    ! is_healthy "$each" live || { echo "$each" && return; }
   done
-  fail "No node of this cluster answers."
+  fail "No node responds. Check the cluster: $(status_command)"
 }
 
-# Who leads the key, as somebody sees it. While it is handed over nobody says so, for a moment.
+# Prints the key's leader. Retries, because no leader is reported during a handover.
 leader() {
-  local try leads=
+  local try key_leader=
   for try in 1 2 3 4 5 6 7 8 9 10; do
-    leads=$(ask GET "$(url "$(gateway)")/v1/mapping?key=$key" | sed -n 's/.*"leader":"\([^"]*\)".*/\1/p')
-    [ -z "$leads" ] || break
+    key_leader=$(request GET "$(url "$(gateway)")/v1/mapping?key=$key" | sed -n 's/.*"leader":"\([^"]*\)".*/\1/p')
+    [ -z "$key_leader" ] || break
     sleep 0.5
   done
-  echo "$leads"
+  echo "$key_leader"
 }
 
-# One write and one read, by two nodes, and what they took.
-use() {
+# Writes the key through one node, reads it through another, and prints both latencies.
+write_and_read() {
   local writer reader value found
   writer=$(gateway)
   reader=$(gateway last)
-  uses=$((uses + 1))
-  value=$(date +%T).$uses
-  ask PUT "$(url "$writer")/v1/kv/$key" -d "$value" -o /dev/null \
-    -w "  PUT $key=$value by $writer: %{http_code} after %{time_total} s\n"
-  found=$(ask GET "$(url "$reader")/v1/kv/$key" -w " (%{http_code} after %{time_total} s)")
-  echo "  GET $key by $reader: $found"
-  [[ $found = "$value ("* ]] || fail "That is not what was written."
+  write_count=$((write_count + 1))
+  value=$(date +%T).$write_count
+  request PUT "$(url "$writer")/v1/kv/$key" -d "$value" -o /dev/null \
+    -w "  PUT $key=$value via $writer: %{http_code} after %{time_total} s\n"
+  found=$(request GET "$(url "$reader")/v1/kv/$key" -w " (%{http_code} after %{time_total} s)")
+  echo "  GET $key via $reader: $found"
+  [[ $found = "$value ("* ]] || fail "The read did not return the written value '$value'."
 }
 
-# use, so many times, and who leads then: nodes tell that twice a second.
-look() {
-  local n leads
-  for ((n = 0; n < $1; n++)); do use; done
+# show_requests COUNT: writes and reads COUNT times, then prints the leader. The sleep lets a new leader announce
+# itself; nodes do that twice a second.
+show_requests() {
+  local n key_leader
+  for ((n = 0; n < $1; n++)); do write_and_read; done
   sleep 1
-  leads=$(leader)
-  echo "  ${leads:-Nobody} leads $key."
+  key_leader=$(leader)
+  echo "  Leader of $key: ${key_leader:-none}"
 }
 
-# Waits until a node is ready, and says how long that took.
 await_ready() {
-  local begun=$SECONDS
-  until answers "$1" ready; do
-    [ $((SECONDS - begun)) -lt 120 ] || fail "$1 is not ready after two minutes: see $(log_of "$1")"
+  local started=$SECONDS
+  until is_healthy "$1" ready; do
+    [ $((SECONDS - started)) -lt 120 ] || fail "$1 is not ready after two minutes: see $(log_command "$1")"
     sleep 0.2
   done
-  echo "$1 is ready $((SECONDS - begun)) s later."
+  echo "$1 is ready after $((SECONDS - started)) s."
 }
 
-# What a worker itself stores of the key, as soon as that is what was written last.
-await_copy() {
-  local begun=$SECONDS last own
-  last=$(ask GET "$(url "$(gateway)")/v1/kv/$key")
-  until own=$(ask GET "$(url "$1")/v1/kv/$key?consistency=local" 2>/dev/null) && [ "$own" = "$last" ]; do
+# Waits until the worker's own replica has the latest value of the key, and prints that value.
+await_local_value() {
+  local started=$SECONDS last own
+  last=$(request GET "$(url "$(gateway)")/v1/kv/$key")
+  until own=$(request GET "$(url "$1")/v1/kv/$key?consistency=local" 2>/dev/null) && [ "$own" = "$last" ]; do
     if ! holds_key "$1"; then
-      echo "  none: $key is on others."
+      echo "  none: $1 holds no replica of $key."
       return
     fi
-    [ $((SECONDS - begun)) -lt 60 ] || fail "$1 has not got $key=$last after a minute, but '$own'."
+    [ $((SECONDS - started)) -lt 60 ] || fail "$1 has not caught up after a minute: $key is '$own', not '$last'."
     sleep 0.2
   done
-  echo "  $key=$own, $((SECONDS - begun)) s later"
+  echo "  $key=$own after $((SECONDS - started)) s"
 }
 
 holds_key() {
-  ask GET "$(url "$(gateway)")/v1/mapping?key=$key" | grep -q "\"replicas\":\[[^]]*\"$1\""
+  request GET "$(url "$(gateway)")/v1/mapping?key=$key" | grep -q "\"replicas\":\[[^]]*\"$1\""
 }
 
-# How many partitions a worker holds.
-held_by() {
-  ask GET "$(url "$(gateway)")/v1/workers/$1" | sed -n 's/.*"replicas":\([0-9]*\).*/\1/p'
+replica_count() {
+  request GET "$(url "$(gateway)")/v1/workers/$1" | sed -n 's/.*"replicas":\([0-9]*\).*/\1/p'
 }
 
-# Waits until a worker has its share, and nothing more is on its way.
-await_settled() {
-  local begun=$SECONDS left said=
+# Waits until the worker holds replicas and no more partitions need to move.
+await_rebalance() {
+  local started=$SECONDS left last_printed=
   while :; do
-    left=$(ask GET "$(url "$(gateway)")/v1/cluster" | sed -n 's/.*"moving":\([0-9]*\),"waiting":\([0-9]*\).*/\1 + \2/p')
-    [ $((left)) -gt 0 ] || [ "$(held_by "$1")" = 0 ] || break
-    [ $((SECONDS - begun)) -lt 300 ] || fail "Partitions are still on their way: $(status_of_all)"
-    [ "$((left))" = "$said" ] || echo "  on their way: $((left)) partitions"
-    said=$((left))
+    left=$(request GET "$(url "$(gateway)")/v1/cluster" | sed -n 's/.*"moving":\([0-9]*\),"waiting":\([0-9]*\).*/\1 + \2/p')
+    [ $((left)) -gt 0 ] || [ "$(replica_count "$1")" = 0 ] || break
+    [ $((SECONDS - started)) -lt 300 ] || fail "Partitions are still moving after 300 s. See $(status_command)"
+    [ "$((left))" = "$last_printed" ] || echo "  partitions left to move: $((left))"
+    last_printed=$((left))
     sleep 1
   done
 }

@@ -11,8 +11,8 @@
   </parent>
 
   <artifactId>k8s-test</artifactId>
-  <name>Trivet on Kubernetes, tested</name>
-  <description>Whether what deploy/k8s says fits together, and fits the product; nothing but tests</description>
+  <name>Trivet Kubernetes tests</name>
+  <description>Tests that the manifests in deploy/k8s are consistent and match the product</description>
 
   <dependencies>
     <dependency>
@@ -26,7 +26,7 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- Kubernetes' own objects as Java types. -->
+    <!-- Java types for Kubernetes objects. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>

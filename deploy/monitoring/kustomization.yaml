@@ -1,5 +1,5 @@
-# The dashboards as a ConfigMap, for a Grafana on Kubernetes that looks for this label. The files are those that Compose
-# mounts. A component, to be named by an overlay of deploy/k8s.
+# Provides the Compose dashboard as a ConfigMap, for a Grafana on Kubernetes that watches the label below. To use it,
+# add this component to an overlay in deploy/k8s.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configMapGenerator:

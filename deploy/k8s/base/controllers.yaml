@@ -1,4 +1,4 @@
-# Controllers store nothing, and any of them can keep the map.
+# Controllers are stateless. Any of them can become the active controller.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -6,7 +6,7 @@ metadata:
   labels: {app.kubernetes.io/component: controller}
 spec:
   replicas: 1
-  # A new one is ready before an old one goes.
+  # An old pod stops only after its replacement is ready.
   strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
   selector:
     matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: controller}
@@ -16,9 +16,9 @@ spec:
       annotations: {prometheus.io/scrape: "true", prometheus.io/port: "8000", prometheus.io/path: /metrics}
     spec:
       automountServiceAccountToken: false
-      # Otherwise Kubernetes would set TRIVET_PORT and the like, which are no settings, and stop the start.
+      # Service links would set variables such as TRIVET_PORT, and a node refuses to start with unknown settings.
       enableServiceLinks: false
-      # What /trivet/leave may take, what it lingers, and what an end in order takes.
+      # Covers the timeout and the linger time of /trivet/leave, plus a graceful shutdown.
       terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true
@@ -37,14 +37,14 @@ spec:
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            # An overlay's names, from the ConfigMap: what comes by envFrom alone cannot be referred to.
+            # Extra host names from the overlay. Declared explicitly, because the next variable refers to them.
             - name: MORE_HOSTS
               valueFrom: {configMapKeyRef: {name: settings, key: MORE_HOSTS}}
             - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local
             - name: TRIVET_TOKEN
               valueFrom: {secretKeyRef: {name: trivet, key: token, optional: true}}
-            # The workers that keep the map. The first three stay for as long as there are workers.
+            # These workers store the cluster map. Scaling down removes the lowest numbers last.
             - {name: TRIVET_MAP_VOTERS, value: "worker-0,worker-1,worker-2"}
             - {name: TRIVET_BOOTSTRAP_WORKERS, value: "4"}
           ports:
@@ -56,7 +56,7 @@ spec:
             timeoutSeconds: 4
             periodSeconds: 2
             failureThreshold: 60
-          # Only of one that answers nothing at all. Being cut off is no reason: it would come back with nothing mended.
+          # Fails only if the node does not respond at all. A restart would not fix a network partition.
           livenessProbe:
             exec: {command: [/trivet/alive]}
             timeoutSeconds: 4

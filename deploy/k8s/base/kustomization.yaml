@@ -1,4 +1,4 @@
-# What every installation has. By itself it is not enough: the workers have no PostgreSQL yet. Take an overlay.
+# The resources that all installations share. Apply an overlay instead, because the base has no PostgreSQL.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: trivet
@@ -15,7 +15,7 @@ images:
   - name: trivet
     newTag: 0.1.0
 configMapGenerator:
-  # The settings that all processes share; docs/operations.md lists them. A change of them restarts the pods one by one.
+  # Settings for all nodes; see docs/reference/settings.md. A change triggers a rolling restart.
   - name: settings
     literals:
       - TRIVET_SEED_NODES=members:5701
@@ -23,5 +23,5 @@ configMapGenerator:
       - TRIVET_HTTP_HOST=0.0.0.0
       - TRIVET_LOG_FORMAT=json
       - TRIVET_REPLACE_AFTER=5m
-      # Further names by which clients ask, separated by commas: that in an Ingress, for one.
+      # Extra host names that clients use, separated by commas. Add the host of your Ingress here.
       - MORE_HOSTS=

@@ -3,5 +3,5 @@ kind: Namespace
 metadata:
   name: trivet
   labels:
-    # Whatever would run here with more rights than Trivet needs is refused.
+    # Rejects pods that request more privileges than Trivet needs.
     pod-security.kubernetes.io/enforce: restricted

@@ -1,4 +1,4 @@
-# Nobody reaches a pod of Trivet, and none reaches anybody, but as said below.
+# Denies all traffic to and from Trivet's pods, unless another policy allows it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -7,7 +7,7 @@ spec:
   podSelector: {matchLabels: {app.kubernetes.io/name: trivet}}
   policyTypes: [Ingress, Egress]
 ---
-# HTTP is for everybody.
+# Allows HTTP from anywhere.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -19,8 +19,7 @@ spec:
     - ports:
         - {protocol: TCP, port: 8000}
 ---
-# The cluster's ports are for its members, who also have to look up names, and by HTTP to ask one another: the console's
-# clients do.
+# Opens the cluster ports only to Trivet's pods. Also allows DNS, and HTTP between nodes for the console's test clients.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# Where clients go: every process takes reads and writes of every key.
+# The Service for clients. Every node accepts reads and writes for any key.
 apiVersion: v1
 kind: Service
 metadata:
@@ -8,21 +8,21 @@ spec:
   ports:
     - {name: http, port: 8000, targetPort: http}
 ---
-# The names of the workers, such as worker-0.workers.
+# Gives each worker a DNS name, such as worker-0.workers.
 apiVersion: v1
 kind: Service
 metadata:
   name: workers
 spec:
   clusterIP: None
-  # Also of one that is not ready: that is the one whose port somebody wants to look at.
+  # Lets you reach a worker that is not ready, to diagnose it.
   publishNotReadyAddresses: true
   selector: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: worker}
   ports:
     - {name: http, port: 8000, targetPort: http}
 ---
-# How processes find one another: all their addresses under one name. They are ready only when they have found the
-# others, so those that are not ready are told, too.
+# Node discovery: this name resolves to all nodes. It includes nodes that are not ready, because a node becomes ready
+# only after it has found the others.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-# Workers store the data, each in a PostgreSQL of its own.
+# Each worker stores its data in its own PostgreSQL.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,11 +7,11 @@ metadata:
 spec:
   replicas: 4
   serviceName: workers
-  # They are ready only when they have founded a cluster together, so none can wait for another. An update still takes
-  # one at a time, and the next one only when the one before has led again what is its own.
+  # Workers must start in parallel, because none is ready until they have bootstrapped the cluster together. Updates
+  # still replace one pod at a time. minReadySeconds gives each worker time to lead its partitions again.
   podManagementPolicy: Parallel
   minReadySeconds: 10
-  # A database must never come back in another's place, and is worth keeping when its worker goes.
+  # Keep the volumes, so that a worker always returns with its own database.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
     matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: worker}
@@ -21,9 +21,9 @@ spec:
       annotations: {prometheus.io/scrape: "true", prometheus.io/port: "8000", prometheus.io/path: /metrics}
     spec:
       automountServiceAccountToken: false
-      # Otherwise Kubernetes would set TRIVET_PORT and the like, which are no settings, and stop the start.
+      # Service links would set variables such as TRIVET_PORT, and a node refuses to start with unknown settings.
       enableServiceLinks: false
-      # What /trivet/leave may take, what it lingers, and what an end in order takes.
+      # Covers the timeout and the linger time of /trivet/leave, plus a graceful shutdown.
       terminationGracePeriodSeconds: 150
       securityContext:
         runAsNonRoot: true
@@ -54,12 +54,12 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: TRIVET_CLUSTER_HOST
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
-            # The node's zone, which Kubernetes copies to the pod's labels from 1.35 on; not set otherwise.
+            # Kubernetes 1.35 and later copy the machine's zone to this pod label. Older versions leave it empty.
             - name: TRIVET_ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            # An overlay's names, from the ConfigMap: what comes by envFrom alone cannot be referred to.
+            # Extra host names from the overlay. Declared explicitly, because the next variable refers to them.
             - name: MORE_HOSTS
               valueFrom: {configMapKeyRef: {name: settings, key: MORE_HOSTS}}
             - name: TRIVET_ALLOWED_HOSTS
@@ -77,7 +77,7 @@ spec:
             timeoutSeconds: 4
             periodSeconds: 2
             failureThreshold: 60
-          # Only of one that answers nothing at all. Neither being cut off nor a slow PostgreSQL is a reason.
+          # Fails only if the node does not respond at all. A restart would not fix a network or database problem.
           livenessProbe:
             exec: {command: [/trivet/alive]}
             timeoutSeconds: 4

@@ -1,4 +1,4 @@
-# Gives each worker a PostgreSQL in its own pod, with a disk of its own.
+# Adds a PostgreSQL sidecar and a persistent volume to each worker pod.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

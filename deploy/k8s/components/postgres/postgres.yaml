@@ -6,29 +6,29 @@ spec:
   template:
     spec:
       securityContext:
-        # The group of the image's user postgres, so that the disk is its own.
+        # The group of the image's postgres user, which needs write access to the volume.
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
       initContainers:
-        # With this policy it is a sidecar: it starts before the worker, and ends after it.
+        # The restart policy makes this container a sidecar: it starts before the worker and stops after it.
         - name: postgres
           restartPolicy: Always
           image: postgres:17
-          # Nobody but this pod reaches it.
+          # Only this pod can connect.
           args: [postgres, -c, listen_addresses=127.0.0.1]
           env:
             - {name: POSTGRES_USER, value: trivet}
             - name: POSTGRES_PASSWORD
               valueFrom: {secretKeyRef: {name: trivet, key: postgres-password}}
             - {name: POSTGRES_INITDB_ARGS, value: --data-checksums}
-            # Below the disk's root, which may hold a lost+found.
+            # Use a subdirectory, because the volume's root may contain lost+found.
             - {name: PGDATA, value: /var/lib/postgresql/data/pgdata}
           startupProbe:
-            # Not by its socket: while it is made, that one answers too early.
+            # Use TCP, because the Unix socket already accepts connections while the database is being initialized.
             exec: {command: [pg_isready, -q, -h, 127.0.0.1, -U, trivet]}
             timeoutSeconds: 4
             periodSeconds: 2
-            # Crash recovery may take long, and must not be broken off.
+            # Crash recovery can take a long time and must not be interrupted.
             failureThreshold: 900
           resources:
             requests: {cpu: 100m, memory: 256Mi}

@@ -1,5 +1,5 @@
-# More workers when those that there are have little processor time left. Each new one takes over its share while the
-# cluster serves, so the next is added only when that has had time. Fewer only by hand, after a drain: docs/kubernetes.md.
+# Adds workers when CPU usage is high, one at a time, so that each rebalance can finish. Scaling down is manual, because
+# a worker must be drained first. See docs/how-to/kubernetes.md.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
@@ -7,8 +7,8 @@ metadata:
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: worker}
   minReplicas: 4
-  # As many as there are machines for, and databases where those are outside: a worker that finds none waits for it, and
-  # neither updates nor drains of machines get past it.
+  # Raise this to the number of workers for which you have machines and, if they are external, databases. A worker that
+  # lacks either never becomes ready, which blocks rolling updates and "kubectl drain".
   maxReplicas: 4
   metrics:
     - type: ContainerResource

@@ -1,4 +1,4 @@
-# What a cluster that matters has beside the base.
+# Production additions to the base.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 labels:
@@ -9,7 +9,7 @@ resources:
 patches:
   - path: controllers.yaml
   - path: workers.yaml
-  # The autoscaler says how many; a number here would take workers away at each 'apply', undrained.
+  # The autoscaler sets the number of workers. With a fixed number, each 'apply' could remove undrained workers.
   - target: {kind: StatefulSet, name: worker}
     patch: |
       - {op: remove, path: /spec/replicas}

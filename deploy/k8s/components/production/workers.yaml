@@ -5,7 +5,7 @@ metadata:
 spec:
   template:
     spec:
-      # For so long a worker stays that others need.
+      # A worker delays its shutdown for up to this long while a quorum depends on it.
       terminationGracePeriodSeconds: 630
       affinity:
         podAntiAffinity:
@@ -20,7 +20,7 @@ spec:
           env:
             - name: TRIVET_TOKEN
               valueFrom: {secretKeyRef: {name: trivet, key: token, optional: false}}
-            # 40 % of the memory are heap, as everywhere; of the rest this much is for buffers.
+            # The heap takes 40% of the memory limit. This option limits the network buffers outside the heap.
             - {name: JAVA_OPTS, value: "-XX:MaxDirectMemorySize=256m"}
           lifecycle:
             preStop: {exec: {command: [/trivet/leave, "600"]}}

@@ -1,4 +1,4 @@
-# For clusters with the Prometheus operator; without it there is no such kind of object, and 'apply' fails.
+# Requires the Prometheus operator, which defines the ServiceMonitor resource.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 labels:

@@ -3,7 +3,7 @@ kind: ServiceMonitor
 metadata:
   name: trivet
 spec:
-  # The Service that knows every pod, ready or not.
+  # This Service includes pods that are not ready.
   selector:
     matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: members}
   endpoints:

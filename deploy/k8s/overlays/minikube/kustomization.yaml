@@ -13,7 +13,7 @@ configMapGenerator:
       # Short enough for the demo, but longer than a pod's restart on two cores (25 s), which should move no replicas.
       - TRIVET_REPLACE_AFTER=45s
 secretGenerator:
-  # Nobody outside the pod reaches its PostgreSQL. No token: whoever reaches the cluster may use it.
+  # PostgreSQL is reachable only inside its pod. No token is set, so any client that reaches Trivet can use it.
   - name: trivet
     options: {disableNameSuffixHash: true}
     literals:

@@ -1,4 +1,4 @@
-# The same with PostgreSQL servers outside, one for each worker: worker-0.postgres.example.com and so on.
+# A production cluster with one external PostgreSQL server per worker: worker-0.postgres.example.com and so on.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: trivet
@@ -8,7 +8,8 @@ resources:
 components:
   - ../../components/production
 patches:
-  # At the end, after the name that it refers to. No two workers may share a database, nor had they better share a server.
+  # The variable must come after TRIVET_NAME, which it refers to. Workers must not share a database, and should not
+  # share a server.
   - target: {kind: StatefulSet, name: worker}
     patch: |
       - op: add

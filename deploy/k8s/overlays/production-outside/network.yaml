@@ -1,4 +1,4 @@
-# To narrow it down, add the addresses of the servers as 'to'.
+# Lets workers connect to PostgreSQL at any address. To restrict this, list your servers under 'to'.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-# A cluster that matters, each worker with its PostgreSQL beside it. Look through it before it is applied: the image, the
-# disks, the sizes; and make the Secret 'trivet' first, as docs/kubernetes.md says.
+# A production cluster with a PostgreSQL sidecar for each worker. Before you apply it, review the image, volumes and
+# resource sizes, and create the Secret 'trivet'. See docs/how-to/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: trivet
@@ -8,7 +8,7 @@ resources:
 components:
   - ../../components/postgres
   - ../../components/production
-  # With the Prometheus operator, and with a Grafana that looks for ConfigMaps:
+  # Uncomment these if you use the Prometheus operator, and a Grafana that loads dashboards from ConfigMaps:
   # - ../../components/service-monitor
   # - ../../../monitoring
 patches:

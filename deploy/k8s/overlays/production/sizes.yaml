@@ -17,6 +17,6 @@ spec:
       metadata:
         name: data
       spec:
-        # Add a storageClassName unless the default one is of disks that keep what they were told.
+        # Set storageClassName unless the default class provides durable disks that honor fsync.
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 50Gi}}

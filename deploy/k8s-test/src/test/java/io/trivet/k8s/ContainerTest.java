@@ -97,8 +97,7 @@ final class ContainerTest {
     void leaveGivesUpAfterTimeoutAndPrintsTheReason() throws Exception {
         statuses.add(409);
         assertEquals(
-                "0: The node could not leave safely within 1 s and will be stopped anyway. Its last response: "
-                        + REFUSAL + "\n",
+                "0: The node could not leave safely and will be stopped anyway. Its last response: " + REFUSAL + "\n",
                 run("leave", "1"));
     }
 
