@@ -20,11 +20,17 @@ public final class MemoryBudget {
      * the stage before. Otherwise new requests could take the memory that admitted requests need to finish.
      */
     public enum Priority {
+        /** A new request with a very large body. */
         BULK(30),
+        /** Any other request that a gateway admits. */
         NEW_REQUEST(70),
+        /** An operation that arrives at a worker. */
         OPERATION(80),
+        /** A large message between nodes, such as rows for a replica. */
         TRANSFER(90),
+        /** The response to an admitted request. */
         RESPONSE(98),
+        /** Small messages, which must get through even under load. */
         SMALL(100);
 
         private final int percent;

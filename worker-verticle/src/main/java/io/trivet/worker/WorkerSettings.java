@@ -179,7 +179,7 @@ record WorkerSettings(
                         times.probeTimeoutMillis(),
                         times.maintenance(),
                         new ConsensusSettings.Retention(
-                                retention.retryWindowMillis(),
+                                retention.retryHorizonMillis(),
                                 retention.maxIdAheadMillis(),
                                 configuration.get(PURGE_AFTER).toMillis())),
                 new ConsensusSettings.Limits(

@@ -86,6 +86,7 @@ public record GatewaySettings(
                     "the retry horizon must exceed 1 ms, and the client lead must not be negative");
         }
 
+        /** Returns how long after its creation an id may still be sent. */
         public long retryWindowMillis() {
             return retryHorizonMillis / 2;
         }

@@ -3,8 +3,8 @@ package io.trivet.core.topology;
 /**
  * Decides whether enough voters have agreed.
  *
- * <p>A vote is lost as soon as the outstanding responses cannot win it, so callers need not wait for a timeout. A voter
- * that responded both ways counts as yes. Responses from other workers are ignored.
+ * <p>A vote is lost as soon as the outstanding responses cannot win it. A voter that responded both ways counts as
+ * yes. Responses from other workers are ignored.
  */
 public sealed interface Quorum {
 

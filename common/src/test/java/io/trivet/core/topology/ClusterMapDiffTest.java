@@ -17,7 +17,7 @@ class ClusterMapDiffTest {
     private final ClusterMap map = SampleClusterMaps.small(64);
 
     @Test
-    void holdsNothingButWhatChanged() {
+    void containsOnlyTheChanges() {
         ClusterMap later = map.withPartition(7, map.config(7).beginChange(WorkerSet.of(0, 1, 2)), 3);
         ClusterMapDiff difference = ClusterMapDiff.between(map, later);
 
@@ -29,7 +29,7 @@ class ClusterMapDiffTest {
     }
 
     @Test
-    void holdsWorkersThatCameChangedOrWent() {
+    void containsAddedChangedAndForgottenWorkers() {
         ClusterMap grown = map.withWorker(SampleClusterMaps.worker(4)).withWorker(SampleClusterMaps.worker(5));
         ClusterMap later = grown.nextVersion()
                 .forgetWorker(5)
@@ -77,7 +77,7 @@ class ClusterMapDiffTest {
     }
 
     @Test
-    void truncatedOrDamagedBytesAreRefusedOrMakeAnotherDifference() {
+    void damagedBytesAreRejectedOrDecodeToAnotherDiff() {
         Random random = new Random(5);
         byte[] bytes = ClusterMapCodec.encodeDiff(ClusterMapDiff.between(map, changed(changed(map, random), random)));
         for (int length = 0; length < bytes.length; length++) {

@@ -97,6 +97,6 @@ public record RunProfile(
                 new GatewaySettings.Attempts(20, 60, 3, 60),
                 new GatewaySettings.Pauses(4, 5, 50),
                 new GatewaySettings.Suspicion(3, 200),
-                new GatewaySettings.Ids(settings.times().retention().retryWindowMillis(), 60_000));
+                new GatewaySettings.Ids(settings.times().retention().retryHorizonMillis(), 60_000));
     }
 }

@@ -46,8 +46,8 @@ final class LeaderMutants {
                                     queue.enqueue(() -> queue.ensureKnown().compose(v -> reconcile(queue, stored)))))
                                     .mapEmpty();""")
                             .replace(
-                                    "queue.overwriteOrphan(stored.get())",
-                                    "queue.propose(stored.get().withBallot(leader.ballot()), \"orphan\")")),
+                                    ": queue.overwriteOrphan()",
+                                    ": queue.propose(stored.get().withBallot(leader.ballot()), \"orphan\")")),
             Mutant.of(
                     "F7: a key is evicted while a write is pending",
                     in("KeyCache").replace("!watermark && queue.isIdle()", "!watermark")),

@@ -73,7 +73,7 @@ final class IdempotencyCheck {
 
     /** Returns the operations that the batch's row must remember. */
     RecentOperations appendTo(RecentOperations recent, Predicate<RecentOperations.Entry> answered) {
-        long cutoffMillis = wallClockMillis - settings.times().retention().retryWindowMillis();
+        long cutoffMillis = wallClockMillis - settings.times().retention().retryHorizonMillis();
         return recent.with(recorded, settings.limits().recentIds(), cutoffMillis, answered);
     }
 }

@@ -151,8 +151,8 @@ final class KeyQueue {
 
     /** Only a rejection is answered at once. A decline depends on the batch, which may never be chosen (F5). */
     private void respondIfRejected(Caller caller) {
-        if (caller.outcome() instanceof Rejected refused) {
-            leader.intake().respond(caller, refused);
+        if (caller.outcome() instanceof Rejected rejected) {
+            leader.intake().respond(caller, rejected);
         }
     }
 
@@ -206,7 +206,7 @@ final class KeyQueue {
     /**
      * Supersedes an orphan with the chosen state, so that no later leader can choose it. Call this only from a task.
      */
-    Future<Void> overwriteOrphan(Row orphan) {
+    Future<Void> overwriteOrphan() {
         // Never adopt the orphan: clients may already have read the chosen row (F16).
         if (chosenRow.row().isPresent()) {
             return propose(chosenRow.row().get().withBallot(leader.proposer().ballot()), "restamp over an orphan");

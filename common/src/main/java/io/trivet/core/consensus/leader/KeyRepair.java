@@ -54,7 +54,7 @@ final class KeyRepair {
         }
         if (isAboveChosenRow(queue, stored)) {
             boolean ownBallot = stored.get().stamp().ballot().equals(proposer.ballot());
-            return ownBallot ? Future.succeededFuture() : queue.overwriteOrphan(stored.get());
+            return ownBallot ? Future.succeededFuture() : queue.overwriteOrphan();
         }
         return push(queue, queue.chosenRow().row().orElseThrow());
     }
@@ -89,7 +89,7 @@ final class KeyRepair {
             return Future.succeededFuture();
         }
         if (isAboveChosenRow(queue, local)) {
-            return queue.overwriteOrphan(local.get());
+            return queue.overwriteOrphan();
         }
         Row row = queue.chosenRow().row().orElseThrow();
         leader.sentKeys().add(queue.key());

@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.consensus.leader.TombstonePurge.SentKeyFilter;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;

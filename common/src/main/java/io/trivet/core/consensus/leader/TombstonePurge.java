@@ -8,6 +8,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  * Removes one tombstone from every replica, in a way that cannot bring the deleted value back.
  *
  * <ol>
- *   <li>Check that delayed writes of the key can only have a lower ballot than the leader's.
+ *   <li>Check that any delayed write of the key has a lower ballot than the leader's.
  *   <li>Check that every replica has promised the leader's ballot and stores exactly this tombstone.
  *   <li>Raise the {@link PurgeWatermark} to cover the tombstone.
  *   <li>Tell all replicas to remove the tombstone. If one misses the request, it keeps a harmless orphan.
@@ -140,5 +141,32 @@ final class TombstonePurge {
                     }
                 }));
         return Future.succeededFuture();
+    }
+
+    /**
+     * A Bloom filter of the keys for which rows were sent under the current ballot. A false positive only delays a
+     * purge until the next ballot.
+     */
+    static final class SentKeyFilter {
+        private static final int BITS = 1 << 13;
+
+        private final BitSet keys = new BitSet();
+
+        void add(Bytes key) {
+            keys.set(index(key));
+        }
+
+        boolean mayContain(Bytes key) {
+            return keys.get(index(key));
+        }
+
+        void clear() {
+            keys.clear();
+        }
+
+        private static int index(Bytes key) {
+            int hash = key.hashCode() * 0x9E3779B9;
+            return (hash >>> 16 ^ hash) & BITS - 1;
+        }
     }
 }

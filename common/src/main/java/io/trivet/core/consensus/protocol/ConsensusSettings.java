@@ -53,12 +53,12 @@ public record ConsensusSettings(Times times, Limits limits) {
     /**
      * Time limits for operation ids and tombstones.
      *
-     * @param retryWindowMillis how long a row keeps an operation id
+     * @param retryHorizonMillis how long a row keeps an operation id
      * @param maxIdAheadMillis an id is rejected if it is further ahead of both the leader's clock and the row's newest
      *     id
      * @param purgeGraceMillis the age at which a tombstone may be purged
      */
-    public record Retention(long retryWindowMillis, long maxIdAheadMillis, long purgeGraceMillis) {
+    public record Retention(long retryHorizonMillis, long maxIdAheadMillis, long purgeGraceMillis) {
         public static final Retention DEFAULT = new Retention(60_000, 3_600_000, 600_000);
     }
 

@@ -108,10 +108,10 @@ public final class LaneReplicas {
 
     /** Applies a chosen map. The future completes when the changes are durable. */
     public Future<Void> applyMap(ClusterMap newer) {
-        boolean known = map.isPresent()
+        boolean outdatedOrForeign = map.isPresent()
                 && (newer.version() <= map.get().version()
                         || !newer.clusterId().equals(map.get().clusterId()));
-        if (closed || known) {
+        if (closed || outdatedOrForeign) {
             return Future.succeededFuture();
         }
         map = Optional.of(newer);

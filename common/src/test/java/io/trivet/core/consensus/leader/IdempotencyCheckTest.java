@@ -78,9 +78,9 @@ class IdempotencyCheckTest {
     }
 
     @Test
-    void anIdOutsideTheRetryWindowIsDroppedAndThenTooOld() {
+    void anIdOlderThanTheRetryHorizonIsDroppedAndThenTooOld() {
         key.send(WRITE, false);
-        long retry = ConsensusSettings.DEFAULT.times().retention().retryWindowMillis();
+        long retry = ConsensusSettings.DEFAULT.times().retention().retryHorizonMillis();
         key.chosen(retry + 6);
         key.send(operation(retry + 6, put("b"), Precondition.NONE), false);
         assertEquals(id(5), key.chosen(1).state().recent().newestDroppedId());
