@@ -14,7 +14,8 @@ swap:
   '[Mm]end(?:s|ed)?': repair
   '[Pp]arcels?': batch
   '[Rr]oster': node list
-  '[Ss]carce': under-replicated
+  # The field of this name in the response of /rebalance is allowed.
+  '[Ss]carce(?!["`]|: 0)': under-replicated
   '[Ss]witchboard': fault server
   '[Tt]estimony': lineage check
   '[Ww]hoever': the name of the actor

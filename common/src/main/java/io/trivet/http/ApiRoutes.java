@@ -16,7 +16,6 @@ import io.trivet.http.endpoint.JsonStatusEndpoints;
 import io.trivet.http.endpoint.JsonValueEndpoints;
 import io.trivet.http.endpoint.KeyEndpoints;
 import io.trivet.http.endpoint.KeyWaitEndpoint;
-import io.trivet.http.endpoint.ListKeysEndpoint;
 import io.trivet.http.endpoint.PartitionEndpoint;
 import io.trivet.http.endpoint.ProbeEndpoints;
 import io.trivet.http.endpoint.RebalanceTracker;
@@ -97,7 +96,7 @@ final class ApiRoutes {
         data(DELETE, key, keys::delete, "timeout");
         data(POST, key + "/increment", keys::postIncrement, "by", "acks", "timeout", "increment", "touch", "ttl");
         data(POST, key, keys::post, "increment", "touch", "ttl", "acks", "timeout");
-        data(GET, "/v1/kv", new ListKeysEndpoint(service), "prefix", "after", "limit", "values", "timeout");
+        data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         routes.add(Route.of(GET, "/v1/watch", Kind.STATUS, watch).withParameters("prefix", "values", "since"));
@@ -147,7 +146,7 @@ final class ApiRoutes {
         admin(POST, "/v1/workers/{id}/undrain", NO_BODY, commands::undrain);
         admin(DELETE, "/v1/workers/{id}", NO_BODY, commands::remove);
         admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance);
-        admin(POST, "/rebalance", NO_BODY, commands::rebalance);
+        admin(POST, "/rebalance", NO_BODY, commands::jsonApiRebalance);
         admin(POST, "/v1/leave", NO_BODY, commands::leave);
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()));
     }

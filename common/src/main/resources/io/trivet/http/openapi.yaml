@@ -643,7 +643,13 @@ paths:
                 partitions: 128
                 partitions_led: 128
                 partitions_moving: 0
-                progress: { moving: 8, waiting: 20, under_replicated: 0, unavailable: 0, done_per_second: 3.5, seconds_left: 8 }
+                progress:
+                  moving: 8
+                  waiting: 20
+                  under_replicated: 0
+                  unavailable: 0
+                  done_per_second: 3.5
+                  seconds_left: 8
                 workers: { up: 4, suspect: 0, down: 0 }
                 answered_by: c1
                 active_controller: c1
@@ -795,11 +801,25 @@ paths:
     post:
       tags: [json]
       operationId: rebalanceJson
-      summary: The same as `/v1/rebalance`
+      summary: Rebalance now, like `/v1/rebalance`
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
-        '202': { $ref: '#/components/responses/Accepted' }
+        '202':
+          description: As for `/v1/rebalance`, but `under_replicated` is named `scarce`
+          headers:
+            Location: { $ref: '#/components/headers/Location' }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [map_version, progress]
+                properties:
+                  map_version: { type: integer }
+                  progress: { type: object, additionalProperties: { type: number } }
+              example:
+                map_version: 12
+                progress: { moving: 0, waiting: 96, scarce: 0, unavailable: 0, done_per_second: 0 }
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
@@ -1318,7 +1338,7 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Report' }
-          example: { status: UP, checks: [{ name: map, status: UP }] }
+          example: { status: UP, checks: [{ name: cluster, status: UP }] }
     Unhealthy:
       description: A check failed; its `text` gives the reason
       content:
@@ -1579,7 +1599,9 @@ components:
         op: { enum: [get, put, delete] }
         key: { type: string, minLength: 1 }
         value: { $ref: '#/components/schemas/Value' }
-        type: { type: string, description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64. }
+        type:
+          type: string
+          description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
         ttl: { type: string, description: The time to live of a put }
         if_match: { type: string, description: The If-Match header of a put or delete }
         if_none_match: { type: string, description: The If-None-Match header of a put or delete }
@@ -1626,7 +1648,12 @@ components:
       required: [lost]
       additionalProperties: false
       properties:
-        lost: { type: array, minItems: 1, maxItems: 1000, items: { type: string }, description: Names or numbers of workers }
+        lost:
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items: { type: string }
+          description: Names or numbers of workers
         confirm: { type: string, description: The cluster id. By sending it you accept the data loss. }
     JsonValuePut:
       type: object
@@ -1634,7 +1661,8 @@ components:
       additionalProperties: false
       properties:
         key: { type: string, minLength: 1, description: Required if the path has no key }
-        value: { description: Any JSON. A string is stored as text/plain and anything else verbatim as application/json. }
+        value:
+          description: Any JSON. A string is stored as text/plain and anything else verbatim as application/json.
         version: { type: integer, minimum: 1, description: The current version plus 1; any other number gets 409 }
     JsonValue:
       type: object
@@ -1676,7 +1704,9 @@ components:
               node_id: { type: string }
               status: { $ref: '#/components/schemas/Status' }
               address: { type: string }
-              last_heartbeat_ms: { type: integer, description: The age of the last heartbeat; absent if none has arrived }
+              last_heartbeat_ms:
+                type: integer
+                description: The age of the last heartbeat; absent if none has arrived
               keys: { type: integer }
               partitions_led: { type: integer }
               partitions: { type: integer }
@@ -1705,14 +1735,20 @@ components:
         zone: { type: string }
         version: { type: string, description: The software version }
         map_version: { type: integer, description: The newest cluster map that the node has seen }
-        number: { type: integer, description: The number in the cluster map. Only workers have this field and the following ones. }
+        number:
+          type: integer
+          description: The number in the cluster map. Only workers have this field and the following ones.
         keys: { type: integer }
         bytes: { type: integer }
         database: { type: string, description: Either `ok` or a description of the problem }
         commit_micros: { type: integer, description: The commit latency of the database in microseconds }
         leader_count: { type: integer, description: The number of partitions that the worker leads }
-        verified_count: { type: integer, description: How many of those it has checked against the other replicas since it became leader }
-        keys_to_repair: { type: integer, description: Keys of those partitions that other replicas are known to have missed }
+        verified_count:
+          type: integer
+          description: How many of those it has checked against the other replicas since it became leader
+        keys_to_repair:
+          type: integer
+          description: Keys of those partitions that other replicas are known to have missed
         membership: { enum: [active, draining, removed] }
         replicas: { type: integer, description: The number of replicas on the worker }
         map_voter: { type: boolean, description: Whether the worker holds a replica of the cluster map }
@@ -1720,7 +1756,17 @@ components:
         partitions_led: { type: array, items: { type: integer } }
     Cluster:
       type: object
-      required: [cluster_id, map_version, replicas, partitions, partitions_led, partitions_moving, progress, workers, answered_by, nodes]
+      required:
+        - cluster_id
+        - map_version
+        - replicas
+        - partitions
+        - partitions_led
+        - partitions_moving
+        - progress
+        - workers
+        - answered_by
+        - nodes
       properties:
         cluster_id: { type: string, format: uuid }
         map_version: { type: integer }
@@ -1733,7 +1779,9 @@ components:
         workers: { $ref: '#/components/schemas/Counts' }
         answered_by: { type: string }
         active_controller: { type: string, description: The controller that currently manages the cluster map }
-        last_recovery_map_version: { type: integer, description: The cluster map created by the last `/v1/recover`; absent if there was none }
+        last_recovery_map_version:
+          type: integer
+          description: The cluster map created by the last `/v1/recover`; absent if there was none
         nodes: { type: array, items: { $ref: '#/components/schemas/Node' } }
     Partitions:
       type: object

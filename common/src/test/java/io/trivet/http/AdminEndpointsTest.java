@@ -73,8 +73,11 @@ class AdminEndpointsTest {
 
     @Test
     void rebalancesAtBothPaths() {
-        SERVER.post("/v1/rebalance").is(202);
-        SERVER.post("/rebalance").is(202);
+        SERVER.cluster.progress = new RebalanceProgress(0, 0, 7, 0);
+        JsonObject nativeApi = SERVER.post("/v1/rebalance").is(202).json();
+        JsonObject jsonApi = SERVER.post("/rebalance").is(202).json();
+        assertEquals(7, nativeApi.getJsonObject("progress").getInteger("under_replicated"));
+        assertEquals(7, jsonApi.getJsonObject("progress").getInteger("scarce"));
         assertExecuted(new AdminCommand.Rebalance(), new AdminCommand.Rebalance());
     }
 
@@ -253,13 +256,13 @@ class AdminEndpointsTest {
                 "{\"lost\":[\"w1\"],\"force\":true}",
                 "{\"lost\":[\"w1\"]} x"
             })
-    void aRecoveryThatCannotBeReadIsRefused(String content) {
+    void rejectsAMalformedRecovery(String content) {
         recover(content).problem(400, "malformed-content");
         assertExecuted();
     }
 
     @Test
-    void onlyWorkersThatTheMapKnowsCanBeLost() {
+    void recoveryRejectsUnknownWorkers() {
         recover("{\"lost\":[\"w1\",\"w9\"],\"confirm\":\"" + ID + "\"}").problem(404, "no-such-worker");
         assertExecuted();
     }

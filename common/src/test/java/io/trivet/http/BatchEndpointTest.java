@@ -88,7 +88,7 @@ class BatchEndpointTest {
     }
 
     @Test
-    void afterAnUnknownOutcomeNothingMoreIsDoneToThatKey() {
+    void skipsLaterOperationsOnAKeyAfterAnUnknownOutcome() {
         SERVER.workers.silentAbout = Optional.of(Bytes.utf8("a"));
         List<JsonObject> results = results(
                 "/v1/batch?timeout=200ms",
@@ -159,7 +159,7 @@ class BatchEndpointTest {
     }
 
     @Test
-    void theValuesOfAnAnswerAreBounded() {
+    void limitsTheValuesInAResponse() {
         SERVER.put("/v1/kv/a", "x".repeat(1_000)).is(201);
         String get = "{\"op\":\"get\",\"key\":\"a\"}";
         List<JsonObject> results = batch((get + ",").repeat(299) + get);
@@ -206,7 +206,7 @@ class BatchEndpointTest {
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"idempotency_key\":\"x\"}]}",
                 "{\"operations\":[{\"op\":\"increment\",\"key\":\"a\"}]}",
             })
-    void oneMalformedOperationRefusesThemAll(String content) {
+    void oneMalformedOperationRejectsTheBatch(String content) {
         int before = SERVER.workers.sends.get();
         RawHttpResponse response = SERVER.call("POST", "/v1/batch", content).is(400);
         assertEquals("application/problem+json", response.headers().get("content-type"));

@@ -98,7 +98,7 @@ class CounterAndTtlTest {
     }
 
     @Test
-    void aPutWithoutATimeToLiveClearsItAndCountingKeepsIt() {
+    void putClearsTheTtlAndIncrementKeepsIt() {
         SERVER.put("/v1/kv/a?ttl=60s", "1").is(201);
         SERVER.post("/v1/kv/a?increment=1").is(200);
         assertTrue(SERVER.get("/v1/kv/a").header("trivet-expires-at").isPresent());
@@ -107,7 +107,7 @@ class CounterAndTtlTest {
     }
 
     @Test
-    void touchingGivesMoreTime() {
+    void touchExtendsTheTtl() {
         SERVER.put("/v1/kv/a?ttl=60s", "1").is(201);
         SERVER.post("/v1/kv/a?touch&ttl=2h").is(200).has("trivet-version", "2");
         SERVER.workers.clockAhead.set(3_600_000);

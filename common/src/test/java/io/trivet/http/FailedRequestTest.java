@@ -84,7 +84,7 @@ class FailedRequestTest {
     }
 
     @Test
-    void everyAnswerOfAWorkerNamesItsOperation() {
+    void responsesIncludeTheIdempotencyKey() {
         for (RawHttpResponse response : new RawHttpResponse[] {
             SERVER.put("/v1/kv/a", "1"),
             SERVER.get("/v1/kv/a"),
@@ -97,7 +97,7 @@ class FailedRequestTest {
     }
 
     @Test
-    void theSameRequestUnderTheSameIdIsDoneOnce() {
+    void aRetryIsAppliedOnce() {
         String key = "Idempotency-Key: " + id(0);
         RawHttpResponse first = SERVER.post("/v1/kv/n?increment=2", key).is(201).hasBody("2");
         SERVER.post("/v1/kv/n?increment=2&timeout=1s", key).is(201).hasBody("2").has("etag", first.etag());
@@ -108,7 +108,7 @@ class FailedRequestTest {
     }
 
     @Test
-    void anotherRequestUnderTheSameIdIsRefused() {
+    void rejectsAReusedIdempotencyKey() {
         String key = "Idempotency-Key: " + id(0);
         SERVER.put("/v1/kv/a", "1", key, "Content-Type: text/plain").is(201);
         SERVER.put("/v1/kv/a", "2", key, "Content-Type: text/plain").problem(422, "idempotency-key-reused");

@@ -142,7 +142,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aConnectionIsKeptUntilItsClientWantsItClosed() {
+    void keepsAConnectionOpenUntilConnectionClose() {
         try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]))
                     .read()

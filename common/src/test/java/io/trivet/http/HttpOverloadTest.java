@@ -38,7 +38,7 @@ class HttpOverloadTest {
     }
 
     @Test
-    void oneRequestTooManyIsRefusedAndTheOthersAreNot() {
+    void rejectsOnlyRequestsAboveTheLimit() {
         long refusedBefore = SERVER.api().limiter().refused();
         SERVER.workers.behavior = Behavior.SILENT;
         List<RawHttpClient> clients = new ArrayList<>();

@@ -177,7 +177,7 @@ class JsonAndTextApiTest {
     }
 
     @Test
-    void jsonOfOtherEncodingsOrTooDeepIsRefused() {
+    void rejectsOtherEncodingsAndDeepNesting() {
         try (RawHttpClient client = SERVER.connect()) {
             byte[] utf16 = "{\"value\":1}".getBytes(StandardCharsets.UTF_16BE);
             client.send(HttpTestServer.request("PUT", "/kv/a", utf16)).read().problem(400, "malformed-content");

@@ -97,7 +97,7 @@ class ListKeysEndpointTest {
     }
 
     @Test
-    void deletedAndExpiredKeysAreLeftOutAndPagesGoOn() {
+    void pagingSkipsDeletedAndExpiredKeys() {
         store(10);
         SERVER.delete("/v1/kv/k100").is(204);
         SERVER.put("/v1/kv/k101?ttl=1s", "1").is(200);

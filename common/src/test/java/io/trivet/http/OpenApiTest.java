@@ -117,7 +117,7 @@ class OpenApiTest {
     }
 
     @Test
-    void everyReferenceLeadsSomewhere() {
+    void everyReferenceResolves() {
         List<String> references = new ArrayList<>();
         collect(DOCUMENT, references);
         assertFalse(references.isEmpty());

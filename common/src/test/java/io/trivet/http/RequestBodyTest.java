@@ -42,7 +42,7 @@ class RequestBodyTest {
     }
 
     @Test
-    void theLargestValueIsTakenAndOneByteMoreIsNot() {
+    void enforcesTheExactValueSizeLimit() {
         SERVER.put("/v1/kv/a", "x".repeat(MAX)).is(201);
         assertEquals(MAX, SERVER.get("/v1/kv/a").body().length);
         SERVER.put("/v1/kv/a", "x".repeat(MAX + 1))
@@ -95,7 +95,7 @@ class RequestBodyTest {
     }
 
     @Test
-    void chunksArePutTogether() {
+    void reassemblesAChunkedBody() {
         try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + "Transfer-Encoding: chunked\r\n\r\n5;x=y\r\nhello\r\n")
                     .send("6\r\n world\r\n0\r\nT: 1\r\n\r\n");
@@ -138,7 +138,7 @@ class RequestBodyTest {
                 "Content-Length: 99999999999999999999\r\n\r\nhello",
                 "Content-Length : 5\r\n\r\nhello",
             })
-    void framesThatCannotBeTrustedAreRefusedAndClosed(String rest) {
+    void rejectsInvalidFramingAndClosesTheConnection(String rest) {
         try (RawHttpClient client = SERVER.connect()) {
             client.send(HEAD + rest);
             client.readAny().ifPresent(response -> assertEquals(400, response.status(), response::text));
@@ -177,7 +177,7 @@ class RequestBodyTest {
     }
 
     @Test
-    void otherExpectationsCannotBeMet() {
+    void rejectsOtherExpectHeaders() {
         SERVER.put("/v1/kv/a", "x", "Expect: miracles").problem(417, "unknown-expectation");
         assertNothingStored();
     }

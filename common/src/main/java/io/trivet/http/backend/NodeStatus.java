@@ -30,7 +30,7 @@ public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeat
      *
      * @param database {@link #OK}, {@link #LEAVING} or a description of the problem
      * @param leaderCount the number of partitions that the worker leads
-     * @param verifiedCount how many of those partitions have passed store verification
+     * @param verifiedCount how many of those partitions it has checked against the other replicas
      * @param keysToRepair keys of those partitions that other replicas are known to have missed
      */
     public record Stats(

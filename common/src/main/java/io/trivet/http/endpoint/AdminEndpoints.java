@@ -49,6 +49,11 @@ public final class AdminEndpoints {
         return execute(new AdminCommand.Rebalance(), request);
     }
 
+    /** The JSON API has its own name for one progress field. */
+    public Future<ApiResponse> jsonApiRebalance(ApiRequest request) {
+        return execute(new AdminCommand.Rebalance(), request, "scarce");
+    }
+
     /** Prepares this node for shutdown. Unlike the other commands, it does not go to the active controller. */
     public Future<ApiResponse> leave(ApiRequest request) {
         // Leaving cannot be undone, so an invalid timeout must be rejected first.
@@ -63,12 +68,17 @@ public final class AdminEndpoints {
     }
 
     Future<ApiResponse> execute(AdminCommand command, ApiRequest request) {
+        return execute(command, request, RebalanceTracker.UNDER_REPLICATED);
+    }
+
+    private Future<ApiResponse> execute(AdminCommand command, ApiRequest request, String underReplicatedField) {
         return admin.execute(command, timeoutMillis(request))
-                .map(this::accepted)
+                .map(mapVersion -> accepted(mapVersion, tracker.toJson(cluster.progress(), underReplicatedField)))
                 .recover(failure -> Future.failedFuture(toProblem(failure)));
     }
 
     private int worker(ApiRequest request) {
+        // Without a map the status is 503, even if the name is malformed.
         ClusterLookup.requireMap(cluster);
         return names.requireWorker(ClusterLookup.nameFromPath(request.pathVariable()));
     }
@@ -77,9 +87,8 @@ public final class AdminEndpoints {
         return RequestFields.timeoutMillis(request.query(), defaultTimeoutMillis);
     }
 
-    private ApiResponse accepted(long mapVersion) {
-        JsonObject json =
-                new JsonObject().put("map_version", mapVersion).put("progress", tracker.toJson(cluster.progress()));
+    private static ApiResponse accepted(long mapVersion, JsonObject progress) {
+        JsonObject json = new JsonObject().put("map_version", mapVersion).put("progress", progress);
         return ApiResponse.json(202, json).withHeader(HttpHeaders.LOCATION, "/v1/cluster");
     }
 

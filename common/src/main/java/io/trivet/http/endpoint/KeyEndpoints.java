@@ -1,27 +1,35 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
+import io.trivet.http.backend.KeyListing.Item;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
+import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.ReplicaAcknowledgement;
 import io.trivet.http.service.RequestFields;
 import io.trivet.http.service.RequestPreconditions;
+import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Serves GET, PUT, DELETE and POST at {@code /v1/kv/{key}}, where values are raw bytes. */
+/** Reads, writes and lists keys at {@code /v1/kv}, where values are raw bytes. */
 public final class KeyEndpoints {
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
@@ -137,6 +145,38 @@ public final class KeyEndpoints {
         } catch (NumberFormatException invalid) {
             throw malformed(rule);
         }
+    }
+
+    /** Lists keys in byte order. The list is not a snapshot, not even within a page. */
+    public Future<ApiResponse> list(ApiRequest request) {
+        Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
+        ListParameters parameters = ListParameters.of(request.query(), 100, 1_000);
+        return service.list(prefix, parameters, service.timeoutMillis(request)).map(page -> {
+            JsonArray keys = new JsonArray();
+            page.items().forEach(item -> keys.add(toJson(item)));
+            JsonObject json = new JsonObject().put("keys", keys);
+            page.next().ifPresent(token -> json.put("next", token));
+            return ApiResponse.json(200, json);
+        });
+    }
+
+    private static JsonObject toJson(Item item) {
+        JsonObject json = new JsonObject()
+                .put("key", item.key().text())
+                .put("version", item.version())
+                .put("etag", EntityTags.format(item.etag()))
+                .put("size", item.size())
+                .put("type", item.type())
+                .put("modified_at", instant(item.writtenAt()));
+        if (item.expiresAt() != KeyState.NEVER) {
+            json.put("expires_at", instant(item.expiresAt()));
+        }
+        item.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));
+        return json;
+    }
+
+    private static String instant(long wallClock) {
+        return Instant.ofEpochMilli(wallClock).toString();
     }
 
     private static Bytes key(ApiRequest request) {

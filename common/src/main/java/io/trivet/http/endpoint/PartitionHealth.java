@@ -78,8 +78,8 @@ record PartitionHealth(ClusterMap map, WorkerSet live) {
         return Optional.of("No quorum for " + String.join(" and ", affected) + ": " + abbreviate(names.namesOf(needed))
                 + " cannot be reached, or cannot reach their databases."
                 + " Bring these workers back with their own databases."
-                + " If all that remain missing are lost for good, POST /v1/recover continues with the"
-                + " surviving data.");
+                + " If some are lost for good, start the others first."
+                + " Then POST /v1/recover continues with the surviving data.");
     }
 
     private static String abbreviate(List<?> items) {

@@ -12,10 +12,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * bodies are read, so a flood costs little. All event loops share one instance.
  */
 public final class RequestLimiter {
-    /** Large responses leave this fraction of the client memory to small requests. */
+    /** Large responses leave 1/16 of the client memory to small requests. */
     private static final int SMALL_RESERVE_DIVISOR = 16;
 
-    /** Large uploads leave this fraction to responses. Otherwise a read could fail after its value was fetched. */
+    /**
+     * Large uploads leave 1/6 of the client memory to responses. Otherwise a read could fail after its value was
+     * fetched.
+     */
     private static final int RESPONSE_RESERVE_DIVISOR = 6;
 
     /** Requests above this size are bulk work, which has a lower priority than single values. */

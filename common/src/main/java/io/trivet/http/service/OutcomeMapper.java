@@ -130,10 +130,9 @@ final class OutcomeMapper {
             case ID_TOO_OLD ->
                 new ProblemException(
                         ProblemType.IDEMPOTENCY_KEY_TOO_OLD,
-                        "The idempotency key is older than 30 s, or than the key's last 50"
-                                + " operations. Nothing was changed by this request, but an earlier attempt"
-                                + " may have been applied. Read the key to check, and use a new idempotency"
-                                + " key if you retry.");
+                        "The idempotency key is older than 30 s, or older than the last 50 operations on this value."
+                                + " Nothing was changed by this request, but an earlier attempt may have been applied."
+                                + " Read the value to check, and use a new idempotency key if you retry.");
             case ID_FROM_THE_FUTURE ->
                 clientChoseId
                         ? new ProblemException(

@@ -59,7 +59,7 @@ class EtagAndFingerprintTest {
     }
 
     @Test
-    void requestsThatDifferHaveFingerprintsThatDiffer() {
+    void differentRequestsHaveDifferentFingerprints() {
         List<Integer> prints = new ArrayList<>();
         for (String key : new String[] {"a", "b"}) {
             for (Action action : new Action[] {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that parsing retains no client data. */
 class JsonReaderTest {
     @Test
-    void keepsNoMemberNamesFromOneRequestToTheNext() {
+    void doesNotCacheFieldNamesAcrossRequests() {
         assertNotSame(firstName(), firstName());
     }
 
