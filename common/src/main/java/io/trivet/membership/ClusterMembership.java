@@ -24,10 +24,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -54,7 +57,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private final ClusterConnection connection;
     private final RpcEndpointRegistry endpoints;
     private final NodeList nodeList;
-    private final NodeListRelayView relayNodes;
+    private final RelayView relayNodes;
     private final RelayTransport relays;
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final List<BiConsumer<NodeInfo, Heartbeat>> heartbeatListeners = new ArrayList<>();
@@ -73,7 +76,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         this.cluster = cluster;
         this.connection = new ClusterConnection(name, cluster, this);
         this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
-        this.relayNodes = new NodeListRelayView(nodeList, this::receiveHeartbeat);
+        this.relayNodes = new RelayView(nodeList, this::receiveHeartbeat);
         this.relays = new RelayTransport(connection, relayNodes, scheduler, connection.memory());
         this.endpoints = new RpcEndpointRegistry(relays, RpcLimits.DEFAULT, connection.memory());
     }
@@ -315,6 +318,52 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
 
         String laneOf(int partition) {
             return endpoints.get(EventBusAddresses.laneOf(partition, endpoints.size()));
+        }
+    }
+
+    /** Adapts the node list and this node's heartbeat for the {@link RelayTransport}. */
+    private static final class RelayView implements RelayTransport.Nodes {
+        private final NodeList nodeList;
+        private final Consumer<Buffer> heartbeats;
+        private Optional<Heartbeat> own = Optional.empty();
+
+        RelayView(NodeList nodeList, Consumer<Buffer> heartbeats) {
+            this.nodeList = nodeList;
+            this.heartbeats = heartbeats;
+        }
+
+        /** Remembers this node's latest heartbeat and returns it. */
+        Optional<Heartbeat> remember(Optional<Heartbeat> heartbeat) {
+            own = heartbeat;
+            return heartbeat;
+        }
+
+        @Override
+        public Optional<String> self() {
+            return own.map(RelayView::prefix);
+        }
+
+        @Override
+        public Optional<Buffer> ownHeartbeat() {
+            return own.map(HeartbeatCodec::encode);
+        }
+
+        @Override
+        public Map<String, Long> heartbeatAges() {
+            Map<String, Long> ages = new HashMap<>();
+            nodeList.liveNodes().forEach(node -> ages.put(prefix(node.heartbeat()), nodeList.heartbeatAgeMillis(node)));
+            self().ifPresent(ages::remove);
+            return ages;
+        }
+
+        @Override
+        public void onHeartbeat(Buffer heartbeat) {
+            heartbeats.accept(heartbeat);
+        }
+
+        private static String prefix(Heartbeat heartbeat) {
+            return EventBusAddresses.sessionPrefix(
+                    heartbeat.node().name(), heartbeat.node().session());
         }
     }
 }

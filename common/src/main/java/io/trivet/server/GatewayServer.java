@@ -104,7 +104,7 @@ public final class GatewayServer {
     }
 
     /**
-     * Operation ids must be unique but not secret, because any client may choose any id. A fast generator is enough.
+     * Idempotency keys must be unique but not secret, because clients may choose their own. A fast generator is enough.
      */
     private Gateway createGateway(SplittableRandom random) {
         return new Gateway(
@@ -227,10 +227,6 @@ public final class GatewayServer {
 
     public WorkerAvailability availability() {
         return availability;
-    }
-
-    public Gateway gateway() {
-        return gateway;
     }
 
     public HealthChecks health() {

@@ -111,9 +111,10 @@ final class ClusterStateViewTest {
 
     @Test
     void reportsAWorkerThatIsShuttingDown() {
-        Heartbeat beat = MembershipSamples.worker(one, 1, 1, 1, Map.of());
+        Heartbeat heartbeat = MembershipSamples.worker(one, 1, 1, 1, Map.of());
         StoreReport leaves = new StoreReport(Status.LEAVING, "it leaves", 0, 0, 0);
-        Heartbeat last = new Heartbeat(beat.node(), beat.cluster(), beat.lineage(), 1, beat.partitions(), leaves, 0, 0);
+        Heartbeat last = new Heartbeat(
+                heartbeat.node(), heartbeat.cluster(), heartbeat.lineage(), 1, heartbeat.partitions(), leaves, 0, 0);
         localNode.nodeList().onHeartbeat(last);
         assertEquals(Stats.LEAVING, view.nodes().get(1).stats().database());
     }

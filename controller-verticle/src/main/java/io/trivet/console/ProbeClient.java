@@ -84,14 +84,14 @@ final class ProbeClient {
     private Future<Reply> read(String key) {
         long minimum = expected.minimum(key, scheduler.wallClockMillis());
         return attempt(key, true, target -> http.read(target, key)).onSuccess(reply -> {
-            if (minimum > 0 && isOlder(reply, minimum)) {
+            if (minimum > 0 && isStale(reply, minimum)) {
                 stats.recordStaleRead();
             }
         });
     }
 
     /** A missing key also counts as stale: the body of that response is not a number. */
-    private static boolean isOlder(Reply reply, long minimum) {
+    private static boolean isStale(Reply reply, long minimum) {
         return !reply.content().matches("\\d{1,18}") || Long.parseLong(reply.content()) < minimum;
     }
 

@@ -252,8 +252,8 @@ final class ClusterMapManager {
         // Reuse the same health data. Newer data could select other voters than those that are being asked.
         return attempt.elected()
                 .compose(elected -> execute(attempt, new CommandAttempt(command), map -> health))
-                .otherwise(cause ->
-                        CommandAttempt.unknown("the remaining map voters did not answer: " + cause.getMessage()));
+                .otherwise(cause -> CommandAttempt.unknown(
+                        "the remaining map voters did not elect this controller: " + cause.getMessage()));
     }
 
     /**
