@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** The validated settings of a node, read once from JSON and the environment. */
 public final class Configuration {
-    static final String PREFIX = "TRIVET_";
+    private static final String PREFIX = "TRIVET_";
     private static final String HIDDEN = "(hidden)";
 
     private static final int MAX_TYPOS = 3;
@@ -144,8 +144,8 @@ public final class Configuration {
 
         private void readEnvironment(Map<String, String> environment) {
             for (String variable : new TreeSet<>(environment.keySet())) {
-                if (variable.startsWith(Configuration.PREFIX)) {
-                    String name = variable.substring(Configuration.PREFIX.length());
+                if (variable.startsWith(PREFIX)) {
+                    String name = variable.substring(PREFIX.length());
                     if (known.containsKey(name)) {
                         put(name, environment.get(variable));
                     } else {

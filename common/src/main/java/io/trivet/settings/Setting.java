@@ -40,8 +40,4 @@ public record Setting<T>(
     public boolean isRequired() {
         return defaultValue.isEmpty();
     }
-
-    public String environmentVariable() {
-        return Configuration.PREFIX + name;
-    }
 }

@@ -20,7 +20,7 @@ public final class ClusterConnection implements ClusterTransport {
     public static final int REJOIN_FAILED_EXIT_CODE = 42;
 
     private final MemoryBudget memory = MemoryBudget.ofHeap();
-    private final SessionEnvironment environment;
+    private final ClusterSession.Environment environment;
     private final SessionSupervisor supervisor;
     private boolean started;
 
@@ -30,7 +30,7 @@ public final class ClusterConnection implements ClusterTransport {
 
     ClusterConnection(String node, ClusterSettings settings, ClusterTimeouts timeouts, Listener listener) {
         ProcessFreezeDetector freezeDetector = new ProcessFreezeDetector(timeouts.freezeMillis());
-        this.environment = new SessionEnvironment(
+        this.environment = new ClusterSession.Environment(
                 node,
                 settings,
                 timeouts,

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ final class ClusterSession {
     private static final Buffer EMPTY = Buffer.buffer();
     private static final long PING_TIMEOUT_MILLIS = 2_000;
 
-    private final SessionEnvironment environment;
+    private final Environment environment;
     private final Lifetime lifetime;
     private final AdvertisedAddress address;
     private final HazelcastInstance hazelcast;
@@ -44,7 +45,7 @@ final class ClusterSession {
     private List<MessageConsumer<Object>> topics = List.of();
 
     ClusterSession(
-            SessionEnvironment environment,
+            Environment environment,
             Lifetime lifetime,
             AdvertisedAddress address,
             HazelcastInstance hazelcast,
@@ -215,8 +216,7 @@ final class ClusterSession {
                 run(this::resubscribe);
             });
         } else {
-            // Silence is normal for a node that is alone. Restart the timeout so that it counts from the next node's
-            // arrival.
+            // Silence is normal for a node that is alone. The timeout counts from the next node's arrival.
             health.onMessage(now);
             endIfAddressChanged();
         }
@@ -272,4 +272,18 @@ final class ClusterSession {
             return endReason.join();
         }
     }
+
+    /**
+     * The objects that all sessions of a node share.
+     *
+     * @param onNodeExited receives the session id of another node whose process has exited
+     */
+    record Environment(
+            String node,
+            ClusterSettings settings,
+            ClusterTimeouts timeouts,
+            MessageRoutes routes,
+            ProcessFreezeDetector freezeDetector,
+            ClusterConnection.Counters counters,
+            Consumer<String> onNodeExited) {}
 }

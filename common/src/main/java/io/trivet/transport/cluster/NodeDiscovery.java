@@ -82,9 +82,9 @@ final class NodeDiscovery extends TcpIpConfig {
     }
 
     /**
-     * Hazelcast opens its port seconds before it answers there. A mastership claim to such a node is dropped after 1.5
-     * s, but its sender waits 10 s for the answer and rejects all other claims meanwhile. This node already answers
-     * when Hazelcast asks for the seed nodes, so two nodes never wait for each other.
+     * Hazelcast opens its port seconds before it answers there. Such a node drops a mastership claim after 1.5 s. The
+     * sender still waits 10 s for the answer, and rejects all other claims meanwhile. This node already answers when
+     * Hazelcast asks for the seed nodes, so two nodes never wait for each other.
      */
     private void awaitStartingNodes(List<HostPort> seeds) {
         if (attempt.startupWaitMillis() > 0 && !waited.getAndSet(true)) {
@@ -159,9 +159,9 @@ final class NodeDiscovery extends TcpIpConfig {
     static List<HostPort> knownNodes(HazelcastInstance hazelcast) {
         try {
             // Hazelcast has no public API for this.
-            TcpIpJoiner joiner = (TcpIpJoiner)
+            TcpIpJoiner tcpIp = (TcpIpJoiner)
                     ((HazelcastInstanceProxy) hazelcast).getOriginal().node.getJoiner();
-            return recentlySeen(joiner.getKnownMemberAddresses(), System.currentTimeMillis());
+            return recentlySeen(tcpIp.getKnownMemberAddresses(), System.currentTimeMillis());
         } catch (HazelcastInstanceNotActiveException ended) {
             return List.of();
         }

@@ -46,7 +46,7 @@ final class SessionFactory {
     /** For the blocking lookups of the cluster manager. */
     private static final int BLOCKING_THREADS = 8;
 
-    private final SessionEnvironment environment;
+    private final ClusterSession.Environment environment;
     private final SharedEventLoopTransport transport;
 
     private List<HostPort> knownNodes = List.of();
@@ -54,7 +54,7 @@ final class SessionFactory {
     /** Only the first attempt waits. A frozen node looks like a starting node, and must not delay every rejoin. */
     private int startupWaitMillis = STARTUP_WAIT_MILLIS;
 
-    SessionFactory(SessionEnvironment environment, Vertx local) {
+    SessionFactory(ClusterSession.Environment environment, Vertx local) {
         this.environment = environment;
         this.transport = SharedEventLoopTransport.of(local);
     }

@@ -19,7 +19,7 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
     private static final int MAX_BACKOFF_DOUBLINGS = 4;
     private static final int MAX_STARTUP_FAILURES = 3;
 
-    private final SessionEnvironment environment;
+    private final ClusterSession.Environment environment;
     private final ClusterConnection.Listener listener;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Promise<Void> firstJoined = Promise.promise();
@@ -30,7 +30,7 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
     private volatile boolean rejoinFailureReported;
     private int failures;
 
-    SessionSupervisor(SessionEnvironment environment, ClusterConnection.Listener listener) {
+    SessionSupervisor(ClusterSession.Environment environment, ClusterConnection.Listener listener) {
         this.environment = environment;
         this.listener = listener;
         this.lifetime = new ClusterSession.Lifetime(SessionId.ofNewProcess().toString(), 0);

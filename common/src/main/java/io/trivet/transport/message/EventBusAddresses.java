@@ -12,7 +12,7 @@ import io.trivet.core.codec.ByteReader;
  * <tr><td>{@code trivet.heartbeats}</td><td>published: {@link Heartbeat}</td></tr>
  * <tr><td>{@code trivet.maps}</td><td>published: chosen cluster maps, whole or as diffs</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.ENDPOINT}</td><td>sent: message batches, to one RPC endpoint</td></tr>
- * <tr><td>{@code trivet.NODE.SESSION.pulse}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
+ * <tr><td>{@code trivet.NODE.SESSION.heartbeat}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.relay}</td><td>sent: relay messages, to one session</td></tr>
  * <tr><td>{@code here.ENDPOINT}</td><td>an RPC endpoint of the same node; never on the event bus</td></tr>
  * </table>
@@ -24,10 +24,10 @@ public final class EventBusAddresses {
     public static final String MAPS = "trivet.maps";
 
     /** The RPC endpoint on a node's main event loop. The gateway and the controller use it. */
-    public static final String MAIN_ENDPOINT = "desk";
+    public static final String MAIN_ENDPOINT = "main";
 
     /** Receives heartbeats that are sent to this node only. */
-    public static final String HEARTBEAT_ENDPOINT = "pulse";
+    public static final String HEARTBEAT_ENDPOINT = "heartbeat";
 
     /** Receives probes, and messages to forward to another node: see {@code RelayTransport}. */
     public static final String RELAY_ENDPOINT = "relay";

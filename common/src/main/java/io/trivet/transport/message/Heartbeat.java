@@ -37,7 +37,7 @@ public record Heartbeat(
      *
      * @param name a label that is not guaranteed to be unique
      * @param session the session id, which changes each time the node joins the cluster
-     * @param number the worker number; empty until the cluster map assigns one
+     * @param number the worker number; empty until the worker is in the cluster map and has passed the lineage check
      * @param lanes the number of lanes, 0 for a controller
      * @param version the Trivet version
      */

@@ -125,7 +125,7 @@ public sealed interface RpcRequest {
     }
 
     /**
-     * Reports that an operator has declared these workers lost. The receiver stops waiting for them to vouch for it.
+     * Reports that an operator has declared these workers lost. The receiver's lineage check stops waiting for them.
      */
     record DeclareLost(UUID cluster, List<UUID> workers) implements RpcRequest {
         @Override

@@ -16,7 +16,7 @@ final class SendQueue {
     /** A large batch is dropped after this time. By then its requests have been retried or abandoned. */
     static final long LARGE_BATCH_TIMEOUT_MILLIS = 5_000;
 
-    /** Messages up to this size ignore a full budget, because acknowledgements and rejections are what frees memory. */
+    /** Messages up to this size ignore a full budget, because acknowledgements and rejections free memory. */
     static final int TINY_BYTES = 1 << 10;
 
     /** Limits each address to a fraction of the budget, so that a frozen node leaves room for the others. */

@@ -84,12 +84,12 @@ class RpcEndpointTest {
         RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
         MessageBatch.SenderState state = new MessageBatch.SenderState(Optional.of(lineage), 7);
         other.senderState = () -> state;
-        List<Integer> heard = new ArrayList<>();
-        caller.send(other, new RpcRequest.Ping()).onSuccess(ok -> heard.add(handler.responders.size()));
+        List<Integer> reportedSenders = new ArrayList<>();
+        caller.send(other, new RpcRequest.Ping()).onSuccess(ok -> reportedSenders.add(handler.responders.size()));
         other.send(caller, new RpcRequest.Ping());
         network.advance(10);
 
-        assertEquals(List.of(1), heard);
+        assertEquals(List.of(1), reportedSenders);
         assertEquals(List.of(new MessageBatch.Sender(other.address(), state)), handler.responders);
     }
 
