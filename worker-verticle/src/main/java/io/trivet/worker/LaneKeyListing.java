@@ -72,7 +72,8 @@ final class LaneKeyListing {
         return store.list(List.copyOf(leaders.keySet()), request.prefix(), request.after(), request.limit())
                 .compose(stored -> confirmLeaderships(leaders.values()).map(stored))
                 .onSuccess(stored -> unwritten.putAll(unwrittenKeys(leaders, request)))
-                .compose(stored -> fill(page, candidateKeys(stored, unwritten, leaders), sizes(stored), stored.more())
+                .compose(stored -> fill(
+                                page, candidateKeys(stored, unwritten, leaders), sizes(stored), stored.hasMore())
                         .compose(listed -> listed.items().isEmpty() && listed.hasMore()
                                 ? list(new RpcRequest.ListKeys(
                                         request.partitions(),
@@ -123,7 +124,7 @@ final class LaneKeyListing {
         stored.items()
                 .forEach(item -> keys.put(
                         item.key(), leaders.get(map.partitionOf(item.key().array()))));
-        return stored.more() ? upToLast(keys, stored) : keys;
+        return stored.hasMore() ? upToLast(keys, stored) : keys;
     }
 
     private static SortedMap<Bytes, Leader> upToLast(SortedMap<Bytes, Leader> keys, PostgresStore.ListPage stored) {
@@ -196,7 +197,7 @@ final class LaneKeyListing {
     Future<KeyPage> listStored(RpcRequest.ListStoredKeys request) {
         return store().compose(store ->
                         store.listUnexpired(partitions(), request.after(), request.limit(), request.includeValues()))
-                .map(stored -> new RpcResponse.KeyPage(stored.items(), stored.more(), List.of()));
+                .map(stored -> new RpcResponse.KeyPage(stored.items(), stored.hasMore(), List.of()));
     }
 
     private List<Integer> partitions() {

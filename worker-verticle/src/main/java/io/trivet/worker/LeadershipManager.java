@@ -3,12 +3,17 @@ package io.trivet.worker;
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Adjusts which partitions this worker leads. Twice a second it claims leaderless partitions and returns others to
@@ -16,6 +21,7 @@ import java.util.function.IntConsumer;
  */
 final class LeadershipManager {
     private static final long INTERVAL_MILLIS = 500;
+    private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
 
     private final ClusterMembership membership;
     private final Scheduler scheduler;
@@ -23,7 +29,8 @@ final class LeadershipManager {
     private final IntConsumer takeLeadership;
     private final LeaderlessPartitions leaderless;
     private final PreferredLeaderRestorer restorer;
-    private final LeadershipTransfer transfers;
+    private final RpcEndpoint endpoint;
+    private final int lanes;
     private final GracefulShutdown shutdown;
     private Optional<Integer> self = Optional.empty();
     private boolean stopped;
@@ -42,7 +49,8 @@ final class LeadershipManager {
         this.shutdown =
                 new GracefulShutdown(scheduler, new QuorumGuard(membership.nodeList()), state::setLeaving, this::stop);
         this.restorer = new PreferredLeaderRestorer(membership.nodeList());
-        this.transfers = new LeadershipTransfer(endpoint, membership.directory(), membership.nodeList(), lanes);
+        this.endpoint = endpoint;
+        this.lanes = lanes;
     }
 
     /** Sets the worker number. The first call starts the periodic rounds. */
@@ -71,8 +79,7 @@ final class LeadershipManager {
         List<PreferredLeaderRestorer.Transfer> due =
                 restorer.dueTransfers(number, map, state.ledPartitions(), scheduler.nowMillis());
         // A failed transfer is retried in the next round.
-        due.forEach(transfer -> transfers
-                .transfer(transfer.partition(), transfer.to())
+        due.forEach(transfer -> transfer(transfer.partition(), transfer.to())
                 .onSuccess(done -> restorer.recordTransfer(transfer, scheduler.nowMillis()))
                 .otherwiseEmpty());
     }
@@ -92,8 +99,43 @@ final class LeadershipManager {
         stopped = true;
         state.setLeaving(true);
         Optional<ClusterMap> map = membership.maps().newest();
-        return self.isEmpty() || map.isEmpty()
+        return self.isEmpty() || map.isEmpty() ? Future.succeededFuture() : transferAll(self.get(), map.get());
+    }
+
+    private Future<Void> transferAll(int number, ClusterMap map) {
+        List<Future<Void>> attempts = new ArrayList<>();
+        for (int partition : state.ledPartitions()) {
+            successor(number, map, partition)
+                    .ifPresent(to -> attempts.add(transfer(partition, to).otherwiseEmpty()));
+        }
+        return attempts.isEmpty()
                 ? Future.succeededFuture()
-                : transfers.transferAll(self.get(), map.get(), state.ledPartitions());
+                : Future.join(attempts).mapEmpty();
+    }
+
+    private OptionalInt successor(int number, ClusterMap map, int partition) {
+        return IntStream.concat(
+                        IntStream.of(map.assignment(partition).preferredLeader()),
+                        map.config(partition).voters().stream())
+                .filter(worker -> worker != number && membership.nodeList().canLead(worker))
+                .findFirst();
+    }
+
+    /**
+     * Steps down, then asks the target to lead. Unlike a failover, this causes no timeouts or unknown outcomes. The
+     * future succeeds once this worker has stepped down.
+     */
+    private Future<Void> transfer(int partition, int to) {
+        Optional<String> targetLane = membership.directory().laneAddress(to, partition);
+        if (targetLane.isEmpty()) {
+            return Future.failedFuture("worker " + to + " is not reachable");
+        }
+        String ownLane =
+                EventBusAddresses.local(EventBusAddresses.laneEndpoint(EventBusAddresses.laneOf(partition, lanes)));
+        return endpoint.send(ownLane, new RpcRequest.TransferLeadership(partition, to), TRANSFER_TIMEOUT_MILLIS)
+                // If this message is lost, the next client request makes the target lead.
+                .onSuccess(steppedDown -> endpoint.send(
+                        targetLane.get(), new RpcRequest.TakeLeadership(partition), TRANSFER_TIMEOUT_MILLIS))
+                .mapEmpty();
     }
 }

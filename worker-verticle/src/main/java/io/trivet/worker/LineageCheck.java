@@ -77,9 +77,9 @@ final class LineageCheck {
     }
 
     private List<WorkerInfo> workersToAsk() {
-        WorkerSet holders = newestMap.get().workersWithReplicas();
+        WorkerSet withReplicas = newestMap.get().workersWithReplicas();
         return newestMap.get().workers().stream()
-                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && holders.contains(worker.number()))
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && withReplicas.contains(worker.number()))
                 .filter(worker -> !worker.identity().equals(ownLineage.get().identity()))
                 .filter(worker -> !isGone(worker.identity()))
                 .toList();

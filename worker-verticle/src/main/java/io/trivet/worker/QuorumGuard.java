@@ -6,6 +6,8 @@ import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo.State;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeList;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -59,10 +61,14 @@ final class QuorumGuard {
     }
 
     private static String describe(long partitions, boolean neededForMap) {
-        String map = neededForMap ? "the cluster map could not be changed" : "";
-        String served = partitions > 0 ? partitions + " partitions would not be served" : "";
-        String both = map.isEmpty() || served.isEmpty() ? "" : ", and ";
-        return "Without this worker " + served + both + map
+        List<String> effects = new ArrayList<>();
+        if (partitions > 0) {
+            effects.add(partitions + (partitions == 1 ? " partition" : " partitions") + " would not be served");
+        }
+        if (neededForMap) {
+            effects.add("the cluster map could not be changed");
+        }
+        return "Without this worker " + String.join(", and ", effects)
                 + ": too few other replicas are healthy. The worker keeps running. Retry when they are back.";
     }
 }

@@ -75,7 +75,7 @@ final class WorkerMetrics {
                 label);
         metrics.functionCounter(
                 "rows.conflicting",
-                "Different rows with the same version; above 0 means damaged data or a bug",
+                "Different rows with the same internal version; above 0 means damaged data or a bug",
                 counters.rowConflicts(),
                 LongAdder::sum,
                 label);

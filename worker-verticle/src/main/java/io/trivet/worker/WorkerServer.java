@@ -291,8 +291,8 @@ final class WorkerServer implements LineageSource {
     }
 
     /**
-     * Closes the gateway and leaves the cluster before closing the database. Vert.x has already stopped the lanes,
-     * which first transferred their leaderships.
+     * Closes the gateway and leaves the cluster before closing the database, so that this worker accepts no work that
+     * it cannot do. Vert.x has already stopped the lanes, which first transferred their leaderships.
      */
     Future<Void> stop() {
         stopped = true;

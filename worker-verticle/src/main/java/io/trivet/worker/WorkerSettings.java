@@ -57,8 +57,8 @@ record WorkerSettings(
             "POSTGRES_ALLOW_DATA_LOSS",
             SettingType.BOOLEAN,
             "false",
-            "Accepts a server with `fsync`, `full_page_writes` or `synchronous_commit` off. A"
-                    + " crash can then lose confirmed writes. Use it only for tests.");
+            "Accepts a server with `fsync`, `full_page_writes` or `synchronous_commit` off, or with"
+                    + " `zero_damaged_pages` on. Such a server can lose confirmed writes. Use it only for tests.");
     private static final Setting<Integer> STORAGE_THREADS = Setting.of(
             "STORAGE_THREADS",
             SettingType.integer(1, 64),

@@ -33,7 +33,7 @@ final class LineageCheckTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode here = network.addNode("w0", 0);
     private final RpcEndpoint endpoint =
-            here.openEndpoint("main", (from, question) -> Future.failedFuture("unexpected request"));
+            here.openEndpoint("main", (from, request) -> Future.failedFuture("unexpected request"));
     private final Map<UUID, String> addresses = new HashMap<>();
     private DatabaseLineage announced = OWN;
     private ClusterMap newest = MembershipSamples.map(4);
@@ -41,8 +41,8 @@ final class LineageCheckTest {
 
     private void addWorker(int number, Optional<DatabaseLineage> seen) {
         InMemoryNode other = network.addNode("w" + number, 40_000L * number);
-        other.openEndpoint("main", (from, question) -> {
-            assertEquals(new RpcRequest.GetLineage(OWN.identity()), question);
+        other.openEndpoint("main", (from, request) -> {
+            assertEquals(new RpcRequest.GetLineage(OWN.identity()), request);
             return Future.succeededFuture(new RpcResponse.Lineage(seen));
         });
         addresses.put(MembershipSamples.identity(number), other.address("main"));

@@ -22,7 +22,7 @@ final class QuorumGuardTest {
     private final QuorumGuard guard = new QuorumGuard(here.nodeList());
     private ClusterMap map = MembershipSamples.map(6);
 
-    private void hear(List<InMemoryNode> others) {
+    private void receiveHeartbeats(List<InMemoryNode> others) {
         others.forEach(other -> here.nodeList()
                 .onHeartbeat(MembershipSamples.worker(other, other == zero ? 0 : 2, 1, map.version(), Map.of())));
     }
@@ -33,13 +33,13 @@ final class QuorumGuardTest {
 
     @Test
     void allowsLeavingWhileTheOthersFormAQuorum() {
-        hear(List.of(zero, two));
+        receiveHeartbeats(List.of(zero, two));
         assertEquals(Optional.empty(), objection());
     }
 
     @Test
     void objectsIfOnlyOneOfThreeWouldRemain() {
-        hear(List.of(zero));
+        receiveHeartbeats(List.of(zero));
         assertEquals(
                 Optional.of("Without this worker 6 partitions would not be served, and the cluster map could not be "
                         + "changed: too few other replicas are healthy. The worker keeps running."
@@ -49,9 +49,9 @@ final class QuorumGuardTest {
 
     @Test
     void ignoresWorkersWithoutRecentHeartbeats() {
-        hear(List.of(zero, two));
+        receiveHeartbeats(List.of(zero, two));
         network.advance(2_001);
-        hear(List.of(two));
+        receiveHeartbeats(List.of(two));
         assertEquals(true, objection().isPresent());
     }
 
@@ -62,9 +62,9 @@ final class QuorumGuardTest {
         for (int partition = 0; partition < 5; partition++) {
             map = map.withPartition(partition, without, 0);
         }
-        hear(List.of(zero));
+        receiveHeartbeats(List.of(zero));
         assertEquals(
-                "Without this worker 1 partitions would not be served, and the cluster map could not be changed",
+                "Without this worker 1 partition would not be served, and the cluster map could not be changed",
                 objection().orElseThrow().split(":")[0]);
     }
 }

@@ -34,7 +34,7 @@ final class AcceptorStateTable {
     /**
      * @param generation only rows of this generation are visible
      */
-    record PartitionState(AcceptorState durable, int generation) {}
+    record PartitionState(AcceptorState acceptorState, int generation) {}
 
     private AcceptorStateTable(Map<Integer, PartitionState> states) {
         this.states = states;
@@ -57,7 +57,7 @@ final class AcceptorStateTable {
             return old;
         }
         PartitionState updated = new PartitionState(
-                write.acceptorState().orElse(old.durable()),
+                write.acceptorState().orElse(old.acceptorState()),
                 write.clearRows() ? old.generation() + 1 : old.generation());
         states.put(write.partition(), updated);
         return updated;
@@ -107,12 +107,12 @@ final class AcceptorStateTable {
         }
 
         private void set(int at, int partition, PartitionState state) {
-            AcceptorState durable = state.durable();
+            AcceptorState acceptorState = state.acceptorState();
             partitions[at] = partition;
             generations[at] = state.generation();
-            promised[at] = durable.promised().bits();
-            sessions[at] = durable.session();
-            durable.config().ifPresent(config -> {
+            promised[at] = acceptorState.promised().bits();
+            sessions[at] = acceptorState.session();
+            acceptorState.config().ifPresent(config -> {
                 epochs[at] = config.epoch();
                 voters[at] = arrayLiteral(config.voters());
                 next[at] = arrayLiteral(config.nextVoters());
@@ -133,9 +133,9 @@ final class AcceptorStateTable {
         static PartitionState read(Row found, int from) {
             Optional<PartitionConfig> config = Optional.ofNullable(found.getInteger(from + 3))
                     .map(epoch -> new PartitionConfig(epoch, workers(found, from + 4), workers(found, from + 5)));
-            AcceptorState durable =
+            AcceptorState acceptorState =
                     new AcceptorState(new Ballot(found.getLong(from + 1)), found.getLong(from + 2), config);
-            return new PartitionState(durable, found.getInteger(from));
+            return new PartitionState(acceptorState, found.getInteger(from));
         }
 
         private static WorkerSet workers(Row found, int at) {

@@ -235,7 +235,7 @@ public final class PostgresStore implements ReplicaStorage {
      *
      * @param more whether more keys follow
      */
-    public record ListPage(List<RpcResponse.ListedKey> items, boolean more) {
+    public record ListPage(List<RpcResponse.ListedKey> items, boolean hasMore) {
         public ListPage {
             items = List.copyOf(items);
         }
@@ -254,7 +254,7 @@ public final class PostgresStore implements ReplicaStorage {
             long writes,
             long rows,
             long lastCommitMicros,
-            long totalCommitMicros,
+
             int inFlight,
             int waiting,
             long waitingBytes) {}

@@ -129,8 +129,8 @@ final class StoreQueries {
         return stateLoads.submit(FencedQuery.NO_ARGUMENT).map(states -> {
             Map<Integer, AcceptorState> result = new TreeMap<>();
             states.forEach((partition, state) -> {
-                if (filter.test(partition) && !state.durable().equals(AcceptorState.INITIAL)) {
-                    result.put(partition, state.durable());
+                if (filter.test(partition) && !state.acceptorState().equals(AcceptorState.INITIAL)) {
+                    result.put(partition, state.acceptorState());
                 }
             });
             return result;

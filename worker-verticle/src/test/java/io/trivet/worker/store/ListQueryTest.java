@@ -52,8 +52,8 @@ class ListQueryTest {
         store(5, entry("elsewhere", 1, 1, "v"));
         assertEquals(List.of("a", "b", "c", "d", "e"), keys(list("", "", 10)));
         assertEquals(List.of("c", "d"), keys(list("", "b", 2)));
-        assertTrue(list("", "b", 2).more());
-        assertFalse(list("", "b", 3).more());
+        assertTrue(list("", "b", 2).hasMore());
+        assertFalse(list("", "b", 3).hasMore());
         assertEquals(List.of(), keys(StoreTestLoop.await(store.list(List.of(), Bytes.EMPTY, Bytes.EMPTY, 10))));
     }
 
@@ -117,10 +117,10 @@ class ListQueryTest {
         store(1, entry("c", 1, 1, half), entry("d", 1, 1, half));
         PostgresStore.ListPage first = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
         assertEquals(List.of("a", "b"), keys(first));
-        assertTrue(first.more());
+        assertTrue(first.hasMore());
         PostgresStore.ListPage rest = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.utf8("b"), 10, true));
         assertEquals(List.of("c", "d"), keys(rest));
-        assertFalse(rest.more());
+        assertFalse(rest.hasMore());
         assertEquals(4, list("", "", 10).items().size());
     }
 }
