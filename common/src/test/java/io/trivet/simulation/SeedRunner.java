@@ -17,6 +17,7 @@ final class SeedRunner {
     private final LongFunction<RunResult> simulate;
     private final Consumer<RunResult> onResult;
     private long next;
+    private volatile Throwable failure;
 
     /** {@code shouldRun} and {@code onResult} are called by one thread at a time. */
     SeedRunner(
@@ -45,6 +46,9 @@ final class SeedRunner {
                 tick.run();
             }
         }
+        if (failure != null) {
+            throw new IllegalStateException("The simulation itself failed, so some seeds did not run", failure);
+        }
     }
 
     private void work(CountDownLatch done) {
@@ -52,13 +56,15 @@ final class SeedRunner {
             for (OptionalLong seed = nextSeed(); seed.isPresent(); seed = nextSeed()) {
                 report(simulate.apply(seed.getAsLong()));
             }
+        } catch (RuntimeException | Error e) {
+            failure = e;
         } finally {
             done.countDown();
         }
     }
 
     private synchronized OptionalLong nextSeed() {
-        return shouldRun.test(next) ? OptionalLong.of(next++) : OptionalLong.empty();
+        return failure == null && shouldRun.test(next) ? OptionalLong.of(next++) : OptionalLong.empty();
     }
 
     private synchronized void report(RunResult result) {
