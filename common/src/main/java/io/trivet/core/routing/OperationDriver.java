@@ -183,7 +183,7 @@ final class OperationDriver {
             case STALE_MAP -> onStaleMap(attempt);
             case OVERLOADED, DEADLINE_EXCEEDED -> schedule(backoff.nextPauseMillis(), this::sendToLeader);
             case ID_TOO_OLD -> onIdTooOld(attempt, rejection.newestId());
-            case ID_IN_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
+            case ID_FROM_THE_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
         }
     }
 

@@ -54,7 +54,7 @@ public final class OperationCodec {
             Reason.OVERLOADED,
             Reason.DEADLINE_EXCEEDED,
             Reason.ID_TOO_OLD,
-            Reason.ID_IN_FUTURE);
+            Reason.ID_FROM_THE_FUTURE);
 
     private OperationCodec() {}
 

@@ -102,7 +102,7 @@ class IdTooOldTest {
     @Test
     void anIdFromTheFutureEndsTheOperation() {
         Future<OperationResult> result = fixture.gateway.submit(PUT);
-        fixture.last().reject(OperationOutcome.Reason.ID_IN_FUTURE);
+        fixture.last().reject(OperationOutcome.Reason.ID_FROM_THE_FUTURE);
         assertNotApplied(OperationResult.Reason.ID_FROM_THE_FUTURE, result);
     }
 
@@ -110,7 +110,7 @@ class IdTooOldTest {
     void anIdFromTheFutureIsUnknownWhileAnotherAttemptIsOpen() {
         Future<OperationResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
-        fixture.last().reject(OperationOutcome.Reason.ID_IN_FUTURE);
+        fixture.last().reject(OperationOutcome.Reason.ID_FROM_THE_FUTURE);
         assertUnknown(result);
     }
 

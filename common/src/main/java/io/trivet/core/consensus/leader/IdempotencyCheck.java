@@ -46,7 +46,7 @@ final class IdempotencyCheck {
             return Optional.of(Rejected.tooOld(recent.newestId()));
         }
         if (isTooFarAhead(operation.id(), recent)) {
-            return Optional.of(Rejected.because(Reason.ID_IN_FUTURE));
+            return Optional.of(Rejected.because(Reason.ID_FROM_THE_FUTURE));
         }
         return Optional.empty();
     }

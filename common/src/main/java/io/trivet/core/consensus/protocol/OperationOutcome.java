@@ -53,6 +53,6 @@ public sealed interface OperationOutcome {
         /** The row has dropped ids at least as new as this one, so the operation may be a duplicate. */
         ID_TOO_OLD,
         /** The id is so far in the future that recording it would make all current ids too old. */
-        ID_IN_FUTURE
+        ID_FROM_THE_FUTURE
     }
 }

@@ -97,7 +97,7 @@ class IdempotencyCheckTest {
 
     @Test
     void rejectsAnIdTooFarInTheFuture() {
-        OperationOutcome refused = Rejected.because(Reason.ID_IN_FUTURE);
+        OperationOutcome refused = Rejected.because(Reason.ID_FROM_THE_FUTURE);
         assertEquals(refused, key.send(operation(AHEAD + 1, put("a"), Precondition.NONE), false));
         assertEquals(refused, key.send(operation(AHEAD + 1, put("a"), Precondition.ifPresent()), true));
         assertFalse(key.changed());
