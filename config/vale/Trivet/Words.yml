@@ -14,8 +14,7 @@ swap:
   '[Mm]end(?:s|ed)?': repair
   '[Pp]arcels?': batch
   '[Rr]oster': node list
-  # The field of this name in the response of /rebalance is allowed.
-  '[Ss]carce(?!["`]|: 0)': under-replicated
+  '[Ss]carce': under-replicated
   '[Ss]witchboard': fault server
   '[Tt]estimony': lineage check
   '[Ww]hoever': the name of the actor

@@ -146,7 +146,7 @@ final class ApiRoutes {
         admin(POST, "/v1/workers/{id}/undrain", NO_BODY, commands::undrain);
         admin(DELETE, "/v1/workers/{id}", NO_BODY, commands::remove);
         admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance);
-        admin(POST, "/rebalance", NO_BODY, commands::jsonApiRebalance);
+        admin(POST, "/rebalance", NO_BODY, commands::rebalance);
         admin(POST, "/v1/leave", NO_BODY, commands::leave);
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()));
     }

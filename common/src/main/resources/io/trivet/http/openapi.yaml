@@ -805,21 +805,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Timeout'
       responses:
-        '202':
-          description: As for `/v1/rebalance`, but `under_replicated` is named `scarce`
-          headers:
-            Location: { $ref: '#/components/headers/Location' }
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [map_version, progress]
-                properties:
-                  map_version: { type: integer }
-                  progress: { type: object, additionalProperties: { type: number } }
-              example:
-                map_version: 12
-                progress: { moving: 0, waiting: 96, scarce: 0, unavailable: 0, done_per_second: 0 }
+        '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }

@@ -49,11 +49,6 @@ public final class AdminEndpoints {
         return execute(new AdminCommand.Rebalance(), request);
     }
 
-    /** The JSON API has its own name for one progress field. */
-    public Future<ApiResponse> jsonApiRebalance(ApiRequest request) {
-        return execute(new AdminCommand.Rebalance(), request, "scarce");
-    }
-
     /** Prepares this node for shutdown. Unlike the other commands, it does not go to the active controller. */
     public Future<ApiResponse> leave(ApiRequest request) {
         // Leaving cannot be undone, so an invalid timeout must be rejected first.
@@ -68,17 +63,12 @@ public final class AdminEndpoints {
     }
 
     Future<ApiResponse> execute(AdminCommand command, ApiRequest request) {
-        return execute(command, request, RebalanceTracker.UNDER_REPLICATED);
-    }
-
-    private Future<ApiResponse> execute(AdminCommand command, ApiRequest request, String underReplicatedField) {
         return admin.execute(command, timeoutMillis(request))
-                .map(mapVersion -> accepted(mapVersion, tracker.toJson(cluster.progress(), underReplicatedField)))
+                .map(this::accepted)
                 .recover(failure -> Future.failedFuture(toProblem(failure)));
     }
 
     private int worker(ApiRequest request) {
-        // Without a map the status is 503, even if the name is malformed.
         ClusterLookup.requireMap(cluster);
         return names.requireWorker(ClusterLookup.nameFromPath(request.pathVariable()));
     }
@@ -87,8 +77,9 @@ public final class AdminEndpoints {
         return RequestFields.timeoutMillis(request.query(), defaultTimeoutMillis);
     }
 
-    private static ApiResponse accepted(long mapVersion, JsonObject progress) {
-        JsonObject json = new JsonObject().put("map_version", mapVersion).put("progress", progress);
+    private ApiResponse accepted(long mapVersion) {
+        JsonObject json =
+                new JsonObject().put("map_version", mapVersion).put("progress", tracker.toJson(cluster.progress()));
         return ApiResponse.json(202, json).withHeader(HttpHeaders.LOCATION, "/v1/cluster");
     }
 

@@ -42,7 +42,7 @@ public final class ClusterEndpoints {
                 .put("partitions", partitions)
                 .put("partitions_led", led)
                 .put("partitions_moving", ClusterSummary.movingCount(map))
-                .put("progress", rebalance.toJson(cluster.progress(), RebalanceTracker.UNDER_REPLICATED))
+                .put("progress", rebalance.toJson(cluster.progress()))
                 .put("workers", ClusterSummary.workersByHealth(cluster))
                 .put("answered_by", cluster.self().node().name())
                 .put("nodes", toJsonArray(cluster.nodes()));

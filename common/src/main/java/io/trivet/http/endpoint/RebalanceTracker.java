@@ -16,8 +16,6 @@ public final class RebalanceTracker {
     /** Call {@link #sample} at this interval. */
     public static final long INTERVAL_MILLIS = 2_000;
 
-    static final String UNDER_REPLICATED = "under_replicated";
-
     private static final int MAX_SAMPLES = 31;
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -48,11 +46,11 @@ public final class RebalanceTracker {
         }
     }
 
-    JsonObject toJson(RebalanceProgress progress, String underReplicatedField) {
+    JsonObject toJson(RebalanceProgress progress) {
         JsonObject json = new JsonObject()
                 .put("moving", progress.moving())
                 .put("waiting", progress.waiting())
-                .put(underReplicatedField, progress.underReplicated())
+                .put("under_replicated", progress.underReplicated())
                 .put("unavailable", progress.unavailable())
                 .put("done_per_second", Math.round(donePerSecond() * 100) / 100.0);
         secondsLeft(progress.remaining()).ifPresent(seconds -> json.put("seconds_left", seconds));
