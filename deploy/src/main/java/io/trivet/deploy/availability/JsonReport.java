@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** Writes the result as JSON. Times are in milliseconds unless the field name says otherwise. */
+/** Writes the result as JSON. Start times count from the beginning of the round. */
 final class JsonReport {
     private JsonReport() {}
 
@@ -36,22 +36,22 @@ final class JsonReport {
                                 entryPoint -> new JsonObject()
                                         .put("name", entryPoint.name())
                                         .put("port", entryPoint.port())))
-                .put("clients_of_each", options.clients())
-                .put("keys_of_each_client", options.keys())
-                .put("pause", options.pause().toMillis())
-                .put("patience", options.timeout().toMillis())
+                .put("clients_per_node", options.clients())
+                .put("keys_per_client", options.keys())
+                .put("pause_ms", options.pause().toMillis())
+                .put("timeout_ms", options.timeout().toMillis())
                 .put("seconds_before", phases.before().toSeconds())
-                .put("seconds_broken", phases.during().toSeconds())
+                .put("seconds_during", phases.during().toSeconds())
                 .put("seconds_after", phases.after().toSeconds())
                 .put("rounds", array(result.rounds(), JsonReport::round))
-                .put("sums", array(result.summaries(), JsonReport::summary))
+                .put("summaries", array(result.summaries(), JsonReport::summary))
                 .put("reads", result.reads())
                 .put("writes_acknowledged", result.acknowledgedWrites())
                 .put("writes_unknown", result.unknownWrites())
                 .put("keys", result.keys())
-                .put("keys_not_read_at_the_end", result.unreadableKeys())
+                .put("unreadable_keys", result.unreadableKeys())
                 .put("violations", array(result.violations(), Violation::toString))
-                .put("well", result.passed());
+                .put("passed", result.passed());
     }
 
     private static <T> JsonArray array(List<T> all, Function<T, Object> json) {
@@ -66,20 +66,20 @@ final class JsonReport {
                 .put("fault", round.fault())
                 .put("kind", round.kind())
                 .put("void", round.faultWindow().isVoid())
-                .put("control_void", round.baseline().isVoid())
+                .put("baseline_void", round.baseline().isVoid())
                 .put("seconds", times.seconds())
-                .put("broken_in_second", times.second(times.injected()))
-                .put("mended_in_second", times.second(times.repaired()))
-                .put("broken", stats(round.faultWindow().stats(), times))
-                .put("control", stats(round.baseline().stats(), times))
-                .put("disk_slow", array(round.slowDisk(), span -> slow(span, times)))
+                .put("injected_in_second", times.second(times.injected()))
+                .put("repaired_in_second", times.second(times.repaired()))
+                .put("fault_window", stats(round.faultWindow().stats(), times))
+                .put("baseline", stats(round.baseline().stats(), times))
+                .put("slow_disk_syncs", array(round.slowDisk(), span -> slow(span, times)))
                 .put("clients", array(round.timelines(), timeline -> timeline(timeline, times)));
     }
 
     private static JsonObject slow(TimeSpan span, Times times) {
         return new JsonObject()
-                .put("since", TextReport.millis(span.from() - times.origin()))
-                .put("millis", TextReport.millis(span.length()));
+                .put("start_ms", TextReport.millis(span.from() - times.origin()))
+                .put("duration_ms", TextReport.millis(span.length()));
     }
 
     private static JsonObject timeline(ClientTimeline timeline, Times times) {
@@ -87,17 +87,17 @@ final class JsonReport {
                 .put("client", timeline.client())
                 .put("entry_point", timeline.entryPoint().name())
                 .put("strip", timeline.strip(times.seconds(), timeline.successRate(times.baseline())))
-                .put("away", timeline.isOffline(times.fault()))
-                .put("broken", stats(timeline.stats(times.fault()), times))
-                .put("control", stats(timeline.stats(times.baseline()), times));
+                .put("offline", timeline.isOffline(times.fault()))
+                .put("fault_window", stats(timeline.stats(times.fault()), times))
+                .put("baseline", stats(timeline.stats(times.baseline()), times));
     }
 
     private static JsonObject stats(Stats stats, Times times) {
         JsonObject json = new JsonObject()
                 .put("client_seconds", stats.seconds())
-                .put("without", stats.failedSeconds())
-                .put("longest_gap", TextReport.millis(stats.longestGapNanos()));
-        stats.gap().ifPresent(gap -> json.put("longest_gap_since", TextReport.millis(gap.from() - times.origin())));
+                .put("failed_seconds", stats.failedSeconds())
+                .put("longest_gap_ms", TextReport.millis(stats.longestGapNanos()));
+        stats.gap().ifPresent(gap -> json.put("longest_gap_start_ms", TextReport.millis(gap.from() - times.origin())));
         return json;
     }
 
@@ -107,8 +107,8 @@ final class JsonReport {
                 .put("windows", summary.windows())
                 .put("void", summary.voidWindows())
                 .put("client_seconds", summary.seconds())
-                .put("without", summary.failedSeconds())
-                .put("longest_gap_median", TextReport.millis(summary.medianGapNanos()))
-                .put("longest_gap_worst", TextReport.millis(summary.worstGapNanos()));
+                .put("failed_seconds", summary.failedSeconds())
+                .put("longest_gap_median_ms", TextReport.millis(summary.medianGapNanos()))
+                .put("longest_gap_worst_ms", TextReport.millis(summary.worstGapNanos()));
     }
 }
