@@ -35,13 +35,17 @@ final class StatusReport {
                 Write through one node and read through another:
                   curl -X PUT -d ripe %1$s/v1/kv/plum
                   curl %2$s/v1/kv/plum
-
-                Pause a worker and read again:
-                  %3$s pause %4$s
-                  curl %1$s/v1/kv/plum
-                  %3$s unpause %4$s
-
-                List all commands: %3$s help""".formatted(first.url(), last.url(), prefix, last.name()));
+                """.formatted(first.url(), last.url()));
+        // With a single replica, the keys of a paused worker are unavailable.
+        if (spec.replicas() > 1) {
+            terminal.println("""
+                    Pause a worker and read again:
+                      %1$s pause %2$s
+                      curl %3$s/v1/kv/plum
+                      %1$s unpause %2$s
+                    """.formatted(prefix, last.name(), first.url()));
+        }
+        terminal.println("List all commands: " + prefix + " help");
         terminal.println("Stop the cluster:  " + (context.options().background() ? prefix + " down" : "press Ctrl-C"));
     }
 
