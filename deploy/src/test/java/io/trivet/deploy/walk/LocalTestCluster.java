@@ -1,5 +1,7 @@
 package io.trivet.deploy.walk;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.walk.HostShell.Result;
 import io.trivet.postgres.LocalProcess;
@@ -234,6 +236,7 @@ final class LocalTestCluster implements ClusterUnderTest {
     @Override
     public int killEverything() {
         List<ProcessHandle> all = processes();
+        assertFalse(all.isEmpty(), "found no process to kill in the output of 'status'");
         all.forEach(ProcessHandle::destroyForcibly);
         TimedWait.until(
                 "waiting for all processes to exit",
