@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class CrowdTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int MIN_SERVED = 200;
+    private static final String USED_BYTES_METRIC = "trivet_memory_used_bytes";
 
     /** Pending watch polls and background work always use some memory. */
     private static final long IDLE_BYTES = 256 << 10;
@@ -110,7 +111,10 @@ class CrowdTest {
         TimedWait.until("waiting for an idle memory budget on " + node, TIMEOUT, () -> {
             String metrics = await(() -> walk.http().send(node, WalkHttpClient.Request.get("/metrics")))
                     .content();
-            return Optional.of(LivenessPoller.sum(metrics, "trivet_memory_used_bytes"))
+            assertTrue(
+                    metrics.lines().anyMatch(line -> line.startsWith(USED_BYTES_METRIC)),
+                    node + " does not report " + USED_BYTES_METRIC);
+            return Optional.of(LivenessPoller.sum(metrics, USED_BYTES_METRIC))
                     .filter(used -> Math.abs(used) > IDLE_BYTES)
                     .map(used -> used + " bytes are still in use");
         });
