@@ -77,12 +77,16 @@ final class ClusterApiClient {
     Response sendCommand(String method, String path, Optional<JsonObject> body) {
         List<Response> responses = new ArrayList<>();
         Iterator<String> urls = nodeUrls().iterator();
+        if (!urls.hasNext()) {
+            throw unreachable();
+        }
         while (urls.hasNext() && shouldTryAnotherNode(responses)) {
             call(method, urls.next() + path + SERVER_TIMEOUT_QUERY, COMMAND_TIMEOUT_MILLIS, body)
                     .ifPresent(responses::add);
         }
         if (responses.isEmpty()) {
-            throw unreachable();
+            throw new UserError("No node responded, so the command may or may not have been applied."
+                    + " Check the cluster with 'status', then repeat the command.");
         }
         return responses.get(responses.size() - 1);
     }
