@@ -138,8 +138,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
 
     /** By default, each of four workers holds about 100,000 rows. */
     DataSet recoveryData() {
-        int keyCounts = keyCounts().stream().findFirst().orElse(DEFAULT_RECOVERY_KEYS);
-        return new DataSet(keyCounts, valueSizes().stream().findFirst().orElse(DataSet.DEFAULT.valueBytes()));
+        int keys = keyCounts().stream().findFirst().orElse(DEFAULT_RECOVERY_KEYS);
+        return new DataSet(keys, valueSizes().stream().findFirst().orElse(DataSet.DEFAULT.valueBytes()));
     }
 
     private Optional<String> text(String name) {

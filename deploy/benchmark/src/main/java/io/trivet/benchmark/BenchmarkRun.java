@@ -88,7 +88,7 @@ final class BenchmarkRun {
         Duration elapsed;
         do {
             busy = measureIdleCpu().values().stream()
-                    .mapToDouble(share -> share)
+                    .mapToDouble(Double::doubleValue)
                     .sum();
             elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         } while (busy > MAX_IDLE_CORES && elapsed.compareTo(MAX_IDLE_WAIT) < 0);

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 /** Increments one key from many clients, and verifies that each increment was applied exactly once. */
 public record HotKeyLoad(Counter counter, List<Integer> ports, int clients, Cancellation cancellation) implements Load {
     private static final String LOST = " increments LOST";
-    private static final String TWICE = " increments DONE TWICE";
+    private static final String TWICE = " increments APPLIED TWICE";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Override

@@ -23,8 +23,9 @@ record PerformanceTargets(BenchmarkResults results) {
         targets.addAll(againstEtcd(Workload.PUT, 2));
         targets.add(Target.atMost("PUT, 1 connection: median latency / etcd's", 1, "", latencyRatio()));
         targets.addAll(againstEtcd(Workload.GET, 3));
-        targets.add(Target.atLeast("increments of one key, 64 clients: times etcd's", 5, "", ratio(Workload.HOT, 64)));
-        targets.add(Target.atMost("increments of one key: lost or twice", 0, "", wrongIncrements()));
+        targets.add(Target.atLeast(
+                "increments of one key, 64 clients: throughput / etcd's", 5, "", ratio(Workload.HOT, 64)));
+        targets.add(Target.atMost("increments of one key: lost or duplicated", 0, "", wrongIncrements()));
         targets.add(Target.atLeast(
                 "rows of PUT, 256 connections / sorted upserts of 64 in PostgreSQL", 0.5, "", rowRateRatio()));
         targets.addAll(manyKeys());
@@ -37,12 +38,12 @@ record PerformanceTargets(BenchmarkResults results) {
                 results.recovery().filter(each -> each.lostWorker().rows() >= MIN_LOST_ROWS);
         return List.of(
                 Target.atMost(
-                        "100,000 rows on a lost worker: from down to three copies",
+                        "100,000 rows on a lost worker: from down to fully replicated",
                         10,
                         " s",
                         recovery.map(RecoveryResult::seconds)),
                 Target.atMost(
-                        "meanwhile, at half the maximum: p99",
+                        "during the recovery, at half the maximum load: p99",
                         100,
                         " ms",
                         recovery.map(
@@ -54,7 +55,7 @@ record PerformanceTargets(BenchmarkResults results) {
     private List<Target> againstEtcd(Workload workload, double times) {
         return Stream.of(64, 256)
                 .map(connections -> Target.atLeast(
-                        workload.name() + ", " + connections + " connections: times etcd's (JSON)",
+                        workload.name() + ", " + connections + " connections: throughput / etcd's (JSON)",
                         times,
                         "",
                         ratio(workload, connections)))

@@ -26,7 +26,7 @@ public record ProcessStatistics(Map<ProcessKind, List<Long>> pids) {
         return sumByKind(ProcessStatistics::cpuSeconds);
     }
 
-    /** Returns the memory in use. Shared memory counts once. */
+    /** Returns the memory in use. Shared memory counts once if PSS is readable. */
     public Map<ProcessKind, Double> memoryMegabytes() {
         return sumByKind(ProcessStatistics::megabytes);
     }

@@ -40,7 +40,7 @@ class PerformanceTargetsTest {
     @Test
     void comparesRatesWithEtcd() {
         Target target = target(
-                "PUT, 64 connections: times",
+                "PUT, 64 connections: throughput",
                 result(Workload.PUT, 64, Subject.TRIVET, 100, 900, 300),
                 result(Workload.PUT, 64, Subject.ETCD, 100, 100, 120));
         assertEquals("3.00", target.found());

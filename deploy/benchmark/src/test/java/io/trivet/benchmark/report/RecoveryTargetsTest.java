@@ -44,11 +44,11 @@ class RecoveryTargetsTest {
     void checksRecoveryTimeLatencyAndAvailability() {
         BenchmarkResults good = results(101_000, interval(6, 1_000, 0), interval(10, 100_000, 0));
         assertEquals("met", verdict(good, "100,000 rows"));
-        assertEquals("met", verdict(good, "meanwhile"));
+        assertEquals("met", verdict(good, "during the recovery"));
         assertEquals("met", verdict(good, "client-seconds"));
         BenchmarkResults bad = results(101_000, interval(6, 1_000, 1), interval(10.1, 100_100, 0));
         assertEquals("NOT MET", verdict(bad, "100,000 rows"));
-        assertEquals("NOT MET", verdict(bad, "meanwhile"));
+        assertEquals("NOT MET", verdict(bad, "during the recovery"));
         assertEquals("NOT MET", verdict(bad, "client-seconds"));
     }
 
