@@ -35,8 +35,8 @@ public record LocalProcess(long pid, String marker) {
     }
 
     /**
-     * A process has no command line during an exec, so this waits for one. It returns the very line that ended the
-     * wait: a second read could fall into an exec, and a starting node would count as ended.
+     * A process has no command line during an exec, so this waits for one. It returns the same line that ended the
+     * wait: a second read could fall into an exec, and a starting node would count as exited.
      */
     private static Optional<String> commandLine(ProcessHandle handle) {
         AtomicReference<Optional<String>> line = new AtomicReference<>();

@@ -64,7 +64,7 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
               0  Every client had a success in every second, and no data was stale or lost.
               1  A client had a second without a success, or saw wrong data.
               2  Invalid usage, or no cluster found.
-              3  Inconclusive, because every round was void.
+              3  Inconclusive: every round was void and had a second without a success.
             """;
 
     private static final Set<String> WITH_VALUE = Set.of(

@@ -1,5 +1,6 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -16,14 +17,13 @@ import java.util.List;
  * @param ports the HTTP ports of the controller and the worker, followed by their cluster ports
  */
 public record SingleWorkerCluster(List<Integer> ports) {
-    private static final String HOST = "127.0.0.1";
     private static final int NODES = 2;
 
     public static SingleWorkerCluster onFreePorts() {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < 2 * NODES; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getByName(HOST)));
+                sockets.add(new ServerSocket(0, 1, InetAddress.getByName(LocalPorts.HOST)));
             }
             for (ServerSocket socket : sockets) {
                 socket.close();
@@ -61,6 +61,8 @@ public record SingleWorkerCluster(List<Integer> ports) {
                 .put("CLUSTER_PORT", clusterPort(number))
                 .put(
                         "SEED_NODES",
-                        new JsonArray().add(HOST + ":" + clusterPort(0)).add(HOST + ":" + clusterPort(1)));
+                        new JsonArray()
+                                .add(LocalPorts.HOST + ":" + clusterPort(0))
+                                .add(LocalPorts.HOST + ":" + clusterPort(1)));
     }
 }

@@ -42,13 +42,13 @@ class CounterCheckerTest {
     }
 
     @Test
-    void aReadOlderThanWhatWasAcknowledgedIsStale() {
+    void aReadOlderThanAnAcknowledgedWriteIsStale() {
         countUpTo(5);
         assertFound(Kind.STALE, checker.checkRead(counter(4)));
     }
 
     @Test
-    void aReadOlderThanWhatWasReadBeforeIsStale() {
+    void aReadOlderThanAnEarlierReadIsStale() {
         assertNone(checker.checkWrite(1, WriteOutcome.UNKNOWN));
         assertNone(checker.checkRead(counter(1)));
         assertFound(Kind.STALE, checker.checkRead(counter(0)));
@@ -73,7 +73,7 @@ class CounterCheckerTest {
     }
 
     @Test
-    void aWriteOfUnknownOutcomeMayBeThereOrNot() {
+    void aWriteOfUnknownOutcomeMayOrMayNotBeVisible() {
         countUpTo(3);
         assertNone(checker.checkWrite(4, WriteOutcome.UNKNOWN));
         assertNone(checker.checkRead(counter(3)));
