@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.lang.ArchRule;
 import io.vertx.core.AsyncResult;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.security.SecureRandom;
@@ -63,7 +64,7 @@ final class DeterminismRules {
                 .should()
                 .onlyDependOnClassesThat(resideInAPackage("java..")
                         .or(resideInAnyPackage(core))
-                        .or(belongToAnyOf(Future.class, Promise.class, AsyncResult.class)))
+                        .or(belongToAnyOf(Future.class, CompositeFuture.class, Promise.class, AsyncResult.class)))
                 .because("production and simulation run the same classes");
     }
 

@@ -40,13 +40,7 @@ final class ExpirySweep {
             boolean expired = stored.expiresAt() <= leader.wallClockMillis();
             return expired ? leader.cache().get(stored.key()).expire() : Future.succeededFuture();
         }
-        return stored.writtenAt() + graceMillis() <= leader.wallClockMillis()
-                ? purge(stored)
-                : Future.succeededFuture();
-    }
-
-    private long graceMillis() {
-        return leader.settings().times().retention().purgeGraceMillis();
+        return TombstonePurge.isOldEnough(leader, stored) ? purge(stored) : Future.succeededFuture();
     }
 
     private Future<Void> purge(RowSummary tombstone) {
@@ -73,7 +67,7 @@ final class ExpirySweep {
 
     /** A fresh ballot is above every tombstone, and no rows have been sent under it yet. */
     private Future<Void> renewBallotAndPurge() {
-        nextRenewalMillis = leader.nowMillis() + graceMillis() / 4;
+        nextRenewalMillis = leader.nowMillis() + TombstonePurge.graceMillis(leader) / 4;
         List<RowSummary> tombstones = List.copyOf(awaitingNewBallot);
         return new BallotRenewal(leader)
                 .renew(leader.config())

@@ -38,6 +38,14 @@ final class TombstonePurge {
         this.stamp = stamp;
     }
 
+    static boolean isOldEnough(Leader leader, ReplicaResponse.RowSummary tombstone) {
+        return tombstone.writtenAt() + graceMillis(leader) <= leader.wallClockMillis();
+    }
+
+    static long graceMillis(Leader leader) {
+        return leader.settings().times().retention().purgeGraceMillis();
+    }
+
     Future<Void> run() {
         return queue.enqueue(() -> queue.ensureKnown()
                 .compose(
