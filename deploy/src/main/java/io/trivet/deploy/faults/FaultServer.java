@@ -159,7 +159,7 @@ public final class FaultServer {
     }
 
     private static JsonObject message(String text) {
-        return new JsonObject().put("said", text);
+        return new JsonObject().put("message", text);
     }
 
     private static void respond(HttpExchange exchange, int status, JsonObject body) throws IOException {

@@ -18,7 +18,7 @@ export function createFaultServer(store) {
       about = await json("/console/about");
     }
     if (!response.ok) {
-      throw new Error(content.said);
+      throw new Error(content.message);
     }
     return content;
   }
