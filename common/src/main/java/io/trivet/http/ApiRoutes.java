@@ -16,8 +16,8 @@ import io.trivet.http.endpoint.JsonStatusEndpoints;
 import io.trivet.http.endpoint.JsonValueEndpoints;
 import io.trivet.http.endpoint.KeyEndpoints;
 import io.trivet.http.endpoint.KeyWaitEndpoint;
+import io.trivet.http.endpoint.MonitoringEndpoints;
 import io.trivet.http.endpoint.PartitionEndpoint;
-import io.trivet.http.endpoint.ProbeEndpoints;
 import io.trivet.http.endpoint.RebalanceTracker;
 import io.trivet.http.endpoint.RecoverEndpoint;
 import io.trivet.http.endpoint.TextEndpoints;
@@ -152,7 +152,7 @@ final class ApiRoutes {
     }
 
     private void addProbes(String openApi) {
-        ProbeEndpoints probes = new ProbeEndpoints(backend.telemetry(), openApi);
+        MonitoringEndpoints probes = new MonitoringEndpoints(backend.telemetry(), openApi);
         withoutToken("/health/live", probes::live);
         withoutToken("/health/ready", probes::ready);
         withoutToken("/openapi.yaml", probes::openApi);

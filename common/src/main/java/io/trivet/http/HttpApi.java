@@ -1,7 +1,7 @@
 package io.trivet.http;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -102,8 +102,7 @@ public final class HttpApi {
             long startNanos = System.nanoTime();
             return operations.submit(operation).onSuccess(result -> {
                 // Large values are slow even without overload, and they have their own queue.
-                if (result instanceof OperationResult.Served
-                        && operation.action().largeBytes() == 0) {
+                if (result instanceof GatewayResult.Served && operation.action().largeBytes() == 0) {
                     limiter.recordLatency(System.nanoTime() - startNanos);
                 }
             });

@@ -1,10 +1,10 @@
 package io.trivet.server;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.routing.ClientOperation;
 import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
-import io.trivet.core.routing.OperationResult;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
@@ -58,7 +58,7 @@ public final class GatewayServer {
     private final Backend backend;
     private final Router router;
     private final HttpServer server;
-    private final List<BiConsumer<ClientOperation, OperationResult>> operationListeners = new ArrayList<>();
+    private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
     private final Supplier<Future<Void>> handOver;
     private volatile boolean leaving;
 
@@ -157,13 +157,13 @@ public final class GatewayServer {
         return handedOver.onFailure(refused -> leaving = false);
     }
 
-    private Future<OperationResult> submit(ClientOperation operation) {
+    private Future<GatewayResult> submit(GatewayRequest operation) {
         return gateway.submit(operation)
                 .onSuccess(result -> operationListeners.forEach(listener -> listener.accept(operation, result)));
     }
 
     /** Calls the listener on the main event loop whenever a client operation has a result. */
-    public void onOperation(BiConsumer<ClientOperation, OperationResult> listener) {
+    public void onOperation(BiConsumer<GatewayRequest, GatewayResult> listener) {
         operationListeners.add(listener);
     }
 

@@ -2,8 +2,8 @@ package io.trivet.server;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.Backend;
 import io.vertx.core.Future;
@@ -34,16 +34,15 @@ final class LeaderSearch {
         List<Future<?>> reads = new ArrayList<>();
         oneKeyPerPartition(map, Set.copyOf(partitions))
                 .forEach((partition, key) -> reads.add(read(key, timeoutMillis).onSuccess(result -> {
-                    if (result instanceof OperationResult.Served served) {
+                    if (result instanceof GatewayResult.Served served) {
                         leaders.put(partition, served.worker());
                     }
                 })));
         return Future.join(reads).map(leaders).otherwise(leaders);
     }
 
-    private Future<OperationResult> read(Bytes key, long timeoutMillis) {
-        return gateway.submit(
-                ClientOperation.of(key, new Operation.Action.Get()).withTimeoutMillis(timeoutMillis));
+    private Future<GatewayResult> read(Bytes key, long timeoutMillis) {
+        return gateway.submit(GatewayRequest.of(key, new Operation.Action.Get()).withTimeoutMillis(timeoutMillis));
     }
 
     private static Map<Integer, Bytes> oneKeyPerPartition(ClusterMap map, Set<Integer> partitions) {

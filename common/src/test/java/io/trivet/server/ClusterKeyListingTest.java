@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
@@ -23,8 +23,8 @@ final class ClusterKeyListingTest {
     private final RpcClientFixture fixture = new RpcClientFixture();
 
     private Future<KeyListing.Page> list() {
-        return list(operation -> Future.succeededFuture(
-                new OperationResult.NotApplied(OperationId.NONE, OperationResult.Reason.DEADLINE)));
+        return list(operation ->
+                Future.succeededFuture(new GatewayResult.NotApplied(OperationId.NONE, GatewayResult.Reason.DEADLINE)));
     }
 
     private Future<KeyListing.Page> list(Backend.Operations reads) {
@@ -85,7 +85,7 @@ final class ClusterKeyListingTest {
         fixture.lanes.get(1).store("taken over", 1);
         Future<KeyListing.Page> page = list(read -> {
             fixture.lanes.get(1).verified.add(fixture.map.partitionOf(read.key().array()));
-            return Future.succeededFuture(new OperationResult.Found(OperationId.NONE, 1, Optional.empty()));
+            return Future.succeededFuture(new GatewayResult.Found(OperationId.NONE, 1, Optional.empty()));
         });
         fixture.network.advance(TIMEOUT_MILLIS / 10);
         assertEquals(List.of("taken over"), keys(page));

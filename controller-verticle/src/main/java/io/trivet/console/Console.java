@@ -1,8 +1,8 @@
 package io.trivet.console;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings.Access;
 import io.trivet.http.server.AccessGuard;
@@ -96,7 +96,7 @@ public final class Console {
         updates.subscribe(context.response());
     }
 
-    private void recordTraffic(ClientOperation operation, OperationResult result) {
+    private void recordTraffic(GatewayRequest operation, GatewayResult result) {
         cluster.map()
                 .ifPresent(map -> updates.recordTraffic(
                         cluster.self().node().name(),

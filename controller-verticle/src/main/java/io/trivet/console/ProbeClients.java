@@ -33,7 +33,7 @@ final class ProbeClients {
     private final Optional<String> token;
     private final SplittableRandom random;
     private final AvailabilityStrip strip = new AvailabilityStrip();
-    private final SecondTicker ticker;
+    private final OneSecondTimer ticker;
     private final Map<String, ProbeClient> clients = new LinkedHashMap<>();
     private Optional<ProbeHttpClient> http = Optional.empty();
     private long mapVersion;
@@ -55,7 +55,7 @@ final class ProbeClients {
         this.scheduler = scheduler;
         this.token = token;
         this.random = new SplittableRandom(scheduler.wallClockMillis());
-        this.ticker = new SecondTicker(scheduler, strip::skip, this::endSecond);
+        this.ticker = new OneSecondTimer(scheduler, strip::skip, this::endSecond);
     }
 
     void start() {

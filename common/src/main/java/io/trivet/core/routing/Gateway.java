@@ -5,8 +5,8 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.routing.OperationResult.NotApplied;
-import io.trivet.core.routing.OperationResult.Reason;
+import io.trivet.core.routing.GatewayResult.NotApplied;
+import io.trivet.core.routing.GatewayResult.Reason;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -62,7 +62,7 @@ public final class Gateway {
     }
 
     /** Runs an operation. The future completes by the deadline and never fails. */
-    public Future<OperationResult> submit(ClientOperation operation) {
+    public Future<GatewayResult> submit(GatewayRequest operation) {
         Optional<Reason> refusal = operation.id().flatMap(this::checkClientId);
         OperationId id = operation.id().orElseGet(idClock::next);
         if (refusal.isPresent()) {
@@ -118,7 +118,7 @@ public final class Gateway {
         return IdempotencyTracker.checkClientId(clientId, idClock.time(), scheduler.wallClockMillis(), settings.ids());
     }
 
-    private static Future<OperationResult> refused(OperationId id, Reason reason) {
+    private static Future<GatewayResult> refused(OperationId id, Reason reason) {
         return Future.succeededFuture(new NotApplied(id, reason));
     }
 }

@@ -16,12 +16,12 @@ import java.util.Optional;
  */
 final class IdempotencyTracker {
     private final Gateway gateway;
-    private final ClientOperation operation;
+    private final GatewayRequest operation;
     private final List<Attempt> openAttempts = new ArrayList<>();
     private OperationId id;
     private long idCreatedAt;
 
-    IdempotencyTracker(Gateway gateway, ClientOperation operation, OperationId id) {
+    IdempotencyTracker(Gateway gateway, GatewayRequest operation, OperationId id) {
         this.gateway = gateway;
         this.operation = operation;
         this.id = id;
@@ -35,16 +35,16 @@ final class IdempotencyTracker {
      * Returns why a client's id must be rejected before anything is sent. The age comes from the wall clock. Otherwise
      * one client with a fast clock would advance the id clock and make the ids of all others look old.
      */
-    static Optional<OperationResult.Reason> checkClientId(
+    static Optional<GatewayResult.Reason> checkClientId(
             OperationId id, long idClockMillis, long wallClockMillis, GatewaySettings.Ids limits) {
         if (!id.isVersion7()) {
-            return Optional.of(OperationResult.Reason.ID_NOT_VERSION_7);
+            return Optional.of(GatewayResult.Reason.ID_NOT_VERSION_7);
         }
         if (id.timeMillis() > idClockMillis + limits.maxClientLeadMillis()) {
-            return Optional.of(OperationResult.Reason.ID_FROM_THE_FUTURE);
+            return Optional.of(GatewayResult.Reason.ID_FROM_THE_FUTURE);
         }
         boolean tooOld = wallClockMillis - id.timeMillis() > limits.retryWindowMillis();
-        return tooOld ? Optional.of(OperationResult.Reason.ID_TOO_OLD) : Optional.empty();
+        return tooOld ? Optional.of(GatewayResult.Reason.ID_TOO_OLD) : Optional.empty();
     }
 
     OperationId id() {

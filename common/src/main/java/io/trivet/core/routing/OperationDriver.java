@@ -5,11 +5,11 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.routing.GatewayResult.NotApplied;
+import io.trivet.core.routing.GatewayResult.Reason;
+import io.trivet.core.routing.GatewayResult.Unknown;
 import io.trivet.core.routing.IdempotencyTracker.Attempt;
 import io.trivet.core.routing.LeaderRouter.Route;
-import io.trivet.core.routing.OperationResult.NotApplied;
-import io.trivet.core.routing.OperationResult.Reason;
-import io.trivet.core.routing.OperationResult.Unknown;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -32,11 +32,11 @@ final class OperationDriver {
     private static final long MAX_TRANSFER_MILLIS = 2_500;
 
     private final Gateway gateway;
-    private final ClientOperation operation;
+    private final GatewayRequest operation;
     private final IdempotencyTracker tracker;
     private final Backoff backoff;
     private final long deadline;
-    private final Promise<OperationResult> promise = Promise.promise();
+    private final Promise<GatewayResult> promise = Promise.promise();
     /** The attempt whose response decides the next step. Empty during a pause or a map fetch. */
     private Optional<Attempt> awaited = Optional.empty();
 
@@ -44,7 +44,7 @@ final class OperationDriver {
     private Cancellable nextStep = () -> {};
     private Cancellable deadlineTimer = () -> {};
 
-    OperationDriver(Gateway gateway, ClientOperation operation, OperationId id) {
+    OperationDriver(Gateway gateway, GatewayRequest operation, OperationId id) {
         this.gateway = gateway;
         this.operation = operation;
         this.tracker = new IdempotencyTracker(gateway, operation, id);
@@ -52,7 +52,7 @@ final class OperationDriver {
         this.deadline = gateway.scheduler.nowMillis() + operation.timeoutOr(gateway.settings.defaultTimeoutMillis());
     }
 
-    Future<OperationResult> start() {
+    Future<GatewayResult> start() {
         deadlineTimer = gateway.scheduler.schedule(deadline - gateway.scheduler.nowMillis(), this::giveUp);
         sendToLeader();
         return promise.future();
@@ -154,11 +154,11 @@ final class OperationDriver {
             gateway.router.onServed(partition(), attempt.worker());
         }
         if (outcome instanceof OperationOutcome.Found found) {
-            finish(new OperationResult.Found(tracker.id(), attempt.worker(), found.row()));
+            finish(new GatewayResult.Found(tracker.id(), attempt.worker(), found.row()));
         } else if (outcome instanceof OperationOutcome.TooLarge large) {
-            finish(new OperationResult.TooLarge(tracker.id(), large.size()));
+            finish(new GatewayResult.TooLarge(tracker.id(), large.size()));
         } else if (outcome instanceof OperationOutcome.Done done && tracker.mayReturn(attempt, done.reply())) {
-            finish(new OperationResult.Done(tracker.id(), attempt.worker(), done.reply()));
+            finish(new GatewayResult.Done(tracker.id(), attempt.worker(), done.reply()));
         } else {
             onInconclusive(attempt);
         }
@@ -248,7 +248,7 @@ final class OperationDriver {
         finish(tracker.isOutcomeUnknown() ? new Unknown(tracker.id()) : new NotApplied(tracker.id(), reason));
     }
 
-    private void finish(OperationResult result) {
+    private void finish(GatewayResult result) {
         nextStep.cancel();
         deadlineTimer.cancel();
         tracker.close();

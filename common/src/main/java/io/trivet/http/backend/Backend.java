@@ -1,7 +1,7 @@
 package io.trivet.http.backend;
 
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
@@ -28,6 +28,6 @@ public record Backend(
     @FunctionalInterface
     public interface Operations {
         /** Completes by the operation's deadline. The future fails only if the operation was never started. */
-        Future<OperationResult> submit(ClientOperation operation);
+        Future<GatewayResult> submit(GatewayRequest operation);
     }
 }

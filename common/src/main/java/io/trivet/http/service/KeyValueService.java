@@ -6,8 +6,8 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ApiRequest;
@@ -78,7 +78,7 @@ public final class KeyValueService {
     }
 
     public Future<WriteReceipt> write(Bytes key, Action action, WriteOptions options) {
-        ClientOperation operation = new ClientOperation(
+        GatewayRequest operation = new GatewayRequest(
                 key,
                 action,
                 options.condition(),
@@ -113,9 +113,9 @@ public final class KeyValueService {
     }
 
     private Future<StoredValue> readFromLeader(Bytes key, Consistency consistency, long timeoutMillis) {
-        ClientOperation operation = ClientOperation.of(key, new Action.Get()).withTimeoutMillis(timeoutMillis);
+        GatewayRequest operation = GatewayRequest.of(key, new Action.Get()).withTimeoutMillis(timeoutMillis);
         return backend.operations().submit(operation).map(result -> {
-            OperationResult.Found found = outcomes.requireFound(result);
+            GatewayResult.Found found = outcomes.requireFound(result);
             return requireValue(found.row(), found.worker(), consistency, Optional.of(found.id()));
         });
     }

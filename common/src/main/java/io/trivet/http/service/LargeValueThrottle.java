@@ -6,8 +6,8 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Sends large values and listings through a {@link TransferQueue}.
+ * Sends large values and listings through a {@link LargeValueQueue}.
  *
  * <p>The size of a read is not known in advance, so the first attempt accepts only a small value. If the leader reports
  * a larger value, the read queues without holding memory and then tries again.
@@ -41,17 +41,17 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
     private final Backend backend;
     private final RequestLimiter limiter;
     private final Scheduler scheduler;
-    private final TransferQueue writes;
-    private final TransferQueue reads;
-    private final TransferQueue pages;
+    private final LargeValueQueue writes;
+    private final LargeValueQueue reads;
+    private final LargeValueQueue pages;
 
     private LargeValueThrottle(Backend backend, RequestLimiter limiter, Scheduler scheduler, long window) {
         this.backend = backend;
         this.limiter = limiter;
         this.scheduler = scheduler;
-        this.writes = new TransferQueue(scheduler, window, limiter::overloaded);
-        this.reads = new TransferQueue(scheduler, window, limiter::overloaded);
-        this.pages = new TransferQueue(scheduler, 2 * window, limiter::overloaded);
+        this.writes = new LargeValueQueue(scheduler, window, limiter::overloaded);
+        this.reads = new LargeValueQueue(scheduler, window, limiter::overloaded);
+        this.pages = new LargeValueQueue(scheduler, 2 * window, limiter::overloaded);
     }
 
     public static Backend wrap(Backend backend, RequestLimiter limiter, Scheduler scheduler, MemoryBudget memory) {
@@ -62,7 +62,7 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
     }
 
     @Override
-    public Future<OperationResult> submit(ClientOperation operation) {
+    public Future<GatewayResult> submit(GatewayRequest operation) {
         if (operation.isRead()) {
             long deadline = scheduler.nowMillis() + operation.timeoutMillis();
             return backend.operations()
@@ -79,12 +79,12 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
     }
 
     /** Allows for some growth of the value. Otherwise a reader might never catch up with a writer that appends. */
-    private Future<OperationResult> rereadIfLarge(ClientOperation read, OperationResult result, long deadline) {
-        if (!(result instanceof OperationResult.TooLarge large)) {
+    private Future<GatewayResult> rereadIfLarge(GatewayRequest read, GatewayResult result, long deadline) {
+        if (!(result instanceof GatewayResult.TooLarge large)) {
             return Future.succeededFuture(result);
         }
 
-        ClientOperation again = read.withAction(new Action.Get(large.size() + large.size() / 4));
+        GatewayRequest again = read.withAction(new Action.Get(large.size() + large.size() / 4));
         return fetch(
                         reads,
                         large.size(),
@@ -123,7 +123,7 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
         return fetch(pages, bytes, timeoutMillis, fetch);
     }
 
-    private <T> Future<T> fetch(TransferQueue queue, int bytes, long timeoutMillis, LongFunction<Future<T>> fetch) {
+    private <T> Future<T> fetch(LargeValueQueue queue, int bytes, long timeoutMillis, LongFunction<Future<T>> fetch) {
         if (!limiter.newTicket().hasRoomForResponse(bytes)) {
             return Future.failedFuture(limiter.overloaded());
         }

@@ -2,9 +2,9 @@ package io.trivet.http.service;
 
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
-import io.trivet.core.routing.OperationResult;
-import io.trivet.core.routing.OperationResult.NotApplied;
-import io.trivet.core.routing.OperationResult.Served;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.routing.GatewayResult.NotApplied;
+import io.trivet.core.routing.GatewayResult.Served;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
@@ -30,8 +30,8 @@ final class OutcomeMapper {
     }
 
     /** Throws a {@link ProblemException} unless the write was applied. */
-    WriteReceipt requireWritten(OperationResult result, boolean clientChoseId) {
-        if (result instanceof OperationResult.Done done) {
+    WriteReceipt requireWritten(GatewayResult result, boolean clientChoseId) {
+        if (result instanceof GatewayResult.Done done) {
             if (done.reply().isDecline()) {
                 throw withOrigin(declined(done.reply()), done);
             }
@@ -48,12 +48,12 @@ final class OutcomeMapper {
     }
 
     /** Throws a {@link ProblemException} unless a leader answered the read. */
-    OperationResult.Found requireFound(OperationResult result) {
-        if (result instanceof OperationResult.Found found) {
+    GatewayResult.Found requireFound(GatewayResult result) {
+        if (result instanceof GatewayResult.Found found) {
             return found;
         }
         boolean overloaded =
-                result instanceof NotApplied notApplied && notApplied.reason() == OperationResult.Reason.OVERLOADED;
+                result instanceof NotApplied notApplied && notApplied.reason() == GatewayResult.Reason.OVERLOADED;
         throw withId(overloaded ? overloaded() : readTimedOut(), result.id());
     }
 
@@ -118,7 +118,7 @@ final class OutcomeMapper {
                 .withHeader(ApiHeaders.VERSION, Long.toString(reply.version()));
     }
 
-    private static ProblemException notDone(OperationResult.Reason reason, boolean clientChoseId) {
+    private static ProblemException notDone(GatewayResult.Reason reason, boolean clientChoseId) {
         return switch (reason) {
             case OVERLOADED -> overloaded();
             case DEADLINE ->

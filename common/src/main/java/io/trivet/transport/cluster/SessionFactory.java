@@ -116,7 +116,7 @@ final class SessionFactory {
         startupWaitMillis = 0;
         ClusterSettings settings = environment.settings();
         try {
-            return BoundedNodeExtension.startHazelcast(HazelcastConfigFactory.create(
+            return HazelcastPortGuard.startHazelcast(HazelcastConfigFactory.create(
                     settings, address, lifetime.session(), attempt, event -> onLifecycleEvent(event, lifetime)));
         } catch (RuntimeException e) {
             throw JOIN_TIMEOUT_MESSAGE.equals(e.getMessage())

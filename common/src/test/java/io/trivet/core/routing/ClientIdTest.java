@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.routing.OperationResult.Reason;
+import io.trivet.core.routing.GatewayResult.Reason;
 import io.vertx.core.Future;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -20,13 +20,13 @@ class ClientIdTest {
 
     private final GatewayFixture fixture = new GatewayFixture();
 
-    private Future<OperationResult> submitMadeAt(long offset) {
+    private Future<GatewayResult> submitMadeAt(long offset) {
         return fixture.gateway.submit(PUT.withId(OperationId.of(fixture.scheduler.wallClockMillis() + offset, 3, 4)));
     }
 
     @Test
     void flagsEvenTheFirstAttempt() {
-        Future<OperationResult> result = submitMadeAt(0);
+        Future<GatewayResult> result = submitMadeAt(0);
         fixture.last().assertIs(0, true, false);
         fixture.last().done(DECLINED);
         assertEndsWith(DECLINED, result);
@@ -51,7 +51,7 @@ class ClientIdTest {
     @Test
     void aClientCannotPushTheIdClockFarAhead() {
         long ahead = 0;
-        Future<OperationResult> result;
+        Future<GatewayResult> result;
         do {
             ahead += IDS.maxClientLeadMillis() - 1;
             result = submitMadeAt(ahead);
@@ -62,14 +62,14 @@ class ClientIdTest {
                                 new OperationOutcome.Done(GatewayFixture.CREATED),
                                 fixture.scheduler.wallClockMillis() + ahead));
             }
-        } while (result.result() instanceof OperationResult.Done && ahead < 3_600_000);
+        } while (result.result() instanceof GatewayResult.Done && ahead < 3_600_000);
         assertNotApplied(Reason.ID_FROM_THE_FUTURE, result);
         assertTrue(ahead < 3_600_000 / 2);
     }
 
     @Test
     void endsImmediatelyIfTheIdExpiresBetweenAttempts() {
-        Future<OperationResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
+        Future<GatewayResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
         fixture.advance(5);
         fixture.last().notLeader(1);
         assertNotApplied(Reason.ID_TOO_OLD, result);
@@ -98,7 +98,7 @@ class ClientIdTest {
 
     @Test
     void theAgeOfAnIdShortensItsRetryWindow() {
-        Future<OperationResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
+        Future<GatewayResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
         fixture.advance(GatewayFixture.TIMEOUT);
         fixture.assertSends(1);
         GatewayFixture.assertUnknown(result);

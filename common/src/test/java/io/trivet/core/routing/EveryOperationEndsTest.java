@@ -22,7 +22,7 @@ class EveryOperationEndsTest {
     private static final int OPERATIONS = 300;
 
     private final GatewayFixture fixture = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(20));
-    private final List<Future<OperationResult>> results = new ArrayList<>();
+    private final List<Future<GatewayResult>> results = new ArrayList<>();
     private int answered;
 
     @ParameterizedTest
@@ -46,8 +46,8 @@ class EveryOperationEndsTest {
     }
 
     /** Each operation has its own key, which identifies its attempts. */
-    private static ClientOperation operation(int number, ClientOperation like) {
-        return ClientOperation.of(key(number), like.action());
+    private static GatewayRequest operation(int number, GatewayRequest like) {
+        return GatewayRequest.of(key(number), like.action());
     }
 
     private static Bytes key(int number) {
@@ -92,21 +92,20 @@ class EveryOperationEndsTest {
         }
     }
 
-    private static void check(OperationResult result, List<GatewayFixture.Send> sends) {
+    private static void check(GatewayResult result, List<GatewayFixture.Send> sends) {
         if (sends.isEmpty() || sends.get(0).message().operation().isRead()) {
-            assertFalse(result instanceof OperationResult.Unknown);
+            assertFalse(result instanceof GatewayResult.Unknown);
             return;
         }
         List<GatewayFixture.Send> open = sends.stream()
                 .filter(EveryOperationEndsTest::mayHaveBeenApplied)
                 .toList();
-        assertFalse(
-                result instanceof OperationResult.NotApplied && !open.isEmpty(), "may have been applied: " + result);
+        assertFalse(result instanceof GatewayResult.NotApplied && !open.isEmpty(), "may have been applied: " + result);
         assertTrue(open.stream().map(GatewayFixture.Send::id).distinct().count() <= 1, "two ids, both perhaps applied");
         open.stream()
                 .skip(1)
                 .forEach(later -> assertTrue(later.message().mayBeDuplicate(), "a retry without mayBeDuplicate"));
-        if (result instanceof OperationResult.Done done && done.reply().isDecline() && open.size() > 1) {
+        if (result instanceof GatewayResult.Done done && done.reply().isDecline() && open.size() > 1) {
             assertTrue(open.stream().anyMatch(EveryOperationEndsTest::isRecorded), "a decline that was not recorded");
         }
     }

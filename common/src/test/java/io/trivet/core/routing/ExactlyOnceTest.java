@@ -80,14 +80,14 @@ class ExactlyOnceTest {
 
     @Test
     void returnsTheDeclineOfTheOnlyAttempt() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.last().done(DECLINED);
         assertEndsWith(DECLINED, result);
     }
 
     @Test
     void holdsBackAnUnflaggedDeclineWhileARetryIsOpen() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(0).done(DECLINED);
         assertPending(result);
@@ -97,7 +97,7 @@ class ExactlyOnceTest {
 
     @Test
     void flagsRetriesAfterAHeldBackDecline() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(0).done(DECLINED);
         fixture.send(1).notLeader(2);
@@ -109,7 +109,7 @@ class ExactlyOnceTest {
 
     @Test
     void returnsTheDeclineOfAFlaggedAttempt() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(1).done(DECLINED);
         assertEndsWith(DECLINED, result);
@@ -117,7 +117,7 @@ class ExactlyOnceTest {
 
     @Test
     void returnsADeclineIfTheOtherAttemptWasRejected() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(1).reject(OperationOutcome.Reason.OVERLOADED);
         fixture.send(0).done(DECLINED);
@@ -126,21 +126,21 @@ class ExactlyOnceTest {
 
     @Test
     void returnsTheSuccessOfAnyAttempt() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT + FAILOVER_TIMEOUT);
         fixture.assertSends(3);
         fixture.send(0).done(CREATED);
         assertEndsWith(CREATED, result);
-        assertEquals(0, ((OperationResult.Served) result.result()).worker());
+        assertEquals(0, ((GatewayResult.Served) result.result()).worker());
         assertEquals(0, fixture.scheduler.timers());
     }
 
     @Test
     void anyAttemptCanAnswerARead() {
-        Future<OperationResult> result = fixture.gateway.submit(GET);
+        Future<GatewayResult> result = fixture.gateway.submit(GET);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(0).answer(new OperationOutcome.Found(Optional.empty()));
-        assertInstanceOf(OperationResult.Found.class, result.result());
+        assertInstanceOf(GatewayResult.Found.class, result.result());
     }
 
     @Test

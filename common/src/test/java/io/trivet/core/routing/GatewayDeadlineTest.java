@@ -21,7 +21,7 @@ class GatewayDeadlineTest {
 
     @Test
     void aWriteWithAnOpenAttemptIsUnknown() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(TIMEOUT - 1);
         assertPending(result);
         fixture.advance(1);
@@ -31,16 +31,16 @@ class GatewayDeadlineTest {
 
     @Test
     void aReadIsNeverUnknown() {
-        Future<OperationResult> result = fixture.gateway.submit(GET);
+        Future<GatewayResult> result = fixture.gateway.submit(GET);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.last().answer(new OperationOutcome.Unknown());
         fixture.advance(TIMEOUT);
-        assertNotApplied(OperationResult.Reason.DEADLINE, result);
+        assertNotApplied(GatewayResult.Reason.DEADLINE, result);
     }
 
     @Test
     void aWriteWithoutOpenAttemptsIsNotApplied() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT.withTimeoutMillis(100));
+        Future<GatewayResult> result = fixture.gateway.submit(PUT.withTimeoutMillis(100));
         fixture.last().reject(OperationOutcome.Reason.DEADLINE_EXCEEDED);
         fixture.advance(50);
         fixture.last().reject(OperationOutcome.Reason.DEADLINE_EXCEEDED);
@@ -48,12 +48,12 @@ class GatewayDeadlineTest {
             fixture.advance(1);
             fixture.last().answer().tryFail(new WorkerClient.NeverSentException("gone"));
         }
-        assertNotApplied(OperationResult.Reason.DEADLINE, result);
+        assertNotApplied(GatewayResult.Reason.DEADLINE, result);
     }
 
     @Test
     void overloadedWorkersAreAskedAgainAfterPausesUntilTheDeadline() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         int answered = 0;
         while (!result.isComplete()) {
             for (; answered < fixture.sends.size(); answered++) {
@@ -61,13 +61,13 @@ class GatewayDeadlineTest {
             }
             fixture.advance(1);
         }
-        assertNotApplied(OperationResult.Reason.OVERLOADED, result);
+        assertNotApplied(GatewayResult.Reason.OVERLOADED, result);
         assertTrue(fixture.sends.size() > 20 && fixture.sends.size() < 110, "sends: " + fixture.sends.size());
     }
 
     @Test
     void aRetryAfterOverloadCanSucceed() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.last().reject(OperationOutcome.Reason.OVERLOADED);
         fixture.assertSends(1);
         fixture.advance(GatewaySettings.Pauses.DEFAULTS.minMillis());
@@ -87,8 +87,8 @@ class GatewayDeadlineTest {
     void rejectsOperationsAboveTheInFlightLimit() {
         GatewayFixture small = new GatewayFixture(GatewaySettings.DEFAULTS.withMaxInFlight(1));
         small.gateway.updateMap(GatewayFixture.MAP);
-        Future<OperationResult> first = small.gateway.submit(PUT);
-        assertNotApplied(OperationResult.Reason.OVERLOADED, small.gateway.submit(PUT));
+        Future<GatewayResult> first = small.gateway.submit(PUT);
+        assertNotApplied(GatewayResult.Reason.OVERLOADED, small.gateway.submit(PUT));
         small.assertSends(1);
         small.last().done(CREATED);
         assertTrue(first.isComplete());
@@ -98,7 +98,7 @@ class GatewayDeadlineTest {
     @Test
     void noIdIsSentAgainLaterThanHalfTheHorizon() {
         long half = GatewaySettings.Ids.DEFAULTS.retryWindowMillis();
-        Future<OperationResult> result = fixture.gateway.submit(PUT.withTimeoutMillis(2 * half));
+        Future<GatewayResult> result = fixture.gateway.submit(PUT.withTimeoutMillis(2 * half));
         fixture.advance(half + ATTEMPT_TIMEOUT);
         int sends = fixture.sends.size();
         assertTrue(fixture.last().at() <= fixture.send(0).at() + half);
@@ -109,7 +109,7 @@ class GatewayDeadlineTest {
 
     @Test
     void anAnswerAfterTheEndChangesNothing() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(TIMEOUT);
         fixture.sends.forEach(send -> send.done(CREATED));
         assertUnknown(result);
@@ -119,7 +119,7 @@ class GatewayDeadlineTest {
 
     @Test
     void nothingIsSentAfterTheDeadlineByAProcessThatWasFrozen() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.scheduler.freeze(2 * TIMEOUT);
         fixture.assertSends(1);
         assertUnknown(result);

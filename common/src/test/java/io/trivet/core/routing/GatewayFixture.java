@@ -35,9 +35,9 @@ final class GatewayFixture implements WorkerClient {
     static final long ATTEMPT_TIMEOUT = GatewaySettings.Attempts.DEFAULTS.maxMillis();
     static final long FAILOVER_TIMEOUT = ATTEMPT_TIMEOUT + GatewaySettings.Attempts.DEFAULTS.failoverExtraMillis();
     static final long TIMEOUT = GatewaySettings.DEFAULTS.defaultTimeoutMillis();
-    static final ClientOperation PUT = ClientOperation.of(
+    static final GatewayRequest PUT = GatewayRequest.of(
             Bytes.utf8("k"), new Operation.Action.Put(Bytes.utf8("v"), "text/plain", Operation.Action.NO_TTL));
-    static final ClientOperation GET = ClientOperation.of(Bytes.utf8("k"), new Operation.Action.Get());
+    static final GatewayRequest GET = GatewayRequest.of(Bytes.utf8("k"), new Operation.Action.Get());
     static final ClusterMap MAP = map(0, PartitionConfig.of(1, WorkerSet.of(0, 1, 2)));
 
     final GatewayTestScheduler scheduler = new GatewayTestScheduler();
@@ -103,27 +103,27 @@ final class GatewayFixture implements WorkerClient {
         assertEquals(expected, sends.size());
     }
 
-    static void assertEndsWith(WriteReply reply, Future<OperationResult> result) {
+    static void assertEndsWith(WriteReply reply, Future<GatewayResult> result) {
         assertTrue(result.isComplete());
         assertEquals(
                 reply,
-                assertInstanceOf(OperationResult.Done.class, result.result()).reply());
+                assertInstanceOf(GatewayResult.Done.class, result.result()).reply());
     }
 
-    static void assertNotApplied(OperationResult.Reason reason, Future<OperationResult> result) {
+    static void assertNotApplied(GatewayResult.Reason reason, Future<GatewayResult> result) {
         assertTrue(result.isComplete());
         assertEquals(
                 reason,
-                assertInstanceOf(OperationResult.NotApplied.class, result.result())
+                assertInstanceOf(GatewayResult.NotApplied.class, result.result())
                         .reason());
     }
 
-    static void assertUnknown(Future<OperationResult> result) {
+    static void assertUnknown(Future<GatewayResult> result) {
         assertTrue(result.isComplete());
-        assertInstanceOf(OperationResult.Unknown.class, result.result());
+        assertInstanceOf(GatewayResult.Unknown.class, result.result());
     }
 
-    static void assertPending(Future<OperationResult> result) {
+    static void assertPending(Future<GatewayResult> result) {
         assertFalse(result.isComplete());
     }
 

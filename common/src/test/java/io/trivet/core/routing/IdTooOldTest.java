@@ -22,7 +22,7 @@ class IdTooOldTest {
 
     @Test
     void aRejectedOperationGetsANewIdAboveTheReportedId() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.last().notLeader(1);
         fixture.last().tooOld(newest);
         fixture.last().assertIs(1, false, false);
@@ -41,7 +41,7 @@ class IdTooOldTest {
 
     @Test
     void anOpenAttemptMakesTheOutcomeUnknownAfterOneMoreTimeout() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(1).tooOld(newest);
         assertPending(result);
@@ -52,7 +52,7 @@ class IdTooOldTest {
 
     @Test
     void anOpenAttemptCanStillSucceed() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.send(1).tooOld(newest);
         fixture.send(0).done(CREATED);
@@ -73,7 +73,7 @@ class IdTooOldTest {
 
     @Test
     void afterAnUnknownOutcomeTheIdIsKeptAndTheOutcomeIsUnknown() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.last().answer(new OperationOutcome.Unknown());
         fixture.last().tooOld(newest);
         assertUnknown(result);
@@ -81,10 +81,10 @@ class IdTooOldTest {
 
     @Test
     void neverReplacesAClientsId() {
-        Future<OperationResult> result =
+        Future<GatewayResult> result =
                 fixture.gateway.submit(PUT.withId(OperationId.of(fixture.scheduler.wallClockMillis(), 1, 2)));
         fixture.last().tooOld(newest);
-        assertNotApplied(OperationResult.Reason.ID_TOO_OLD, result);
+        assertNotApplied(GatewayResult.Reason.ID_TOO_OLD, result);
         fixture.assertSends(1);
     }
 
@@ -101,14 +101,14 @@ class IdTooOldTest {
 
     @Test
     void anIdFromTheFutureEndsTheOperation() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.last().reject(OperationOutcome.Reason.ID_FROM_THE_FUTURE);
-        assertNotApplied(OperationResult.Reason.ID_FROM_THE_FUTURE, result);
+        assertNotApplied(GatewayResult.Reason.ID_FROM_THE_FUTURE, result);
     }
 
     @Test
     void anIdFromTheFutureIsUnknownWhileAnotherAttemptIsOpen() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.advance(ATTEMPT_TIMEOUT);
         fixture.last().reject(OperationOutcome.Reason.ID_FROM_THE_FUTURE);
         assertUnknown(result);

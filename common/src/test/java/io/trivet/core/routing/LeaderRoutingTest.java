@@ -23,7 +23,7 @@ class LeaderRoutingTest {
 
     @Test
     void aHintIsFollowedAtOnce() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         fixture.last().notLeader(2);
         fixture.last().assertIs(2, false, false);
         fixture.last().done(CREATED);
@@ -138,7 +138,7 @@ class LeaderRoutingTest {
     @Test
     void anOperationWaitsForTheFirstMap() {
         GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS);
-        Future<OperationResult> result = empty.gateway.submit(PUT);
+        Future<GatewayResult> result = empty.gateway.submit(PUT);
         empty.advance(1_000);
         empty.gateway.updateMap(GatewayFixture.MAP);
         empty.advance(GatewaySettings.Pauses.DEFAULTS.maxMillis());
@@ -150,9 +150,9 @@ class LeaderRoutingTest {
     @Test
     void withoutAMapNothingIsApplied() {
         GatewayFixture empty = new GatewayFixture(GatewaySettings.DEFAULTS);
-        Future<OperationResult> result = empty.gateway.submit(PUT);
+        Future<GatewayResult> result = empty.gateway.submit(PUT);
         empty.advance(GatewayFixture.TIMEOUT);
-        assertNotApplied(OperationResult.Reason.DEADLINE, result);
+        assertNotApplied(GatewayResult.Reason.DEADLINE, result);
         assertTrue(empty.mapFetches.size() < 20);
     }
 

@@ -59,13 +59,13 @@ class SuspectWorkersTest {
     /** A full send queue is not a reason for a failover. */
     @Test
     void aBusyWorkerIsRetriedAndNotSuspected() {
-        Future<OperationResult> result = fixture.gateway.submit(PUT);
+        Future<GatewayResult> result = fixture.gateway.submit(PUT);
         while (!result.isComplete()) {
             fixture.last().assertIs(0, false, false);
             fixture.last().answer().tryFail(new WorkerClient.NeverSentException("the send queue is full", true));
             fixture.advance(1);
         }
-        GatewayFixture.assertNotApplied(OperationResult.Reason.OVERLOADED, result);
+        GatewayFixture.assertNotApplied(GatewayResult.Reason.OVERLOADED, result);
         assertEquals(0, fixture.workerAskedFirst());
     }
 

@@ -3,8 +3,8 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.simulation.history.CallResult;
 import java.util.Optional;
 
@@ -28,8 +28,8 @@ final class FinalReads {
 
     private void read(SimGateway gateway, Bytes key) {
         int number = cluster.beginOperation(key, new Operation.Action.Get(), Precondition.NONE);
-        gateway.submit(ClientOperation.of(key, new Operation.Action.Get())).onSuccess(result -> {
-            if (result instanceof OperationResult.Found found) {
+        gateway.submit(GatewayRequest.of(key, new Operation.Action.Get())).onSuccess(result -> {
+            if (result instanceof GatewayResult.Found found) {
                 remaining--;
                 cluster.finishOperation(number, CallResult.found(found.row()));
             } else {

@@ -8,7 +8,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.RowDigest;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -76,13 +76,13 @@ final class RunDigest {
         });
     }
 
-    void addClientResult(int operation, OperationResult result) {
+    void addClientResult(int operation, GatewayResult result) {
         add(Event.CLIENT_RESULT, operation, 0, out -> {
             out.writeOperationId(result.id());
-            out.writeBoolean(result instanceof OperationResult.Done);
-            out.writeBoolean(result instanceof OperationResult.Found);
-            out.writeBoolean(result instanceof OperationResult.Unknown);
-            if (result instanceof OperationResult.NotApplied failed) {
+            out.writeBoolean(result instanceof GatewayResult.Done);
+            out.writeBoolean(result instanceof GatewayResult.Found);
+            out.writeBoolean(result instanceof GatewayResult.Unknown);
+            if (result instanceof GatewayResult.NotApplied failed) {
                 out.writeByte(failed.reason().ordinal());
             }
         });

@@ -5,8 +5,8 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.simulation.history.CallResult;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class SimClient {
                 id.isPresent() || random.below(4) < cluster.profile().load().clientIdQuarters();
         OperationId used = id.orElseGet(
                 () -> OperationId.of(gateway.time().wallClockMillis(), random.nextLong(), random.nextLong()));
-        ClientOperation plain = ClientOperation.of(operation.choice.key(), operation.choice.action())
+        GatewayRequest plain = GatewayRequest.of(operation.choice.key(), operation.choice.action())
                 .withCondition(operation.choice.condition())
                 .withFingerprint(operation.number);
         cluster.trace()
@@ -74,21 +74,21 @@ final class SimClient {
                         () -> onTimeout(operation, submission, clientChoosesId ? Optional.of(used) : Optional.empty()));
     }
 
-    private void onResult(PendingOperation operation, int submission, OperationResult result) {
+    private void onResult(PendingOperation operation, int submission, GatewayResult result) {
         if (operation.ended || operation.submissions != submission) {
             return;
         }
         cluster.trace().add(() -> "client " + operation.number + " receives " + result);
         cluster.digest().addClientResult(operation.number, result);
-        if (result instanceof OperationResult.Unknown && operation.choice.action() instanceof Operation.Action.Get) {
+        if (result instanceof GatewayResult.Unknown && operation.choice.action() instanceof Operation.Action.Get) {
             cluster.invariants().report("a read ends as unknown: " + operation.choice);
         }
-        if (result instanceof OperationResult.Done done) {
+        if (result instanceof GatewayResult.Done done) {
             end(operation, new CallResult.Wrote(done.reply()));
             etags.put(operation.choice.key(), done.reply().etag());
-        } else if (result instanceof OperationResult.Found found) {
+        } else if (result instanceof GatewayResult.Found found) {
             end(operation, read(operation, found.row()));
-        } else if (result instanceof OperationResult.NotApplied && submission == 1) {
+        } else if (result instanceof GatewayResult.NotApplied && submission == 1) {
             end(operation, CallResult.FAILED);
         } else {
             retryOrGiveUp(operation, Optional.of(result.id()));

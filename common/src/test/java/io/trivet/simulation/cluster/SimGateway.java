@@ -3,9 +3,9 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
-import io.trivet.core.routing.ClientOperation;
 import io.trivet.core.routing.Gateway;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.simulation.world.SimScheduler;
@@ -50,8 +50,8 @@ final class SimGateway implements WorkerClient {
         start();
     }
 
-    Future<OperationResult> submit(ClientOperation submission) {
-        Promise<OperationResult> result = Promise.promise();
+    Future<GatewayResult> submit(GatewayRequest submission) {
+        Promise<GatewayResult> result = Promise.promise();
         Gateway current = gateway;
         time.deliver(() -> current.submit(submission).onComplete(result));
         return result.future();

@@ -5,8 +5,8 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Stamp;
-import io.trivet.core.routing.ClientOperation;
-import io.trivet.core.routing.OperationResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.WatchCursor;
 import io.trivet.core.watch.WatchEvent;
@@ -74,7 +74,7 @@ final class SimWatchClient {
     private void triggerElections() {
         if (cluster.isHealed()) {
             for (int key = 0; key < cluster.profile().shape().keys(); key++) {
-                cluster.pickGateway(random).submit(ClientOperation.of(cluster.key(key), new Operation.Action.Get()));
+                cluster.pickGateway(random).submit(GatewayRequest.of(cluster.key(key), new Operation.Action.Get()));
             }
         }
     }
@@ -169,8 +169,8 @@ final class SimWatchClient {
         }
         SimGateway through = cluster.pickGateway(random);
         boolean[] answered = {false};
-        through.submit(ClientOperation.of(key, new Operation.Action.Get())).onSuccess(result -> {
-            if (!answered[0] && result instanceof OperationResult.Found found) {
+        through.submit(GatewayRequest.of(key, new Operation.Action.Get())).onSuccess(result -> {
+            if (!answered[0] && result instanceof GatewayResult.Found found) {
                 answered[0] = true;
                 onRead(started, key, found.row());
             }

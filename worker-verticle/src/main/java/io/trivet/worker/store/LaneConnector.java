@@ -26,7 +26,7 @@ final class LaneConnector {
             UpsertStatement.ROWS_AND_STATES_SQL,
             DeleteStatement.SQL,
             DroppedRowCleanup.DeletePage.SQL,
-            LastSeenStatement.SQL);
+            SaveClusterStateStatement.SQL);
 
     /** Without a timeout, a server that has vanished would block the attempt forever. */
     private static final long TIMEOUT_SECONDS = 60;

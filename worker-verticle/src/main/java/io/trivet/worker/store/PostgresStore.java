@@ -127,7 +127,7 @@ public final class PostgresStore implements ReplicaStorage {
     /** Saves the cluster map and the lineages of other workers, if they are newer than the stored values. */
     public Future<Void> saveLastSeen(Optional<ClusterMap> map, Collection<DatabaseLineage> seen) {
         return unlessFailed(() -> {
-            LastSeenStatement statement = new LastSeenStatement(map, List.copyOf(seen));
+            SaveClusterStateStatement statement = new SaveClusterStateStatement(map, List.copyOf(seen));
             pipeline.add(statement);
             return statement.done();
         });

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * <p>A leadership can span several ballots ({@link BallotRenewal}), but it never restarts once it has ended.
  */
 public final class Leader {
-    private final LaneContext lane;
+    private final SharedLeaderResources lane;
     private final int partition;
     private final BallotGenerator ballots;
     private final KeyCache cache;
@@ -42,7 +42,8 @@ public final class Leader {
     private int leaderHint = Rejected.NO_HINT;
 
     /** Sends nothing yet. Register the leader before you call {@link #prepare}, which may end it immediately. */
-    public Leader(LaneContext lane, int partition, PartitionConfig config, Ballot ballot, BallotGenerator ballots) {
+    public Leader(
+            SharedLeaderResources lane, int partition, PartitionConfig config, Ballot ballot, BallotGenerator ballots) {
         this.lane = lane;
         this.cache = new KeyCache(this);
         this.partition = partition;
@@ -282,7 +283,7 @@ public final class Leader {
         return ballots;
     }
 
-    LaneContext lane() {
+    SharedLeaderResources lane() {
         return lane;
     }
 

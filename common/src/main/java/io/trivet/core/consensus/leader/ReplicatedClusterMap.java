@@ -33,7 +33,7 @@ public final class ReplicatedClusterMap {
     public static ReplicatedClusterMap prepare(
             ReplicaEnvironment env, PartitionConfig mapVoters, BallotGenerator ballots) {
         Optional<Ballot> ballot = ballots.next(mapVoters);
-        LaneContext lane = new LaneContext(env);
+        SharedLeaderResources lane = new SharedLeaderResources(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
         leader.prepare();
         return new ReplicatedClusterMap(leader);

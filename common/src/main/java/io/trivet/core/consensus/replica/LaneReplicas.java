@@ -1,7 +1,7 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.core.consensus.leader.LaneContext;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.leader.SharedLeaderResources;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -31,7 +31,7 @@ public final class LaneReplicas {
     private final ReplicaEnvironment env;
     private final ReplicaStorage storage;
     private final IntPredicate belongsToLane;
-    private final LaneContext lane;
+    private final SharedLeaderResources lane;
     private final Map<Integer, PartitionReplica> replicas = new HashMap<>();
     private Optional<ClusterMap> map = Optional.empty();
     private boolean closed;
@@ -44,7 +44,7 @@ public final class LaneReplicas {
         this.env = env;
         this.storage = storage;
         this.belongsToLane = belongsToLane;
-        this.lane = new LaneContext(env);
+        this.lane = new SharedLeaderResources(env);
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 

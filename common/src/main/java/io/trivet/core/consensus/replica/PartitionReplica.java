@@ -1,8 +1,8 @@
 package io.trivet.core.consensus.replica;
 
 import io.trivet.core.consensus.leader.BallotGenerator;
-import io.trivet.core.consensus.leader.LaneContext;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.leader.SharedLeaderResources;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -22,7 +22,7 @@ final class PartitionReplica {
     private final int partition;
     private final ReplicaEnvironment env;
     private final ReplicaStorage storage;
-    private final LaneContext lane;
+    private final SharedLeaderResources lane;
     private final Acceptor acceptor;
     private final BallotGenerator ballots;
     private Optional<Leader> leader = Optional.empty();
@@ -31,7 +31,11 @@ final class PartitionReplica {
     private boolean closed;
 
     PartitionReplica(
-            int partition, ReplicaEnvironment env, ReplicaStorage storage, LaneContext lane, AcceptorState recovered) {
+            int partition,
+            ReplicaEnvironment env,
+            ReplicaStorage storage,
+            SharedLeaderResources lane,
+            AcceptorState recovered) {
         this.partition = partition;
         this.env = env;
         this.storage = storage;

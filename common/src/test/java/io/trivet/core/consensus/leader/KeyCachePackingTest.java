@@ -28,8 +28,8 @@ class KeyCachePackingTest {
             ConsensusSettings.Times.DEFAULT,
             new ConsensusSettings.Limits(8, 1, 1 << 20, 1 << 20, 4 * ROW_BYTES, 100, 100, 10));
 
-    private final LaneContext lane =
-            new LaneContext(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS));
+    private final SharedLeaderResources lane =
+            new SharedLeaderResources(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS));
     private final KeyCache cache = cache(0);
 
     private KeyCache cache(int partition) {

@@ -26,7 +26,7 @@ class KeyCacheTest {
             ConsensusSettings.Times.DEFAULT, new ConsensusSettings.Limits(8, 4, 30, 50, 0, 100, 100, 10));
 
     private final ReplicaEnvironment env = ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS);
-    private final LaneContext lane = new LaneContext(env);
+    private final SharedLeaderResources lane = new SharedLeaderResources(env);
     private KeyCache cache = cacheOf(0);
 
     private KeyCache cacheOf(int partition) {

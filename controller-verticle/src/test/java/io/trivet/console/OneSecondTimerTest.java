@@ -8,10 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class SecondTickerTest {
+final class OneSecondTimerTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private final List<String> calls = new ArrayList<>();
-    private final SecondTicker ticker = new SecondTicker(
+    private final OneSecondTimer ticker = new OneSecondTimer(
             scheduler,
             seconds -> calls.add(seconds + " missed"),
             uninterrupted -> calls.add(uninterrupted ? "whole" : "not whole"));

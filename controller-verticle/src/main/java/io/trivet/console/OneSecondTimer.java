@@ -7,7 +7,7 @@ import java.util.function.IntConsumer;
  * Calls a listener at the end of each second, without drift. Also reports when this process stalled, so that its own
  * pauses do not show up as outages of the cluster.
  */
-final class SecondTicker {
+final class OneSecondTimer {
     private static final long SECOND_MILLIS = 1_000;
     private static final long TICK_MILLIS = 50;
     /** A tick that is this late means that the process was frozen or starved of CPU. */
@@ -20,7 +20,7 @@ final class SecondTicker {
     private long maxDelayMillis;
     private boolean stopped;
 
-    SecondTicker(Scheduler scheduler, IntConsumer onMissedSeconds, Listener listener) {
+    OneSecondTimer(Scheduler scheduler, IntConsumer onMissedSeconds, Listener listener) {
         this.scheduler = scheduler;
         this.onMissedSeconds = onMissedSeconds;
         this.listener = listener;

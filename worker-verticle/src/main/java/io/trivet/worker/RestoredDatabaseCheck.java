@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * <p>The check asks other workers for the lineage that they last saw, until enough have responded. It skips workers
  * without replicas, which may have been down for months without harm.
  */
-final class LineageCheck {
+final class RestoredDatabaseCheck {
     private static final long RETRY_MILLIS = 500;
     /** Three heartbeats, to learn the newest map. The map in an old backup may list no other workers. */
     private static final long MAP_WAIT_MILLIS = 1_500;
@@ -41,7 +41,7 @@ final class LineageCheck {
     private final Promise<Void> result = Promise.promise();
     private final long startedAt;
 
-    private LineageCheck(
+    private RestoredDatabaseCheck(
             Supplier<DatabaseLineage> ownLineage,
             RpcEndpoint endpoint,
             Scheduler scheduler,
@@ -71,7 +71,8 @@ final class LineageCheck {
             WorkerDirectory directory,
             Supplier<ClusterMap> newestMap,
             Predicate<UUID> declaredLost) {
-        LineageCheck check = new LineageCheck(ownLineage, endpoint, scheduler, directory, newestMap, declaredLost);
+        RestoredDatabaseCheck check =
+                new RestoredDatabaseCheck(ownLineage, endpoint, scheduler, directory, newestMap, declaredLost);
         check.ask();
         return check.result.future();
     }

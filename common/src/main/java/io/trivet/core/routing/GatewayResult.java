@@ -6,12 +6,12 @@ import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
 /** The result of an operation for its client: served, not applied, or unknown. A read is never unknown. */
-public sealed interface OperationResult {
+public sealed interface GatewayResult {
     /** Returns the client's idempotency key, or else the last id that the gateway used. */
     OperationId id();
 
     /** A worker has served the operation. */
-    sealed interface Served extends OperationResult {
+    sealed interface Served extends GatewayResult {
         int worker();
     }
 
@@ -22,13 +22,13 @@ public sealed interface OperationResult {
     record Found(OperationId id, int worker, Optional<Row> row) implements Served {}
 
     /** A read with a size limit found a longer value. */
-    record TooLarge(OperationId id, int size) implements OperationResult {}
+    record TooLarge(OperationId id, int size) implements GatewayResult {}
 
     /** This submission was not applied and never will be. An earlier one with the same client id may have been. */
-    record NotApplied(OperationId id, Reason reason) implements OperationResult {}
+    record NotApplied(OperationId id, Reason reason) implements GatewayResult {}
 
     /** The write may have been applied, may be applied later, or may never be applied. */
-    record Unknown(OperationId id) implements OperationResult {}
+    record Unknown(OperationId id) implements GatewayResult {}
 
     /** The reason why an operation was not applied. */
     enum Reason {

@@ -7,11 +7,11 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
 /** Serves the liveness and readiness probes, the metrics and the OpenAPI document. */
-public final class ProbeEndpoints {
+public final class MonitoringEndpoints {
     private final TelemetrySource telemetry;
     private final String openApi;
 
-    public ProbeEndpoints(TelemetrySource telemetry, String openApi) {
+    public MonitoringEndpoints(TelemetrySource telemetry, String openApi) {
         this.telemetry = telemetry;
         this.openApi = openApi;
     }

@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Runs as worker 0. Each test sets the lineage that other workers have seen of it. */
-final class LineageCheckTest {
+final class RestoredDatabaseCheckTest {
     private static final DatabaseLineage OWN = MembershipSamples.lineage(0, 5, 100);
 
     private final InMemoryNetwork network = new InMemoryNetwork();
@@ -55,7 +55,7 @@ final class LineageCheckTest {
     }
 
     private Future<Void> startCheck() {
-        return LineageCheck.run(
+        return RestoredDatabaseCheck.run(
                 () -> announced,
                 endpoint,
                 here.scheduler(),
@@ -78,7 +78,8 @@ final class LineageCheckTest {
 
     private void assertRejected(DatabaseLineage seen, String reason) {
         String message = assertInstanceOf(
-                        LineageCheck.RejectedException.class, checkAgainst(seen).cause())
+                        RestoredDatabaseCheck.RejectedException.class,
+                        checkAgainst(seen).cause())
                 .getMessage();
         assertTrue(message.contains(reason), message);
         assertTrue(message.contains("NEW_IDENTITY=" + OWN.identity()), message);
@@ -138,7 +139,7 @@ final class LineageCheckTest {
         assertFalse(result.isComplete());
         newest = present;
         network.advance(2_000);
-        assertInstanceOf(LineageCheck.RejectedException.class, result.cause());
+        assertInstanceOf(RestoredDatabaseCheck.RejectedException.class, result.cause());
     }
 
     @Test

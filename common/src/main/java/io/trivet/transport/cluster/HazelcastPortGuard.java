@@ -17,10 +17,10 @@ import com.hazelcast.internal.server.tcp.PacketEncoder;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 
 /** Applies {@link PortLimits} to Hazelcast's connections. Hazelcast has no settings for such limits. */
-final class BoundedNodeExtension extends DefaultNodeExtension {
+final class HazelcastPortGuard extends DefaultNodeExtension {
     private final PortLimits limits = new PortLimits("CLUSTER_PORT", BoundedPacketDecoder.MAX_INCOMPLETE_BYTES);
 
-    private BoundedNodeExtension(Node node) {
+    private HazelcastPortGuard(Node node) {
         super(node);
     }
 
@@ -29,7 +29,7 @@ final class BoundedNodeExtension extends DefaultNodeExtension {
                 config, config.getInstanceName(), new DefaultNodeContext() {
                     @Override
                     public NodeExtension createNodeExtension(Node node) {
-                        return new BoundedNodeExtension(node);
+                        return new HazelcastPortGuard(node);
                     }
                 });
     }

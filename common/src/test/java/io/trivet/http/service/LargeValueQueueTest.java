@@ -14,10 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the queueing and rejection of large transfers. */
-class TransferQueueTest {
+class LargeValueQueueTest {
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final TransferQueue queue =
-            new TransferQueue(scheduler, 100, () -> new ProblemException(ProblemType.OVERLOADED, "overloaded"));
+    private final LargeValueQueue queue =
+            new LargeValueQueue(scheduler, 100, () -> new ProblemException(ProblemType.OVERLOADED, "overloaded"));
     private final List<Promise<Long>> started = new ArrayList<>();
 
     private Future<Long> transfer(int bytes, long timeout) {

@@ -3,14 +3,14 @@ package io.trivet.core.consensus.leader;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 
 /** The batching, throttles and memory budget that all leaders of a lane share. */
-public final class LaneContext {
+public final class SharedLeaderResources {
     private final ReplicaEnvironment env;
     private final ConfirmationBatcher confirmationBatcher;
     private final JoiningReplicaSync.Throttle syncThrottle;
     private final ScanThrottle scanThrottle;
     private final KeyCacheBudget cacheBudget;
 
-    public LaneContext(ReplicaEnvironment env) {
+    public SharedLeaderResources(ReplicaEnvironment env) {
         this.env = env;
         this.confirmationBatcher = new ConfirmationBatcher(env);
         this.syncThrottle = new JoiningReplicaSync.Throttle(env);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Saves the newest cluster map and the lineages of other workers. Older values never overwrite newer values. */
-final class LastSeenStatement implements FencedStatement {
+final class SaveClusterStateStatement implements FencedStatement {
     static final String SQL = Fence.WRITE_GUARD + """
             , n as (
               update node set map_version = $4, map = $5 from f where map_version < $4
@@ -39,7 +39,7 @@ final class LastSeenStatement implements FencedStatement {
     /**
      * @param seen at most one lineage for each identity
      */
-    LastSeenStatement(Optional<ClusterMap> map, List<DatabaseLineage> seen) {
+    SaveClusterStateStatement(Optional<ClusterMap> map, List<DatabaseLineage> seen) {
         this.map = map;
         this.seen = seen;
     }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Limits the large values in flight between this gateway and the workers. More would not raise the throughput. They
  * would fill the workers' memory and delay small operations until healthy leaders look frozen.
  */
-final class TransferQueue {
+final class LargeValueQueue {
     /** An unusually slow transfer stops counting, so that an unavailable partition cannot block the others. */
     private static final long MIN_STUCK_MILLIS = 1_000;
 
@@ -40,7 +40,7 @@ final class TransferQueue {
     /**
      * @param windowBytes no transfer starts while this many bytes are in flight
      */
-    TransferQueue(Scheduler scheduler, long windowBytes, Supplier<ProblemException> overloaded) {
+    LargeValueQueue(Scheduler scheduler, long windowBytes, Supplier<ProblemException> overloaded) {
         this.scheduler = scheduler;
         this.windowBytes = windowBytes;
         this.overloaded = overloaded;

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param timeoutMillis how long the client waits, or {@link #DEFAULT_TIMEOUT}
  * @param id the client's idempotency key. It may have been used before, on any gateway, so it always counts as a retry.
  */
-public record ClientOperation(
+public record GatewayRequest(
         Bytes key,
         Operation.Action action,
         Precondition condition,
@@ -22,34 +22,34 @@ public record ClientOperation(
         Optional<OperationId> id) {
     public static final long DEFAULT_TIMEOUT = 0;
 
-    public ClientOperation {
+    public GatewayRequest {
         if (timeoutMillis < 0) {
             throw new IllegalArgumentException("the timeout must not be negative: " + timeoutMillis);
         }
     }
 
-    public static ClientOperation of(Bytes key, Operation.Action action) {
-        return new ClientOperation(key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
+    public static GatewayRequest of(Bytes key, Operation.Action action) {
+        return new GatewayRequest(key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
     }
 
-    public ClientOperation withAction(Operation.Action other) {
-        return new ClientOperation(key, other, condition, fingerprint, timeoutMillis, id);
+    public GatewayRequest withAction(Operation.Action other) {
+        return new GatewayRequest(key, other, condition, fingerprint, timeoutMillis, id);
     }
 
-    public ClientOperation withCondition(Precondition other) {
-        return new ClientOperation(key, action, other, fingerprint, timeoutMillis, id);
+    public GatewayRequest withCondition(Precondition other) {
+        return new GatewayRequest(key, action, other, fingerprint, timeoutMillis, id);
     }
 
-    public ClientOperation withFingerprint(int other) {
-        return new ClientOperation(key, action, condition, other, timeoutMillis, id);
+    public GatewayRequest withFingerprint(int other) {
+        return new GatewayRequest(key, action, condition, other, timeoutMillis, id);
     }
 
-    public ClientOperation withTimeoutMillis(long millis) {
-        return new ClientOperation(key, action, condition, fingerprint, millis, id);
+    public GatewayRequest withTimeoutMillis(long millis) {
+        return new GatewayRequest(key, action, condition, fingerprint, millis, id);
     }
 
-    public ClientOperation withId(OperationId clientId) {
-        return new ClientOperation(key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId));
+    public GatewayRequest withId(OperationId clientId) {
+        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId));
     }
 
     long timeoutOr(long defaultTimeout) {
