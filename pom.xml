@@ -46,6 +46,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <xz.version>1.12</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>

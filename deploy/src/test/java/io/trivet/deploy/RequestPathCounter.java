@@ -1,12 +1,12 @@
 package io.trivet.deploy;
 
-import com.sun.jdi.Bootstrap;
-import com.sun.jdi.Method;
-import com.sun.jdi.VirtualMachine;
-import com.sun.jdi.connect.AttachingConnector;
-import com.sun.jdi.event.EventSet;
-import com.sun.jdi.request.BreakpointRequest;
-import com.sun.jdi.request.EventRequest;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,107 +15,124 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.jacoco.core.runtime.RemoteControlReader;
+import org.jacoco.core.runtime.RemoteControlWriter;
 
 /**
  * Lists the top-level types whose code runs for a PUT and for a GET, on all nodes. {@code deploy/count-types} runs it.
  *
- * <p>It sets a breakpoint in every method and repeats the request. Only methods that run every time count, which leaves
- * out background work such as heartbeats.
+ * <p>It repeats each request and reads the code coverage from JaCoCo. Only code that runs every time counts, which
+ * leaves out background work such as heartbeats.
  */
 public final class RequestPathCounter {
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = 100;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final List<VirtualMachine> nodes = new ArrayList<>();
+    private final List<Agent> agents = new ArrayList<>();
 
     private RequestPathCounter() {}
 
-    /** Takes the URL of a key, followed by the process ids of the nodes. */
+    /** Takes JaCoCo's agent jar, the URL of a key, and the command that starts the cluster. */
     public static void main(String[] args) throws Exception {
         RequestPathCounter counter = new RequestPathCounter();
-        for (int i = 1; i < args.length; i++) {
-            counter.attach(args[i]);
-        }
-        HttpRequest.Builder key = HttpRequest.newBuilder(URI.create(args[0])).timeout(Duration.ofSeconds(30));
+        counter.startCluster(args[0], List.of(args).subList(2, args.length));
+        HttpRequest.Builder key =
+                HttpRequest.newBuilder(URI.create(args[1])).timeout(Duration.ofMillis(TIMEOUT_MILLIS));
         counter.printTypes(key.PUT(HttpRequest.BodyPublishers.ofString("ripe")).build());
         counter.printTypes(key.GET().build());
     }
 
-    private void attach(String pid) throws Exception {
-        AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
-                .filter(candidate -> candidate.name().endsWith("ProcessAttach"))
-                .findFirst()
-                .orElseThrow();
-        var arguments = connector.defaultArguments();
-        arguments.get("pid").setValue(pid);
-        nodes.add(connector.attach(arguments));
+    private void startCluster(String agentJar, List<String> command) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            ProcessBuilder start =
+                    new ProcessBuilder(command).inheritIO().redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            String options = "output=tcpclient,includes=io.trivet.*,dumponexit=false,port=" + server.getLocalPort();
+            start.environment().put("JAVA_TOOL_OPTIONS", "-javaagent:" + agentJar + "=" + options);
+            if (start.start().waitFor() != 0) {
+                throw new IllegalStateException("The cluster did not start.");
+            }
+            server.setSoTimeout(1_000);
+            while (true) {
+                Socket socket = server.accept();
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                agents.add(new Agent(socket));
+            }
+        } catch (SocketTimeoutException allAccepted) {
+            // The start command had an agent too, but it has exited.
+            agents.removeIf(agent -> !agent.send(false) || !agent.receive(new HashSet<>()));
+        }
     }
 
     private void printTypes(HttpRequest request) throws Exception {
-        // Breakpoints need loaded classes.
-        for (int round = 0; round < ROUNDS; round++) {
-            send(request);
+        // The first request takes other branches, for example to create the key.
+        probesHitBy(request);
+        Set<Probe> always = probesHitBy(request);
+        for (int round = 1; round < ROUNDS; round++) {
+            always.retainAll(probesHitBy(request));
         }
-        List<BreakpointRequest> breakpoints = new ArrayList<>();
-        nodes.forEach(node -> breakpoints.addAll(createBreakpoints(node)));
-        for (int round = 0; round < ROUNDS; round++) {
-            breakpoints.forEach(EventRequest::enable);
-            send(request);
-            breakpoints.forEach(EventRequest::disable);
-            Set<String> hit = methodsHit();
-            breakpoints.removeIf(breakpoint -> !hit.contains(methodName(breakpoint)));
-        }
-        List<String> types = breakpoints.stream()
-                .map(breakpoint -> breakpoint.location().declaringType().name().replaceAll("\\$.*", ""))
+        List<String> types = always.stream()
+                .map(probe -> probe.className().replaceAll("\\$.*", ""))
                 .distinct()
                 .sorted()
-                .map(name -> name.replaceAll(".*\\.", ""))
+                .map(name -> name.replaceAll(".*/", ""))
                 .toList();
         System.out.printf(
                 "%s passes through %d types:%n%s%n%n", request.method(), types.size(), String.join(" ", types));
     }
 
-    private static List<BreakpointRequest> createBreakpoints(VirtualMachine node) {
-        List<BreakpointRequest> breakpoints = node.allClasses().stream()
-                .filter(type ->
-                        type.name().startsWith("io.trivet.") && !type.name().contains("$$Lambda") && type.isPrepared())
-                .flatMap(type -> type.methods().stream())
-                .map(Method::location)
-                .filter(Objects::nonNull)
-                .map(node.eventRequestManager()::createBreakpointRequest)
-                .toList();
-        for (BreakpointRequest breakpoint : breakpoints) {
-            breakpoint.setSuspendPolicy(EventRequest.SUSPEND_NONE);
-            breakpoint.addCountFilter(1);
+    private Set<Probe> probesHitBy(HttpRequest request) throws Exception {
+        resetCoverage(false);
+        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() >= 300) {
+            throw new IllegalStateException(request + " failed: " + response.body());
         }
-        return breakpoints;
+        return resetCoverage(true);
     }
 
-    private Set<String> methodsHit() throws InterruptedException {
-        Set<String> hit = new HashSet<>();
-        for (VirtualMachine node : nodes) {
-            for (EventSet events = node.eventQueue().remove(1);
-                    events != null;
-                    events = node.eventQueue().remove(1)) {
-                events.stream()
-                        .filter(event -> event.request() != null)
-                        .forEach(event -> hit.add(methodName((BreakpointRequest) event.request())));
-            }
+    /** Asks all agents before it waits for any, so that little background work falls between two resets. */
+    private Set<Probe> resetCoverage(boolean dump) {
+        Set<Probe> hit = new HashSet<>();
+        if (!agents.stream().allMatch(agent -> agent.send(dump))
+                || !agents.stream().allMatch(agent -> agent.receive(hit))) {
+            throw new IllegalStateException("A node has stopped.");
         }
         return hit;
     }
 
-    private static String methodName(BreakpointRequest breakpoint) {
-        return breakpoint.location().method().toString();
-    }
+    private record Probe(String className, int index) {}
 
-    private void send(HttpRequest request) throws Exception {
-        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() >= 300) {
-            throw new IllegalStateException(request + " failed: " + response.body());
+    /** The connection to one process. Its methods return false if the process has exited. */
+    private record Agent(RemoteControlReader in, RemoteControlWriter out) {
+        Agent(Socket socket) throws IOException {
+            this(
+                    new RemoteControlReader(new BufferedInputStream(socket.getInputStream())),
+                    new RemoteControlWriter(new BufferedOutputStream(socket.getOutputStream())));
+        }
+
+        boolean send(boolean dump) {
+            try {
+                out.visitDumpCommand(dump, true);
+                out.flush();
+                return true;
+            } catch (IOException closed) {
+                return false;
+            }
+        }
+
+        boolean receive(Set<Probe> hit) {
+            in.setSessionInfoVisitor(session -> {});
+            in.setExecutionDataVisitor(data -> IntStream.range(0, data.getProbes().length)
+                    .filter(index -> data.getProbes()[index])
+                    .forEach(index -> hit.add(new Probe(data.getName(), index))));
+            try {
+                return in.read();
+            } catch (IOException closed) {
+                return false;
+            }
         }
     }
 }
