@@ -27,9 +27,9 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Route;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.server.Route.Kind;
+import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
-import io.trivet.http.service.ReplicaAcknowledgement;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -52,7 +52,7 @@ final class ApiRoutes {
     private final RebalanceTracker rebalance;
     private final MemoryBudget memory;
     private final KeyValueService service;
-    private final ReplicaAcknowledgement replication;
+    private final AcksAllWaiter replication;
     private final JsonParserThread parser;
     private final List<Route> routes = new ArrayList<>();
 
@@ -72,7 +72,7 @@ final class ApiRoutes {
         this.rebalance = rebalance;
         this.memory = memory;
         this.service = new KeyValueService(backend, settings);
-        this.replication = new ReplicaAcknowledgement(backend);
+        this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
     }
 

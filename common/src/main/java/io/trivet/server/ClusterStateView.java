@@ -8,7 +8,7 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
-import io.trivet.membership.ActiveController;
+import io.trivet.membership.ActiveControllerElection;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetector;
 import io.trivet.membership.NodeHealth;
@@ -96,7 +96,7 @@ final class ClusterStateView implements ClusterInfo {
 
     @Override
     public Optional<String> activeController() {
-        return ActiveController.find(nodeList).map(NodeInfo::name);
+        return ActiveControllerElection.find(nodeList).map(NodeInfo::name);
     }
 
     /** If several workers claim the partition, the highest ballot wins. */

@@ -4,7 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.UnavailableException;
-import io.trivet.membership.ActiveController;
+import io.trivet.membership.ActiveControllerElection;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.RpcRequest;
@@ -68,7 +68,7 @@ final class RpcAdminClient implements AdminClient {
 
     private Future<CommandResult> sendOnce(AdminCommand command, long deadline) {
         Optional<String> address =
-                ActiveController.find(nodeList).map(active -> active.address(EventBusAddresses.MAIN_ENDPOINT));
+                ActiveControllerElection.find(nodeList).map(active -> active.address(EventBusAddresses.MAIN_ENDPOINT));
         if (address.isEmpty()) {
             return Future.succeededFuture(notSent("no controller has sent a heartbeat recently"));
         }

@@ -3,7 +3,7 @@ package io.trivet.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
@@ -78,7 +78,7 @@ final class RpcStorageClient implements WorkerStorageClient {
     }
 
     @Override
-    public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
+    public Future<WorkerSet> holders(Bytes key, RowStamp atLeast, int enough, long timeoutMillis) {
         Promise<WorkerSet> holders = Promise.promise();
         partition(key)
                 .onSuccess(partition -> poll(
@@ -90,7 +90,7 @@ final class RpcStorageClient implements WorkerStorageClient {
     }
 
     private record ReplicaSearch(
-            Bytes key, int partition, Stamp atLeast, int enough, long deadline, Promise<WorkerSet> holders) {}
+            Bytes key, int partition, RowStamp atLeast, int enough, long deadline, Promise<WorkerSet> holders) {}
 
     private void poll(ReplicaSearch search, WorkerSet known) {
         WorkerSet[] found = {known};
@@ -126,7 +126,7 @@ final class RpcStorageClient implements WorkerStorageClient {
     }
 
     /** A higher stamp also counts: a new leader may have restamped the same write. */
-    private static boolean holds(RpcResponse.StoredRow found, Stamp atLeast) {
+    private static boolean holds(RpcResponse.StoredRow found, RowStamp atLeast) {
         return found.row().filter(row -> row.stamp().compareTo(atLeast) >= 0).isPresent();
     }
 }

@@ -3,7 +3,7 @@ package io.trivet.http;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Item;
@@ -85,7 +85,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
+    public Future<WorkerSet> holders(Bytes key, RowStamp atLeast, int enough, long timeoutMillis) {
         if (failure.isPresent()) {
             return Future.failedFuture(failure.get());
         }

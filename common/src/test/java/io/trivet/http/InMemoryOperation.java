@@ -8,7 +8,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
@@ -33,7 +33,7 @@ final class InMemoryOperation {
 
     static KeyState gone(KeyState expired) {
         return new KeyState(
-                KeyState.Content.TOMBSTONE, Stamp.NONE, 0, KeyState.NEVER, 0, expired.clock(), expired.recent());
+                KeyState.Content.TOMBSTONE, RowStamp.NONE, 0, KeyState.NEVER, 0, expired.clock(), expired.recent());
     }
 
     KeyState state() {
@@ -89,7 +89,7 @@ final class InMemoryOperation {
     }
 
     private void change(KeyState.Content content, boolean written, long expiresAt) {
-        Stamp etag = written ? new Stamp(BALLOT, step) : state.etag();
+        RowStamp etag = written ? new RowStamp(BALLOT, step) : state.etag();
         long version = content.isValue() ? state.version() + 1 : 0;
         VectorClock clock = state.clock().tick(VectorClock.LOCAL);
         state = new KeyState(content, etag, version, expiresAt, wallClock, clock, state.recent());
@@ -109,6 +109,6 @@ final class InMemoryOperation {
     }
 
     private WriteReply reply(Kind kind, long number) {
-        return new WriteReply(kind, state.isPresent() ? state.etag() : Stamp.NONE, state.version(), number);
+        return new WriteReply(kind, state.isPresent() ? state.etag() : RowStamp.NONE, state.version(), number);
     }
 }

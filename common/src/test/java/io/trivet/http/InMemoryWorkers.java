@@ -9,7 +9,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -103,8 +103,8 @@ final class InMemoryWorkers implements WorkerClient {
         return Optional.ofNullable(states.get(key)).map(state -> new Row(stamp(state), state));
     }
 
-    private Stamp stamp(KeyState state) {
-        return new Stamp(
+    private RowStamp stamp(KeyState state) {
+        return new RowStamp(
                 InMemoryOperation.BALLOT, Math.max(steps.get(), state.etag().step()));
     }
 }

@@ -6,7 +6,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -100,8 +100,8 @@ public final class MembershipSamples {
                 0);
     }
 
-    public static Stamp stamp(long step) {
-        return new Stamp(Ballot.of(1, 1, 1), step);
+    public static RowStamp stamp(long step) {
+        return new RowStamp(Ballot.of(1, 1, 1), step);
     }
 
     public static Row row(long step, String value) {

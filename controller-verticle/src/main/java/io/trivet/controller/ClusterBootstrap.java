@@ -2,8 +2,8 @@ package io.trivet.controller;
 
 import io.trivet.controller.WorkerDiscovery.WorkerReport;
 import io.trivet.core.planning.Placement;
-import io.trivet.core.topology.BootstrapCheck;
-import io.trivet.core.topology.BootstrapCheck.Verdict;
+import io.trivet.core.topology.BootstrapSafetyCheck;
+import io.trivet.core.topology.BootstrapSafetyCheck.Verdict;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -43,7 +43,7 @@ final class ClusterBootstrap {
     /** Returns a first map, or nothing if the cluster cannot be bootstrapped now. */
     Optional<ClusterMap> propose() {
         List<NodeInfo> workers = discovery.workers();
-        Verdict verdict = BootstrapCheck.decide(settings.mapVoters(), WorkerDiscovery.byName(workers));
+        Verdict verdict = BootstrapSafetyCheck.decide(settings.mapVoters(), WorkerDiscovery.byName(workers));
         if (verdict instanceof Verdict.Bootstrap bootstrap) {
             return proposeWith(workers, bootstrap.mapVoters());
         }
@@ -68,7 +68,8 @@ final class ClusterBootstrap {
         }
     }
 
-    private Optional<ClusterMap> proposeWith(List<NodeInfo> workers, List<BootstrapCheck.DiscoveredWorker> mapVoters) {
+    private Optional<ClusterMap> proposeWith(
+            List<NodeInfo> workers, List<BootstrapSafetyCheck.DiscoveredWorker> mapVoters) {
         long since = votersUpSince.orElseGet(clock::getAsLong);
         votersUpSince = Optional.of(since);
         if (workers.size() < settings.workers() && clock.getAsLong() - since < settings.timeoutMillis()) {

@@ -52,7 +52,7 @@ final class ClusterMapManager {
     private final WorkerDiscovery discovery;
     private final ClusterBootstrap bootstrap;
     private final MapMaintenance maintenance;
-    private final ActiveControllerCandidacy candidacy;
+    private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
     private Optional<ReplicatedClusterMap> leadership = Optional.empty();
     private long publishedAt;
@@ -70,7 +70,7 @@ final class ClusterMapManager {
             WorkerDiscovery discovery,
             ClusterBootstrap bootstrap,
             MapMaintenance maintenance,
-            ActiveControllerCandidacy candidacy) {
+            ControllerCandidacy candidacy) {
         this.maps = maps;
         this.transport = transport;
         this.session = session;

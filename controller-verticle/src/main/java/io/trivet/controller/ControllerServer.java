@@ -28,7 +28,7 @@ final class ControllerServer implements LineageSource {
     private final Scheduler scheduler;
     private final ClusterMembership membership;
     private final GatewayServer server;
-    private final ActiveControllerCandidacy candidacy;
+    private final ControllerCandidacy candidacy;
     private final ClusterMapManager mapManager;
     private final Console console;
     private final Map<UUID, DatabaseLineage> lineages = new HashMap<>();
@@ -39,7 +39,7 @@ final class ControllerServer implements LineageSource {
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.server = new GatewayServer(
                 vertx, settings.server(), membership, Heartbeat.Role.CONTROLLER, this, this::execute, this::leave);
-        this.candidacy = new ActiveControllerCandidacy(server.endpoint(), scheduler);
+        this.candidacy = new ControllerCandidacy(server.endpoint(), scheduler);
         WorkerDiscovery discovery = new WorkerDiscovery(membership.nodeList());
         ClusterBootstrap bootstrap =
                 new ClusterBootstrap(settings.bootstrap(), discovery, scheduler::nowMillis, UUID::randomUUID);

@@ -1,11 +1,11 @@
 package io.trivet.controller;
 
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.topology.BootstrapCheck;
+import io.trivet.core.topology.BootstrapSafetyCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.membership.ActiveController;
+import io.trivet.membership.ActiveControllerElection;
 import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.EventBusAddresses;
@@ -49,7 +49,7 @@ final class WorkerDiscovery {
     }
 
     Optional<NodeInfo> activeController() {
-        return ActiveController.find(nodeList);
+        return ActiveControllerElection.find(nodeList);
     }
 
     Optional<NodeInfo> worker(UUID identity) {
@@ -63,11 +63,11 @@ final class WorkerDiscovery {
         return worker.address(EventBusAddresses.laneEndpoint(0));
     }
 
-    static Map<String, BootstrapCheck.DiscoveredWorker> byName(List<NodeInfo> workers) {
-        Map<String, BootstrapCheck.DiscoveredWorker> byName = new TreeMap<>();
+    static Map<String, BootstrapSafetyCheck.DiscoveredWorker> byName(List<NodeInfo> workers) {
+        Map<String, BootstrapSafetyCheck.DiscoveredWorker> byName = new TreeMap<>();
         workers.forEach(node -> byName.put(
                 node.name(),
-                new BootstrapCheck.DiscoveredWorker(
+                new BootstrapSafetyCheck.DiscoveredWorker(
                         node.name(), lineage(node).identity(), node.heartbeat().cluster())));
         return byName;
     }

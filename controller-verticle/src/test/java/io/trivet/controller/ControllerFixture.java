@@ -33,7 +33,7 @@ final class ControllerFixture {
 
         private TestController(String name) {
             node = network.addNode(name, 300_000);
-            ActiveControllerCandidacy candidacy = new ActiveControllerCandidacy(
+            ControllerCandidacy candidacy = new ControllerCandidacy(
                     node.openEndpoint(
                             EventBusAddresses.MAIN_ENDPOINT,
                             (from, request) -> Future.failedFuture("unexpected request")),

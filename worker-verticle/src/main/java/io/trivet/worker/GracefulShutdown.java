@@ -21,14 +21,14 @@ final class GracefulShutdown {
     static final long ANNOUNCE_MILLIS = 1_500;
 
     private final Scheduler scheduler;
-    private final QuorumGuard quorumGuard;
+    private final ShutdownQuorumCheck quorumGuard;
     private final Consumer<Boolean> announceLeaving;
     private final Supplier<Future<Void>> transferLeaderships;
     private Optional<Future<Void>> inProgress = Optional.empty();
 
     GracefulShutdown(
             Scheduler scheduler,
-            QuorumGuard quorumGuard,
+            ShutdownQuorumCheck quorumGuard,
             Consumer<Boolean> announceLeaving,
             Supplier<Future<Void>> transferLeaderships) {
         this.scheduler = scheduler;

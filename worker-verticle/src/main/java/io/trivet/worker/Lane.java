@@ -3,7 +3,7 @@ package io.trivet.worker;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.LaneReplicas;
-import io.trivet.core.consensus.replica.MonitoredStorage;
+import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.transport.message.Heartbeat.Status;
@@ -100,7 +100,7 @@ final class Lane {
     private void openReplicas(Connection current) {
         int worker = workerNumber;
         // The stall limit grows with the load: resigning does not help while the other replicas are just as slow.
-        MonitoredStorage monitor = new MonitoredStorage(
+        StallDetectingStorage monitor = new StallDetectingStorage(
                 current.store,
                 environment.storeContext().scheduler(),
                 () -> Math.max(environment.tuning().stallMillis(), replicaClient.adaptiveTimeoutMillis()),
@@ -168,7 +168,7 @@ final class Lane {
     private boolean isStalled() {
         return connection
                 .flatMap(current -> current.monitor)
-                .filter(MonitoredStorage::isStalled)
+                .filter(StallDetectingStorage::isStalled)
                 .isPresent();
     }
 
@@ -221,9 +221,9 @@ final class Lane {
     }
 
     /** A store, and the in-memory state that must be discarded with it. */
-    private final class Connection implements MonitoredStorage.Listener {
+    private final class Connection implements StallDetectingStorage.Listener {
         private final PostgresStore store;
-        private Optional<MonitoredStorage> monitor = Optional.empty();
+        private Optional<StallDetectingStorage> monitor = Optional.empty();
         private Optional<LaneReplicas> replicas = Optional.empty();
         private boolean probing;
 

@@ -46,8 +46,8 @@ final class LeadershipManager {
         this.state = state;
         this.takeLeadership = takeLeadership;
         this.leaderless = new LeaderlessPartitions(membership.nodeList());
-        this.shutdown =
-                new GracefulShutdown(scheduler, new QuorumGuard(membership.nodeList()), state::setLeaving, this::stop);
+        this.shutdown = new GracefulShutdown(
+                scheduler, new ShutdownQuorumCheck(membership.nodeList()), state::setLeaving, this::stop);
         this.restorer = new PreferredLeaderRestorer(membership.nodeList());
         this.endpoint = endpoint;
         this.lanes = lanes;

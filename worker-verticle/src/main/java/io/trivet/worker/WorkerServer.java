@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Open the HTTP port, so that a port conflict shows immediately.
  *   <li>Open the {@link WorkerDatabase}, which records the start and loads the saved state.
  *   <li>Deploy the lanes and join the cluster.
- *   <li>Pass the {@link RestoredDatabaseCheck}, once the cluster map lists this worker.
+ *   <li>Pass the {@link LineageCollector}, once the cluster map lists this worker.
  *   <li>Let the lanes serve their partitions.
  * </ol>
  */
@@ -191,7 +191,7 @@ final class WorkerServer implements LineageSource {
         LOG.info(
                 "Joined as worker {}. Asking other workers to verify that the database is not a backup or copy",
                 number);
-        RestoredDatabaseCheck.run(
+        LineageCollector.run(
                         state.commitCounter()::lineage,
                         gateway.endpoint(),
                         scheduler,

@@ -41,7 +41,7 @@ final class GracefulShutdownTest {
             this.node = network.addNode("w" + number, number * 1_000);
             this.shutdown = new GracefulShutdown(
                     node.scheduler(),
-                    new QuorumGuard(node.nodeList()),
+                    new ShutdownQuorumCheck(node.nodeList()),
                     now -> leaving = now,
                     this::transferLeaderships);
             // Stagger the heartbeats.

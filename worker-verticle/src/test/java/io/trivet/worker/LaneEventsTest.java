@@ -12,7 +12,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -125,7 +125,7 @@ final class LaneEventsTest {
                 3,
                 BALLOT,
                 Bytes.utf8("k"),
-                new Row(new Stamp(BALLOT, 1), KeyState.absent(VectorClock.NONE, OperationId.NONE)));
+                new Row(new RowStamp(BALLOT, 1), KeyState.absent(VectorClock.NONE, OperationId.NONE)));
         events.onLeadershipEnded(3, BALLOT, "a test");
         assertEquals(0, changeFeed.watchedPartitions());
     }

@@ -3,7 +3,7 @@ package io.trivet.core.codec;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -143,8 +143,8 @@ public final class ByteReader {
         return bits == 0 ? Ballot.NONE : new Ballot(bits);
     }
 
-    public Stamp readStamp() {
-        return new Stamp(readBallot(), readVarint());
+    public RowStamp readStamp() {
+        return new RowStamp(readBallot(), readVarint());
     }
 
     public <T> List<T> readList(int minElementBytes, Function<ByteReader, T> element) {

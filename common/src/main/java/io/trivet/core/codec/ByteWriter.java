@@ -3,7 +3,7 @@ package io.trivet.core.codec;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -113,7 +113,7 @@ public final class ByteWriter {
         writeFixed(value.bits());
     }
 
-    public void writeStamp(Stamp value) {
+    public void writeStamp(RowStamp value) {
         writeBallot(value.ballot());
         writeVarint(value.step());
     }

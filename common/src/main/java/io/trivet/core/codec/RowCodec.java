@@ -9,7 +9,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.Collections;
@@ -103,8 +103,8 @@ public final class RowCodec {
 
     public static Row read(ByteReader in) {
         int flags = in.readByte(ROW_FLAGS);
-        Stamp stamp = in.readStamp();
-        Stamp etag = (flags & ETAG_IS_STAMP) != 0 ? stamp : readEtag(in, stamp);
+        RowStamp stamp = in.readStamp();
+        RowStamp etag = (flags & ETAG_IS_STAMP) != 0 ? stamp : readEtag(in, stamp);
         long version = in.readVarint();
         long expiresAt = in.readExpiry();
         long writtenAt = in.readVarint();
@@ -114,8 +114,8 @@ public final class RowCodec {
         return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent));
     }
 
-    private static Stamp readEtag(ByteReader in, Stamp stamp) {
-        Stamp etag = in.readStamp();
+    private static RowStamp readEtag(ByteReader in, RowStamp stamp) {
+        RowStamp etag = in.readStamp();
         require(!etag.equals(stamp), "redundant ETag");
         return etag;
     }

@@ -1,7 +1,5 @@
 package io.trivet.core.data;
 
-import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -17,10 +15,6 @@ import java.util.UUID;
  * @param commitCount grows with every transaction that a response depends on
  */
 public record DatabaseLineage(UUID identity, long incarnation, long nonce, long timeline, long commitCount) {
-    private static final String RESTORED =
-            "its database lacks acknowledged commits and was probably restored from a backup";
-    private static final String FAILED_OVER = "its PostgreSQL has failed over and may have lost commits";
-
     /** Combines two observations of one database into the later start and the higher commit count. */
     public static DatabaseLineage merge(DatabaseLineage a, DatabaseLineage b) {
         DatabaseLineage newer = a.incarnation >= b.incarnation ? a : b;
@@ -28,68 +22,5 @@ public record DatabaseLineage(UUID identity, long incarnation, long nonce, long 
         return newer.commitCount == commitCount
                 ? newer
                 : new DatabaseLineage(a.identity, newer.incarnation, newer.nonce, newer.timeline, commitCount);
-    }
-
-    /** Whether a starting worker may serve. */
-    public sealed interface Verdict {
-        record Serve() implements Verdict {}
-
-        /** Too few workers have reported yet. */
-        record Wait() implements Verdict {}
-
-        /** The database may have lost commits, so the worker must not serve under this identity. */
-        record Mismatch(String reason) implements Verdict {}
-    }
-
-    /**
-     * Compares a starting worker's database with the reports of other workers.
-     *
-     * @param own the lineage in the database, including this start
-     * @param seen one report per worker that responded, empty if that worker has never seen this database
-     * @param otherWorkers how many other workers in the cluster map could report
-     */
-    public static Verdict checkAtStart(DatabaseLineage own, List<Optional<DatabaseLineage>> seen, int otherWorkers) {
-        for (Optional<DatabaseLineage> report : seen) {
-            Optional<String> mismatch = report.flatMap(lineage -> findMismatch(own, lineage));
-            if (mismatch.isPresent()) {
-                return new Verdict.Mismatch(mismatch.get());
-            }
-        }
-        return seen.size() >= requiredReports(otherWorkers) ? new Verdict.Serve() : new Verdict.Wait();
-    }
-
-    /** Returns how many other workers form a majority together with this worker. */
-    public static int requiredReports(int otherWorkers) {
-        return (otherWorkers + 1) / 2;
-    }
-
-    /**
-     * Detects a database that was restored, failed over or taken over while its worker was running.
-     *
-     * @param known the lineage of this process, with the highest commit count that it has published
-     * @return the reason why the database must not be used, if there is one
-     */
-    public static Optional<String> checkOnReconnect(DatabaseLineage known, DatabaseLineage found) {
-        if (found.incarnation() > known.incarnation()) {
-            return Optional.of("another process has started on its database");
-        }
-        boolean older = found.incarnation() < known.incarnation() || found.commitCount() < known.commitCount();
-        if (older || found.nonce() != known.nonce()) {
-            return Optional.of(RESTORED);
-        }
-        boolean failedOver = found.timeline() != known.timeline();
-        return failedOver ? Optional.of(FAILED_OVER) : Optional.empty();
-    }
-
-    private static Optional<String> findMismatch(DatabaseLineage own, DatabaseLineage seen) {
-        if (seen.commitCount() > own.commitCount()) {
-            return Optional.of(RESTORED);
-        }
-        boolean copied = seen.incarnation() == own.incarnation() && seen.nonce() != own.nonce();
-        if (copied || seen.incarnation() > own.incarnation()) {
-            return Optional.of("another process has started with a copy of its database");
-        }
-        boolean failedOver = seen.timeline() != own.timeline();
-        return failedOver ? Optional.of(FAILED_OVER) : Optional.empty();
     }
 }

@@ -10,7 +10,7 @@ package io.trivet.core.data;
  */
 public record KeyState(
         Content content,
-        Stamp etag,
+        RowStamp etag,
         long version,
         long expiresAt,
         long writtenAt,
@@ -21,7 +21,13 @@ public record KeyState(
     /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
     public static KeyState absent(VectorClock purgedClock, OperationId newestPurgedId) {
         return new KeyState(
-                Content.TOMBSTONE, Stamp.NONE, 0, NEVER, 0, purgedClock, RecentOperations.droppedUpTo(newestPurgedId));
+                Content.TOMBSTONE,
+                RowStamp.NONE,
+                0,
+                NEVER,
+                0,
+                purgedClock,
+                RecentOperations.droppedUpTo(newestPurgedId));
     }
 
     public KeyState withWrittenAt(long wallClockMillis) {

@@ -18,10 +18,10 @@ public record Precondition(Match ifMatch, Match ifNoneMatch, long version) {
 
         record Any() implements Match {}
 
-        record Tags(List<Stamp> etags) implements Match {}
+        record Tags(List<RowStamp> etags) implements Match {}
     }
 
-    public static Precondition ifMatch(Stamp etag) {
+    public static Precondition ifMatch(RowStamp etag) {
         return new Precondition(new Match.Tags(List.of(etag)), Match.NOT_GIVEN, ANY_VERSION);
     }
 
@@ -53,7 +53,7 @@ public record Precondition(Match ifMatch, Match ifNoneMatch, long version) {
         return Optional.empty();
     }
 
-    private static boolean matches(Match match, Stamp etag) {
+    private static boolean matches(Match match, RowStamp etag) {
         return match instanceof Match.Any
                 || match instanceof Match.Tags tags && tags.etags().contains(etag);
     }

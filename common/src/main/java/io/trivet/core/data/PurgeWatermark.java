@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
  */
-public record PurgeWatermark(OperationId newestId, VectorClock clock, Stamp highestStamp) {
+public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp highestStamp) {
     public static final Bytes KEY = Bytes.EMPTY;
-    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, VectorClock.NONE, Stamp.NONE);
+    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, VectorClock.NONE, RowStamp.NONE);
     private static final KeyState.Content EMPTY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
 
     public static PurgeWatermark of(Optional<Row> row) {
@@ -30,7 +30,7 @@ public record PurgeWatermark(OperationId newestId, VectorClock clock, Stamp high
         return new PurgeWatermark(
                 OperationId.max(newestId, state.recent().newestId()),
                 clock.merge(state.clock()),
-                Stamp.max(tombstone.stamp(), highestStamp));
+                RowStamp.max(tombstone.stamp(), highestStamp));
     }
 
     public KeyState toState(long wallClockMillis) {

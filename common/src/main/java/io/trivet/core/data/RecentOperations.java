@@ -123,7 +123,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
 
         @Override
         public Entry get(int index) {
-            Stamp etag = new Stamp(new Ballot(ballot(index)), step(index));
+            RowStamp etag = new RowStamp(new Ballot(ballot(index)), step(index));
             return new Entry(
                     id(index),
                     fingerprint(index),
@@ -246,7 +246,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
 
             void add(Entry recorded) {
                 WriteReply reply = recorded.reply();
-                Stamp etag = reply.etag();
+                RowStamp etag = reply.etag();
                 id(recorded.id().high(), recorded.id().low())
                         .source(recorded.fingerprint(), recorded.gateway())
                         .reply(reply.kind(), etag.ballot().bits(), etag.step(), reply.version(), reply.counter());

@@ -102,7 +102,7 @@ public final class RowDigest {
         return bytes(text.getBytes(StandardCharsets.UTF_8), seed);
     }
 
-    private static long add(long hash, Stamp stamp) {
+    private static long add(long hash, RowStamp stamp) {
         return add(add(hash, stamp.ballot().bits()), stamp.step());
     }
 

@@ -3,11 +3,11 @@ package io.trivet.core.data;
 /**
  * The result of a write. The row records it with the operation id, so that a retry gets the same result.
  *
- * @param etag the key's ETag after the write, or {@link Stamp#NONE} if the key is absent
+ * @param etag the key's ETag after the write, or {@link RowStamp#NONE} if the key is absent
  * @param version the key's version after the write, or 0 if the key is absent
  * @param counter the new value after an increment, otherwise 0
  */
-public record WriteReply(Kind kind, Stamp etag, long version, long counter) {
+public record WriteReply(Kind kind, RowStamp etag, long version, long counter) {
     /** The order matters: {@link #ABSENT} and all later constants mean that the write was declined. */
     public enum Kind {
         CREATED,
@@ -32,7 +32,7 @@ public record WriteReply(Kind kind, Stamp etag, long version, long counter) {
 
     /** Creates a reply that reports the given state of the key. */
     public static WriteReply of(Kind kind, KeyState state, long counter) {
-        return new WriteReply(kind, state.isPresent() ? state.etag() : Stamp.NONE, state.version(), counter);
+        return new WriteReply(kind, state.isPresent() ? state.etag() : RowStamp.NONE, state.version(), counter);
     }
 
     public boolean isDecline() {

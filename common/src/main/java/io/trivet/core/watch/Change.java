@@ -4,7 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param value present if values were requested and this one is small enough
  */
-public record Change(Bytes key, Stamp stamp, Kind kind, Metadata metadata, Optional<Bytes> value) {
+public record Change(Bytes key, RowStamp stamp, Kind kind, Metadata metadata, Optional<Bytes> value) {
     public enum Kind {
         PUT,
         DELETE,
@@ -27,7 +27,7 @@ public record Change(Bytes key, Stamp stamp, Kind kind, Metadata metadata, Optio
      * @param contentType empty if the key was deleted or has expired
      * @param size the length of the value in bytes, even if the value is omitted
      */
-    public record Metadata(Stamp etag, long version, long expiresAt, long writtenAt, String contentType, int size) {}
+    public record Metadata(RowStamp etag, long version, long expiresAt, long writtenAt, String contentType, int size) {}
 
     /**
      * @param maxValueBytes larger values are omitted

@@ -9,7 +9,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,7 @@ final class MissedChangeScan {
     }
 
     /** The watcher may have seen only some rows of its last ballot, so that ballot counts as well as later ones. */
-    static boolean mayBeMissed(Stamp stamp, Ballot since) {
+    static boolean mayBeMissed(RowStamp stamp, Ballot since) {
         return !stamp.ballot().isBelow(since);
     }
 

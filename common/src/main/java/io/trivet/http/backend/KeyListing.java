@@ -3,7 +3,7 @@ package io.trivet.http.backend;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public interface KeyListing {
      */
     record Item(
             Bytes key,
-            Stamp etag,
+            RowStamp etag,
             long version,
             String type,
             int size,

@@ -2,7 +2,7 @@ package io.trivet.http.backend;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.KeyListing.Page;
 import io.vertx.core.Future;
@@ -29,5 +29,5 @@ public interface WorkerStorageClient {
      *
      * @param atLeast the write's ETag, which is a lower bound for the stamp of its row
      */
-    Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis);
+    Future<WorkerSet> holders(Bytes key, RowStamp atLeast, int enough, long timeoutMillis);
 }

@@ -11,13 +11,13 @@ import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.StrictDecoding;
+import io.trivet.http.service.AcksAllWaiter;
+import io.trivet.http.service.AcksAllWaiter.Acks;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
-import io.trivet.http.service.ReplicaAcknowledgement;
-import io.trivet.http.service.ReplicaAcknowledgement.Acks;
 import io.trivet.http.service.RequestFields;
 import io.trivet.http.service.StoredValue;
 import io.trivet.http.service.ValueJson;
@@ -38,10 +38,10 @@ public final class JsonValueEndpoints {
     private static final long METADATA_TIMEOUT_MILLIS = 500;
 
     private final KeyValueService service;
-    private final ReplicaAcknowledgement replication;
+    private final AcksAllWaiter replication;
     private final JsonParserThread parser;
 
-    public JsonValueEndpoints(KeyValueService service, ReplicaAcknowledgement replication, JsonParserThread parser) {
+    public JsonValueEndpoints(KeyValueService service, AcksAllWaiter replication, JsonParserThread parser) {
         this.service = service;
         this.replication = replication;
         this.parser = parser;

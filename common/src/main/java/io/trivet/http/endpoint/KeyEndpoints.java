@@ -11,11 +11,11 @@ import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
+import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
-import io.trivet.http.service.ReplicaAcknowledgement;
 import io.trivet.http.service.RequestFields;
 import io.trivet.http.service.RequestPreconditions;
 import io.trivet.http.service.ValueJson;
@@ -38,9 +38,9 @@ public final class KeyEndpoints {
     private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "acks", "timeout");
 
     private final KeyValueService service;
-    private final ReplicaAcknowledgement replication;
+    private final AcksAllWaiter replication;
 
-    public KeyEndpoints(KeyValueService service, ReplicaAcknowledgement replication) {
+    public KeyEndpoints(KeyValueService service, AcksAllWaiter replication) {
         this.service = service;
         this.replication = replication;
     }

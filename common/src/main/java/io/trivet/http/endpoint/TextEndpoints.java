@@ -10,11 +10,11 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.StrictDecoding;
+import io.trivet.http.service.AcksAllWaiter;
+import io.trivet.http.service.AcksAllWaiter.Acks;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.ListParameters;
-import io.trivet.http.service.ReplicaAcknowledgement;
-import io.trivet.http.service.ReplicaAcknowledgement.Acks;
 import io.trivet.http.service.RequestFields;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
@@ -30,10 +30,10 @@ public final class TextEndpoints {
     private static final long ACKS_TIMEOUT_MILLIS = 500;
 
     private final KeyValueService service;
-    private final ReplicaAcknowledgement replication;
+    private final AcksAllWaiter replication;
     private final ClusterInfo cluster;
 
-    public TextEndpoints(KeyValueService service, ReplicaAcknowledgement replication, ClusterInfo cluster) {
+    public TextEndpoints(KeyValueService service, AcksAllWaiter replication, ClusterInfo cluster) {
         this.service = service;
         this.replication = replication;
         this.cluster = cluster;

@@ -1,7 +1,7 @@
 package io.trivet.http.server;
 
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The ETags in an If-Match or If-None-Match header (RFC 9110, section 13.1). An ETag is opaque to clients. Internally
- * it encodes the {@link Stamp} of the write.
+ * it encodes the {@link RowStamp} of the write.
  *
  * @param any whether the header is {@code *}
  */
@@ -75,7 +75,7 @@ public record EntityTags(boolean any, List<Tag> tags) {
     }
 
     /** Returns the ETag for a stamp, including the quotes. */
-    public static String format(Stamp stamp) {
+    public static String format(RowStamp stamp) {
         byte[] bits = ByteBuffer.allocate(STAMP_BYTES)
                 .putLong(stamp.ballot().bits())
                 .putLong(stamp.step())
@@ -84,16 +84,16 @@ public record EntityTags(boolean any, List<Tag> tags) {
     }
 
     /** Decodes the text between the quotes. Returns empty for a tag that Trivet cannot have issued. */
-    public static Optional<Stamp> toStamp(String opaque) {
+    public static Optional<RowStamp> toStamp(String opaque) {
         try {
             ByteBuffer bits = ByteBuffer.wrap(Base64.getUrlDecoder().decode(opaque));
             if (bits.remaining() != STAMP_BYTES) {
                 return Optional.empty();
             }
-            Stamp stamp = new Stamp(new Ballot(bits.getLong()), bits.getLong());
+            RowStamp stamp = new RowStamp(new Ballot(bits.getLong()), bits.getLong());
             // Several base64 strings decode to the same bits, but only the exact tag may match.
             boolean same = format(stamp).equals('"' + opaque + '"');
-            return same && !stamp.equals(Stamp.NONE) ? Optional.of(stamp) : Optional.empty();
+            return same && !stamp.equals(RowStamp.NONE) ? Optional.of(stamp) : Optional.empty();
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }

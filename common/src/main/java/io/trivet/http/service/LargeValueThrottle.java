@@ -5,7 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.WorkerSet;
@@ -149,7 +149,7 @@ public final class LargeValueThrottle implements Backend.Operations, KeyListing,
     }
 
     @Override
-    public Future<WorkerSet> holders(Bytes key, Stamp atLeast, int enough, long timeoutMillis) {
+    public Future<WorkerSet> holders(Bytes key, RowStamp atLeast, int enough, long timeoutMillis) {
         return backend.storage().holders(key, atLeast, enough, timeoutMillis);
     }
 }

@@ -5,7 +5,7 @@ import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -37,7 +37,7 @@ final class RequestFingerprint {
 
     private RequestFingerprint add(Match match) {
         if (match instanceof Match.Tags tags) {
-            List<Stamp> stamps = tags.etags();
+            List<RowStamp> stamps = tags.etags();
             add(1 + stamps.size());
             stamps.forEach(stamp -> add(stamp.ballot().bits()).add(stamp.step()));
             return this;

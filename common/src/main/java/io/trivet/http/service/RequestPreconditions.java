@@ -2,7 +2,7 @@ package io.trivet.http.service;
 
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
@@ -42,7 +42,7 @@ public final class RequestPreconditions {
                 Precondition.ANY_VERSION);
     }
 
-    static Stamp parseSingleTag(String name, String header) {
+    static RowStamp parseSingleTag(String name, String header) {
         return EntityTags.parse(header)
                 .filter(list -> !list.any() && list.tags().size() == 1)
                 .flatMap(list -> EntityTags.toStamp(list.tags().get(0).opaque()))
@@ -59,7 +59,7 @@ public final class RequestPreconditions {
         if (list.any()) {
             return Match.ANY;
         }
-        List<Stamp> stamps = list.tags().stream()
+        List<RowStamp> stamps = list.tags().stream()
                 .filter(tag -> weak || !tag.weak())
                 .flatMap(tag -> EntityTags.toStamp(tag.opaque()).stream())
                 .toList();

@@ -6,7 +6,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import java.util.List;
@@ -64,7 +64,7 @@ public sealed interface RpcResponse {
      */
     record ListedKey(
             Bytes key,
-            Stamp etag,
+            RowStamp etag,
             long version,
             long expiresAt,
             long writtenAt,

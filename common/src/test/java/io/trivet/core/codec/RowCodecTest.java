@@ -11,7 +11,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import java.util.List;
@@ -32,7 +32,7 @@ class RowCodecTest {
 
     @Test
     void aPlainRowTakesLittleMoreThanItsValue() {
-        Stamp stamp = new Stamp(Ballot.of(3, 2, 1), 100);
+        RowStamp stamp = new RowStamp(Ballot.of(3, 2, 1), 100);
         KeyState.Content value = new KeyState.Content.Value(Bytes.of(new byte[100]), "");
         VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL);
         KeyState state =
@@ -64,7 +64,7 @@ class RowCodecTest {
     @Test
     void rejectsARedundantEtag() {
         ByteWriter out = new ByteWriter();
-        Stamp stamp = new Stamp(Ballot.of(1, 1, 1), 1);
+        RowStamp stamp = new RowStamp(Ballot.of(1, 1, 1), 1);
         out.writeByte(0);
         out.writeStamp(stamp);
         out.writeStamp(stamp);
@@ -143,7 +143,8 @@ class RowCodecTest {
                         OperationId.of(1_700_000_000_000L + i, 7, 8),
                         i * 0x9E3779B9,
                         77,
-                        new WriteReply(WriteReply.Kind.REPLACED, new Stamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0)))
+                        new WriteReply(
+                                WriteReply.Kind.REPLACED, new RowStamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0)))
                 .toList();
         return new RecentOperations(recorded, OperationId.of(1_600_000_000_000L, 5, 6));
     }

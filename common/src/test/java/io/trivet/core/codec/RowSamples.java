@@ -10,7 +10,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.topology.PartitionConfig;
@@ -91,8 +91,8 @@ public class RowSamples {
         };
     }
 
-    public Stamp stamp() {
-        return new Stamp(ballot(), number());
+    public RowStamp stamp() {
+        return new RowStamp(ballot(), number());
     }
 
     public DatabaseLineage lineage() {
@@ -139,8 +139,8 @@ public class RowSamples {
     }
 
     public Row row() {
-        Stamp stamp = stamp();
-        Stamp etag = random.nextBoolean() ? stamp : stamp();
+        RowStamp stamp = stamp();
+        RowStamp etag = random.nextBoolean() ? stamp : stamp();
         return new Row(stamp, new KeyState(content(), etag, number(), number(), number(), clock(), recent()));
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.data.DatabaseLineage.Verdict;
+import io.trivet.core.data.RestoredDatabaseCheck.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,7 +29,7 @@ class DatabaseLineageTest {
     }
 
     private static Verdict check(int others, List<Optional<DatabaseLineage>> seen) {
-        return DatabaseLineage.checkAtStart(OWN, seen, others);
+        return RestoredDatabaseCheck.checkAtStart(OWN, seen, others);
     }
 
     private static void assertMismatch(String reason, DatabaseLineage seen) {
@@ -72,7 +72,7 @@ class DatabaseLineageTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1", "2, 1", "3, 2", "4, 2", "5, 3", "6, 3"})
     void requiresAMajorityIncludingItself(int others, int needed) {
-        assertEquals(needed, DatabaseLineage.requiredReports(others));
+        assertEquals(needed, RestoredDatabaseCheck.requiredReports(others));
         assertTrue(2 * (needed + 1) > others + 1, "a majority");
         assertTrue(2 * needed <= others + 1, "and no more than that");
     }
@@ -87,8 +87,8 @@ class DatabaseLineageTest {
 
     @Test
     void acceptsTheSameDatabaseOnReconnect() {
-        assertEquals(Optional.empty(), DatabaseLineage.checkOnReconnect(OWN, OWN));
-        assertEquals(Optional.empty(), DatabaseLineage.checkOnReconnect(OWN, lineage(3, 30, 1, 101)));
+        assertEquals(Optional.empty(), RestoredDatabaseCheck.checkOnReconnect(OWN, OWN));
+        assertEquals(Optional.empty(), RestoredDatabaseCheck.checkOnReconnect(OWN, lineage(3, 30, 1, 101)));
     }
 
     @Test
@@ -101,7 +101,7 @@ class DatabaseLineageTest {
     }
 
     private static void assertMismatchOnReconnect(String reason, DatabaseLineage found) {
-        String message = DatabaseLineage.checkOnReconnect(OWN, found).orElse("no mismatch");
+        String message = RestoredDatabaseCheck.checkOnReconnect(OWN, found).orElse("no mismatch");
         assertTrue(message.contains(reason), message);
     }
 

@@ -11,15 +11,15 @@ class PurgeWatermarkTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
     private static final VectorClock CLOCK =
             VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
-    private static final PurgeWatermark WATERMARK = new PurgeWatermark(ID, CLOCK, new Stamp(Ballot.of(1, 1, 1), 9));
-    private static final Stamp STAMP = new Stamp(Ballot.of(1, 2, 3), 4);
+    private static final PurgeWatermark WATERMARK = new PurgeWatermark(ID, CLOCK, new RowStamp(Ballot.of(1, 1, 1), 9));
+    private static final RowStamp STAMP = new RowStamp(Ballot.of(1, 2, 3), 4);
 
     private static Row tombstone(RecentOperations recent, VectorClock clock) {
         return new Row(STAMP, new KeyState(KeyState.Content.TOMBSTONE, STAMP, 0, KeyState.NEVER, 0, clock, recent));
     }
 
     private static RecentOperations recent(long kept, long dropped) {
-        WriteReply reply = new WriteReply(WriteReply.Kind.DELETED, Stamp.NONE, 0, 0);
+        WriteReply reply = new WriteReply(WriteReply.Kind.DELETED, RowStamp.NONE, 0, 0);
         RecentOperations.Entry recorded = new RecentOperations.Entry(OperationId.of(kept, 0, 0), 1, 2, reply);
         return new RecentOperations(List.of(recorded), OperationId.of(dropped, 0, 0));
     }

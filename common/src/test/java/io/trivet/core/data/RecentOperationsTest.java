@@ -27,7 +27,7 @@ class RecentOperationsTest {
         List<RecentOperations.Entry> all = new ArrayList<>();
         for (long time : times) {
             all.add(new RecentOperations.Entry(
-                    id(time), 1, 2, new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 1, 0)));
+                    id(time), 1, 2, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 0)));
         }
         return all;
     }
@@ -121,7 +121,7 @@ class RecentOperationsTest {
     }
 
     private static RecentOperations.Entry extremeEntry(OperationId id, WriteReply.Kind kind) {
-        Stamp etag = new Stamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MIN_VALUE);
+        RowStamp etag = new RowStamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MIN_VALUE);
         return new RecentOperations.Entry(id, -1, Integer.MIN_VALUE, new WriteReply(kind, etag, Long.MAX_VALUE, -7));
     }
 

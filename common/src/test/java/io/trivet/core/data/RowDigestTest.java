@@ -24,7 +24,7 @@ class RowDigestTest {
         assertEquals(
                 "65cb45e1a9993256",
                 hex(RowDigest.of(KEY, TestRows.tombstone("key", 3, 9).row(), 0)));
-        assertEquals("7e9f5b384c582bbe", hex(RowDigest.of(Bytes.EMPTY, new Row(Stamp.NONE, absent()), 0)));
+        assertEquals("7e9f5b384c582bbe", hex(RowDigest.of(Bytes.EMPTY, new Row(RowStamp.NONE, absent()), 0)));
     }
 
     @Test
@@ -64,7 +64,7 @@ class RowDigestTest {
 
     @Test
     void everyFieldOfARecentOperationCounts() {
-        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 1, 1);
+        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 1);
         OperationId id = TestRows.SOME_ID;
         RecentOperations.Entry one = new RecentOperations.Entry(id, 1, 1, reply);
         RecentOperations.Entry two = new RecentOperations.Entry(TestRows.OLDER_ID, 1, 1, reply);
@@ -79,11 +79,11 @@ class RowDigestTest {
                 List.of(new RecentOperations.Entry(
                         id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, TestRows.stamp(1, 1), 1, 1))),
                 List.of(new RecentOperations.Entry(
-                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 2, 1))),
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 2, 1))),
                 List.of(new RecentOperations.Entry(
-                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, Stamp.NONE, 1, 2)))));
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 2)))));
         for (WriteReply.Kind kind : EnumSet.complementOf(EnumSet.of(WriteReply.Kind.CREATED))) {
-            lists.add(List.of(new RecentOperations.Entry(id, 1, 1, new WriteReply(kind, Stamp.NONE, 1, 1))));
+            lists.add(List.of(new RecentOperations.Entry(id, 1, 1, new WriteReply(kind, RowStamp.NONE, 1, 1))));
         }
         Set<Long> digests = new HashSet<>();
         lists.forEach(list -> digests.add(with(new RecentOperations(list, OperationId.NONE))));
@@ -140,7 +140,7 @@ class RowDigestTest {
     }
 
     private static KeyState state(
-            KeyState s, KeyState.Content content, Stamp etag, long version, long expiresAt, long writtenAt) {
+            KeyState s, KeyState.Content content, RowStamp etag, long version, long expiresAt, long writtenAt) {
         return new KeyState(content, etag, version, expiresAt, writtenAt, s.clock(), s.recent());
     }
 

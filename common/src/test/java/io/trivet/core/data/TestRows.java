@@ -13,24 +13,24 @@ public final class TestRows {
 
     private TestRows() {}
 
-    public static Stamp stamp(int round, long step) {
-        return new Stamp(Ballot.of(1, round, 1), step);
+    public static RowStamp stamp(int round, long step) {
+        return new RowStamp(Ballot.of(1, round, 1), step);
     }
 
     public static Row.Entry entry(String key, int round, long step, String value) {
         return new Row.Entry(Bytes.utf8(key), value(stamp(round, step), value));
     }
 
-    public static Row value(Stamp stamp, String value) {
+    public static Row value(RowStamp stamp, String value) {
         return new Row(stamp, state(new KeyState.Content.Value(Bytes.utf8(value), "text/plain"), stamp));
     }
 
     public static Row.Entry tombstone(String key, int round, long step) {
-        Stamp stamp = stamp(round, step);
-        return new Row.Entry(Bytes.utf8(key), new Row(stamp, state(KeyState.Content.TOMBSTONE, Stamp.NONE)));
+        RowStamp stamp = stamp(round, step);
+        return new Row.Entry(Bytes.utf8(key), new Row(stamp, state(KeyState.Content.TOMBSTONE, RowStamp.NONE)));
     }
 
-    private static KeyState state(KeyState.Content content, Stamp etag) {
+    private static KeyState state(KeyState.Content content, RowStamp etag) {
         WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, etag, 7, -1);
         RecentOperations recent =
                 new RecentOperations(List.of(new RecentOperations.Entry(SOME_ID, 42, -9, reply)), OLDER_ID);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.ChangeBuffer.Lookup;
 import java.util.List;
@@ -23,7 +23,7 @@ class ChangeBufferTest {
     private final ChangeBuffer buffer = new ChangeBuffer(THREE, OWN, 10);
 
     private static Change change(String key, Ballot ballot, long step) {
-        Stamp stamp = new Stamp(ballot, step);
+        RowStamp stamp = new RowStamp(ballot, step);
         return new Change(
                 Bytes.utf8(key), stamp, Change.Kind.PUT, new Metadata(stamp, 1, 0, 0, "", 0), Optional.empty());
     }

@@ -3,7 +3,7 @@ package io.trivet.core.watch;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -59,7 +59,7 @@ final class FakeChangeSource implements ChangeSource {
     /** The value is the key in capitals. */
     void change(int partition, String key) {
         Bytes value = Bytes.utf8(key.toUpperCase(Locale.ROOT));
-        Stamp stamp = new Stamp(BALLOT, ++sequence);
+        RowStamp stamp = new RowStamp(BALLOT, ++sequence);
         Change.Metadata metadata = new Change.Metadata(stamp, 1, 0, 0, "", value.length());
         Change change = new Change(Bytes.utf8(key), stamp, Change.Kind.PUT, metadata, Optional.of(value));
         changes.add(new RecordedChange(partition, sequence, change));

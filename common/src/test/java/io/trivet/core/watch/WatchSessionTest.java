@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +34,9 @@ class WatchSessionTest {
     private static PartitionChanges changes(WatchPosition from, WatchPosition to, String... keys) {
         List<Change> changes = new ArrayList<>();
         for (String key : keys) {
-            Change.Metadata metadata = new Change.Metadata(Stamp.NONE, 1, 0, 0, "", 0);
+            Change.Metadata metadata = new Change.Metadata(RowStamp.NONE, 1, 0, 0, "", 0);
             changes.add(new Change(
-                    Bytes.utf8(key), new Stamp(to.ballot(), 1), Change.Kind.PUT, metadata, Optional.empty()));
+                    Bytes.utf8(key), new RowStamp(to.ballot(), 1), Change.Kind.PUT, metadata, Optional.empty()));
         }
         return new PartitionChanges(0, from, to, false, changes);
     }

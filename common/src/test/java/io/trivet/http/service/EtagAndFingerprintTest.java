@@ -8,7 +8,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.http.server.EntityTags;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests ETags and request fingerprints. */
 class EtagAndFingerprintTest {
-    private static final Stamp STAMP = new Stamp(Ballot.of(3, 7, 2), 41);
+    private static final RowStamp STAMP = new RowStamp(Ballot.of(3, 7, 2), 41);
 
-    private static String opaque(Stamp stamp) {
+    private static String opaque(RowStamp stamp) {
         String text = EntityTags.format(stamp);
         return text.substring(1, text.length() - 1);
     }
@@ -32,7 +32,7 @@ class EtagAndFingerprintTest {
     void stampsSurviveARoundTrip() {
         Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {
-            Stamp stamp = new Stamp(new Ballot(random.nextLong()), random.nextLong());
+            RowStamp stamp = new RowStamp(new Ballot(random.nextLong()), random.nextLong());
             assertEquals(Optional.of(stamp), EntityTags.toStamp(opaque(stamp)));
             assertTrue(EntityTags.format(stamp).matches("\"[A-Za-z0-9_-]{22}\""));
         }
@@ -79,7 +79,7 @@ class EtagAndFingerprintTest {
                     Precondition.ifAbsent(),
                     Precondition.ifPresent(),
                     Precondition.ifMatch(STAMP),
-                    Precondition.ifMatch(new Stamp(STAMP.ballot(), 1)),
+                    Precondition.ifMatch(new RowStamp(STAMP.ballot(), 1)),
                     new Precondition(
                             Precondition.Match.NOT_GIVEN,
                             Precondition.ifMatch(STAMP).ifMatch(),

@@ -5,7 +5,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
@@ -33,9 +33,9 @@ public final class Invariants {
         }
     }
 
-    private final Map<Register, Map<Stamp, SentRow>> rows = new HashMap<>();
+    private final Map<Register, Map<RowStamp, SentRow>> rows = new HashMap<>();
     private final Map<Register, Row> newestChosen = new HashMap<>();
-    private final Map<Register, Stamp> purged = new HashMap<>();
+    private final Map<Register, RowStamp> purged = new HashMap<>();
     private final Map<Register, Ballot> purgedUnder = new HashMap<>();
     private final Map<Integer, TreeMap<Integer, PartitionConfig>> configs = new HashMap<>();
     private final Map<Integer, Map<Integer, Ballot>> promises = new HashMap<>();
@@ -55,7 +55,7 @@ public final class Invariants {
 
     /** Invariant 1: two rows of a key with the same stamp are equal. */
     void onRowSent(int partition, Bytes key, Row row) {
-        Map<Stamp, SentRow> stamps = rows.computeIfAbsent(new Register(partition, key), r -> new HashMap<>());
+        Map<RowStamp, SentRow> stamps = rows.computeIfAbsent(new Register(partition, key), r -> new HashMap<>());
         SentRow before = stamps.putIfAbsent(row.stamp(), new SentRow(row));
         if (before != null && !before.row.equals(row)) {
             report("invariant 1: two rows with one stamp: " + name(partition, key) + " " + before.row + " and " + row);
@@ -142,7 +142,7 @@ public final class Invariants {
     }
 
     private boolean isPurged(Register register, Row row) {
-        Stamp purgedUpTo = purged.get(register);
+        RowStamp purgedUpTo = purged.get(register);
         return purgedUpTo != null && !row.stamp().isAbove(purgedUpTo);
     }
 
@@ -177,7 +177,7 @@ public final class Invariants {
         }
     }
 
-    boolean isChosen(int partition, Bytes key, Stamp stamp) {
+    boolean isChosen(int partition, Bytes key, RowStamp stamp) {
         return Optional.ofNullable(rows.getOrDefault(new Register(partition, key), Map.of())
                         .get(stamp))
                 .filter(sent -> sent.chosen)

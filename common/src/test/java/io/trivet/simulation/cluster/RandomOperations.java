@@ -3,7 +3,7 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import java.util.Map;
 
 /** Chooses a client's next operation. Every value put is a unique number, so every value can be incremented. */
@@ -22,7 +22,7 @@ final class RandomOperations {
         }
     }
 
-    static Choice choose(SeededRandom random, SimCluster cluster, Map<Bytes, Stamp> etags) {
+    static Choice choose(SeededRandom random, SimCluster cluster, Map<Bytes, RowStamp> etags) {
         Bytes key = cluster.key(random.below(cluster.profile().shape().keys()));
         int draw = random.below(100);
         if (draw < 35) {
@@ -51,10 +51,10 @@ final class RandomOperations {
                 Precondition.NONE);
     }
 
-    private static Choice conditional(SeededRandom random, SimCluster cluster, Bytes key, Map<Bytes, Stamp> etags) {
-        Stamp etag = etags.getOrDefault(key, Stamp.NONE);
+    private static Choice conditional(SeededRandom random, SimCluster cluster, Bytes key, Map<Bytes, RowStamp> etags) {
+        RowStamp etag = etags.getOrDefault(key, RowStamp.NONE);
         Operation.Action action = random.oneIn(5) ? new Operation.Action.Delete() : put(random, cluster);
-        if (etag.equals(Stamp.NONE)) {
+        if (etag.equals(RowStamp.NONE)) {
             return new Choice(
                     key,
                     put(random, cluster),

@@ -1,6 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.world.SimNodeRow;
@@ -42,7 +43,7 @@ final class RestorePolicy {
         long informed = others.stream()
                 .filter(other -> hasSeenLaterCommit(cluster.worker(other), worker.identity(), backup.commits))
                 .count();
-        return informed > others.size() - DatabaseLineage.requiredReports(others.size());
+        return informed > others.size() - RestoredDatabaseCheck.requiredReports(others.size());
     }
 
     private static boolean hasSeenLaterCommit(SimWorker node, UUID identity, long commits) {

@@ -4,7 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.simulation.history.CallResult;
@@ -18,7 +18,7 @@ final class SimClient {
 
     private final SimCluster cluster;
     private final SeededRandom random;
-    private final Map<Bytes, Stamp> etags = new HashMap<>();
+    private final Map<Bytes, RowStamp> etags = new HashMap<>();
     private int remaining;
 
     SimClient(SimCluster cluster, SeededRandom random, int operations) {

@@ -6,8 +6,8 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
-import io.trivet.core.topology.BootstrapCheck;
-import io.trivet.core.topology.BootstrapCheck.DiscoveredWorker;
+import io.trivet.core.topology.BootstrapSafetyCheck;
+import io.trivet.core.topology.BootstrapSafetyCheck.DiscoveredWorker;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -99,7 +99,7 @@ final class SimControllerProcess {
                                 String.valueOf(beat.worker().number()),
                                 beat.worker().identity(),
                                 beat.map().map(ClusterMap::clusterId))));
-        if (BootstrapCheck.decide(mapVoters, byName) instanceof BootstrapCheck.Verdict.Bootstrap) {
+        if (BootstrapSafetyCheck.decide(mapVoters, byName) instanceof BootstrapSafetyCheck.Verdict.Bootstrap) {
             int[] numbers = cluster.initialMapVoters().stream().mapToInt(i -> i).toArray();
             PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(numbers));
             prepare(config, Optional.of(initialMap(config)));

@@ -8,7 +8,7 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
-import io.trivet.core.consensus.replica.MonitoredStorage;
+import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Runs the real {@link LaneReplicas} on a simulated store, and recreates both when the connection is lost. */
-final class SimLane implements MonitoredStorage.Listener {
+final class SimLane implements StallDetectingStorage.Listener {
     private static final long STALL_LIMIT_MILLIS = 60;
     private static final long RECONNECT_MILLIS = 15;
 
@@ -69,7 +69,8 @@ final class SimLane implements MonitoredStorage.Listener {
     }
 
     void open() {
-        MonitoredStorage watched = new MonitoredStorage(store, process.time(), () -> STALL_LIMIT_MILLIS, this);
+        StallDetectingStorage watched =
+                new StallDetectingStorage(store, process.time(), () -> STALL_LIMIT_MILLIS, this);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 process.node().number(),
                 process.session(),

@@ -4,7 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
@@ -28,8 +28,8 @@ final class SimWatchClient {
     private final SimCluster cluster;
     private final SeededRandom random;
     private final int number;
-    private final Map<Bytes, Stamp> localEtags = new TreeMap<>();
-    private final Map<Bytes, Stamp> lastStamps = new HashMap<>();
+    private final Map<Bytes, RowStamp> localEtags = new TreeMap<>();
+    private final Map<Bytes, RowStamp> lastStamps = new HashMap<>();
     private Optional<String> resumeId = Optional.empty();
     private Optional<String> lastEventId = Optional.empty();
     private Optional<Listing> listing = Optional.empty();
@@ -47,8 +47,8 @@ final class SimWatchClient {
 
     /** A listing in progress, and the changes received since it started. */
     private static final class Listing {
-        private final Map<Bytes, Optional<Stamp>> found = new TreeMap<>();
-        private final Map<Bytes, Optional<Stamp>> since = new TreeMap<>();
+        private final Map<Bytes, Optional<RowStamp>> found = new TreeMap<>();
+        private final Map<Bytes, Optional<RowStamp>> since = new TreeMap<>();
     }
 
     void start() {
@@ -141,17 +141,17 @@ final class SimWatchClient {
         if (!cluster.invariants().isChosen(partition, change.key(), change.stamp())) {
             cluster.invariants().report("watch: " + this + " received an unchosen change: " + change);
         }
-        Stamp before = lastStamps.getOrDefault(change.key(), Stamp.NONE);
+        RowStamp before = lastStamps.getOrDefault(change.key(), RowStamp.NONE);
         if (before.isAbove(change.stamp())) {
             cluster.invariants().report("watch: " + this + " receives " + change + " after " + before);
         }
         lastStamps.put(change.key(), change.stamp());
-        Optional<Stamp> state =
+        Optional<RowStamp> state =
                 change.kind() == Change.Kind.PUT ? Optional.of(change.metadata().etag()) : Optional.empty();
         listing.ifPresentOrElse(present -> present.since.put(change.key(), state), () -> apply(change.key(), state));
     }
 
-    private void apply(Bytes key, Optional<Stamp> state) {
+    private void apply(Bytes key, Optional<RowStamp> state) {
         state.ifPresentOrElse(etag -> localEtags.put(key, etag), () -> localEtags.remove(key));
     }
 
@@ -195,7 +195,7 @@ final class SimWatchClient {
     }
 
     Optional<String> difference() {
-        Map<Bytes, Stamp> expected = chosenEtags();
+        Map<Bytes, RowStamp> expected = chosenEtags();
         if (listing.isEmpty() && expected.equals(localEtags)) {
             return Optional.empty();
         }
@@ -203,8 +203,8 @@ final class SimWatchClient {
                 + " at the end, but the cluster has " + expected);
     }
 
-    private Map<Bytes, Stamp> chosenEtags() {
-        Map<Bytes, Stamp> etags = new TreeMap<>();
+    private Map<Bytes, RowStamp> chosenEtags() {
+        Map<Bytes, RowStamp> etags = new TreeMap<>();
         for (int i = 0; i < cluster.profile().shape().keys(); i++) {
             Bytes key = cluster.key(i);
             int partition = node().map().orElseThrow().partitionOf(key.array());

@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangeBatch;
@@ -103,13 +104,13 @@ final class SimWorkerProcess {
         if (serving) {
             return;
         }
-        DatabaseLineage.Verdict verdict = DatabaseLineage.checkAtStart(own, responses, others);
-        if (verdict instanceof DatabaseLineage.Verdict.Serve) {
+        RestoredDatabaseCheck.Verdict verdict = RestoredDatabaseCheck.checkAtStart(own, responses, others);
+        if (verdict instanceof RestoredDatabaseCheck.Verdict.Serve) {
             serve();
         } else if (node.database().node().incarnation != own.incarnation()) {
             // Another process started on this database during the check and has replaced this one.
             exit();
-        } else if (verdict instanceof DatabaseLineage.Verdict.Mismatch rejected && time.isAlive()) {
+        } else if (verdict instanceof RestoredDatabaseCheck.Verdict.Mismatch rejected && time.isAlive()) {
             cluster.trace().add(() -> node + " fails the lineage check: " + rejected.reason());
             time.kill();
             node.startAsNew();
@@ -177,7 +178,7 @@ final class SimWorkerProcess {
     /** Exits if the database no longer matches the lineage that this process has reported. */
     void onReconnected(SimLane lane, DatabaseLineage found) {
         DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
-        if (DatabaseLineage.checkOnReconnect(known, found).isPresent()) {
+        if (RestoredDatabaseCheck.checkOnReconnect(known, found).isPresent()) {
             exit();
         } else {
             lane.open();

@@ -4,7 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,11 +14,11 @@ import java.util.Set;
 /** Serves as a reference checker: tries every order, every subset of unknown writes and every ETag for them. */
 final class BruteForceChecker {
     private final CheckerLimits limits;
-    private final Set<Stamp> orphans = new HashSet<>();
+    private final Set<RowStamp> orphans = new HashSet<>();
 
-    private record ModelState(Bytes value, Stamp etag, long version, long earliest, long latest) {
+    private record ModelState(Bytes value, RowStamp etag, long version, long earliest, long latest) {
         static final ModelState ABSENT =
-                new ModelState(Bytes.EMPTY, Stamp.NONE, 0, RecordedCall.NEVER, RecordedCall.NEVER);
+                new ModelState(Bytes.EMPTY, RowStamp.NONE, 0, RecordedCall.NEVER, RecordedCall.NEVER);
     }
 
     private BruteForceChecker(CheckerLimits limits) {
@@ -33,7 +33,7 @@ final class BruteForceChecker {
                 checker.orphans.addAll(tags.etags());
             }
         }
-        checker.orphans.remove(Stamp.NONE);
+        checker.orphans.remove(RowStamp.NONE);
         calls.stream()
                 .filter(c -> EtagIndex.createsEtag(c.result()))
                 .forEach(c -> checker.orphans.remove(EtagIndex.etagOf(c.result())));
@@ -42,7 +42,7 @@ final class BruteForceChecker {
         return checker.search(ModelState.ABSENT, left, Set.of(), Long.MIN_VALUE);
     }
 
-    private boolean search(ModelState state, List<RecordedCall> left, Set<Stamp> used, long time) {
+    private boolean search(ModelState state, List<RecordedCall> left, Set<RowStamp> used, long time) {
         if (left.stream().allMatch(RecordedCall::isUnknown)) {
             return true;
         }
@@ -66,7 +66,8 @@ final class BruteForceChecker {
         return false;
     }
 
-    private boolean tryCall(ModelState state, RecordedCall call, List<RecordedCall> rest, Set<Stamp> used, long when) {
+    private boolean tryCall(
+            ModelState state, RecordedCall call, List<RecordedCall> rest, Set<RowStamp> used, long when) {
         if (call.result() instanceof CallResult.Read read) {
             CallResult found = state.version() == 0
                     ? CallResult.ABSENT
@@ -79,19 +80,19 @@ final class BruteForceChecker {
             return call.result().equals(CallResult.wrote(kind, state.etag(), state.version(), 0))
                     && search(state, rest, used, when);
         }
-        List<Stamp> tags = new ArrayList<>();
+        List<RowStamp> tags = new ArrayList<>();
         if (call.isUnknown()) {
             tags.addAll(orphans);
-            tags.add(new Stamp(Stamp.NONE.ballot(), -1 - used.size()));
+            tags.add(new RowStamp(RowStamp.NONE.ballot(), -1 - used.size()));
         } else {
             tags.add(EtagIndex.etagOf(call.result()));
         }
         boolean writes =
                 !(call.action() instanceof Operation.Action.Touch || call.action() instanceof Operation.Action.Delete);
-        for (Stamp tag : tags) {
+        for (RowStamp tag : tags) {
             ModelState next = after(state, call, tag);
-            Set<Stamp> nowUsed = new HashSet<>(used);
-            boolean unique = !writes || !tag.equals(Stamp.NONE) && nowUsed.add(tag);
+            Set<RowStamp> nowUsed = new HashSet<>(used);
+            boolean unique = !writes || !tag.equals(RowStamp.NONE) && nowUsed.add(tag);
             boolean counted = call.action() instanceof Operation.Action.Increment;
             long number = counted ? Long.parseLong(next.value().text()) : 0;
             CallResult expected = CallResult.wrote(kind, next.etag(), next.version(), number);
@@ -102,7 +103,7 @@ final class BruteForceChecker {
         return false;
     }
 
-    private ModelState after(ModelState state, RecordedCall call, Stamp tag) {
+    private ModelState after(ModelState state, RecordedCall call, RowStamp tag) {
         if (call.action() instanceof Operation.Action.Put put) {
             return new ModelState(
                     put.value(),
@@ -141,7 +142,7 @@ final class BruteForceChecker {
     }
 
     /** Returns the reason for a decline, or {@code REPLACED} if the precondition holds. */
-    static Kind refusal(Precondition condition, long version, Stamp etag) {
+    static Kind refusal(Precondition condition, long version, RowStamp etag) {
         boolean matched = version > 0 && matches(condition.ifMatch(), etag);
         if (condition.ifMatch() != Match.NOT_GIVEN && !matched
                 || version > 0 && matches(condition.ifNoneMatch(), etag)) {
@@ -151,7 +152,7 @@ final class BruteForceChecker {
         return wrong ? Kind.VERSION_CONFLICT : Kind.REPLACED;
     }
 
-    private static boolean matches(Match match, Stamp etag) {
+    private static boolean matches(Match match, RowStamp etag) {
         return match == Match.ANY
                 || match instanceof Match.Tags tags && tags.etags().contains(etag);
     }

@@ -6,7 +6,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
@@ -134,20 +134,20 @@ final class CallFormat {
         };
     }
 
-    private static String stamp(Stamp stamp) {
+    private static String stamp(RowStamp stamp) {
         Ballot ballot = stamp.ballot();
-        return stamp.equals(Stamp.NONE)
+        return stamp.equals(RowStamp.NONE)
                 ? NOTHING
                 : ballot.epoch() + "." + ballot.round() + "." + ballot.worker() + "#" + stamp.step();
     }
 
-    private static Stamp parseStamp(String word) {
+    private static RowStamp parseStamp(String word) {
         if (word.equals(NOTHING)) {
-            return Stamp.NONE;
+            return RowStamp.NONE;
         }
         String[] parts = word.split("[.#]");
         Ballot ballot = Ballot.of(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
-        return new Stamp(ballot, Long.parseLong(parts[3]));
+        return new RowStamp(ballot, Long.parseLong(parts[3]));
     }
 
     private static String escape(Bytes bytes) {

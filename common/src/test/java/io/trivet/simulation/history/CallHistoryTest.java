@@ -7,7 +7,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.simulation.history.RandomHistory.Mixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class CallHistoryTest {
         }
         Operation.Action odd =
                 new Operation.Action.Put(Bytes.of(new byte[] {0, ' ', ':', '%', ';', '#', -1}), "text/plain; x", 7);
-        history.finish(begin(Bytes.utf8("# ä"), odd, 1), CallResult.seen(Bytes.EMPTY, Stamp.NONE, 0), 9);
+        history.finish(begin(Bytes.utf8("# ä"), odd, 1), CallResult.seen(Bytes.EMPTY, RowStamp.NONE, 0), 9);
         history.save(file);
         assertEquals(history.calls(), CallHistory.load(file));
         assertEquals(calls, CallHistory.load(file).subList(0, 500));

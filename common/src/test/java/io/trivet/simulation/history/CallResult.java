@@ -3,7 +3,7 @@ package io.trivet.simulation.history;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
@@ -13,11 +13,11 @@ public sealed interface CallResult {
     CallResult UNKNOWN = new Unknown();
     CallResult FAILED = new Failed();
 
-    static CallResult seen(Bytes value, Stamp etag, long version) {
+    static CallResult seen(Bytes value, RowStamp etag, long version) {
         return new Read(Optional.of(new Seen(value, etag, version)));
     }
 
-    static CallResult wrote(WriteReply.Kind kind, Stamp etag, long version, long number) {
+    static CallResult wrote(WriteReply.Kind kind, RowStamp etag, long version, long number) {
         return new Wrote(new WriteReply(kind, etag, version, number));
     }
 
@@ -28,7 +28,7 @@ public sealed interface CallResult {
                 found.state().version())));
     }
 
-    record Seen(Bytes value, Stamp etag, long version) {
+    record Seen(Bytes value, RowStamp etag, long version) {
         @Override
         public String toString() {
             return value + " v" + version + " " + etag;

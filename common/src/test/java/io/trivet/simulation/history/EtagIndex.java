@@ -2,7 +2,7 @@ package io.trivet.simulation.history;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,32 +20,32 @@ final class EtagIndex {
     static final int ANY = -3;
 
     /** Real ballots are never negative, so no precondition matches this stamp. */
-    private static final Stamp NEVER_NAMED = new Stamp(new Ballot(-1), -1);
+    private static final RowStamp NEVER_NAMED = new RowStamp(new Ballot(-1), -1);
 
-    private final List<Stamp> stamps;
-    private final Map<Stamp, Integer> numbers;
+    private final List<RowStamp> stamps;
+    private final Map<RowStamp, Integer> numbers;
 
     EtagIndex(Collection<RecordedCall> calls) {
-        TreeSet<Stamp> mentioned = new TreeSet<>();
+        TreeSet<RowStamp> mentioned = new TreeSet<>();
         for (RecordedCall call : calls) {
             mentioned.add(etagOf(call.result()));
             if (call.condition().ifMatch() instanceof Match.Tags tags) {
                 mentioned.addAll(tags.etags());
             }
         }
-        mentioned.remove(Stamp.NONE);
+        mentioned.remove(RowStamp.NONE);
         stamps = List.copyOf(mentioned);
         numbers = new HashMap<>(stamps.size() * 2);
         stamps.forEach(stamp -> numbers.put(stamp, numbers.size()));
     }
 
-    static Stamp etagOf(CallResult result) {
+    static RowStamp etagOf(CallResult result) {
         if (result instanceof CallResult.Wrote wrote) {
             return wrote.reply().etag();
         }
         return result instanceof CallResult.Read read
-                ? read.seen().map(CallResult.Seen::etag).orElse(Stamp.NONE)
-                : Stamp.NONE;
+                ? read.seen().map(CallResult.Seen::etag).orElse(RowStamp.NONE)
+                : RowStamp.NONE;
     }
 
     static boolean createsEtag(CallResult result) {
@@ -58,11 +58,11 @@ final class EtagIndex {
         return stamps.size();
     }
 
-    int number(Stamp stamp) {
+    int number(RowStamp stamp) {
         return numbers.getOrDefault(stamp, NONE);
     }
 
-    Stamp stamp(int number) {
-        return number >= 0 ? stamps.get(number) : number == NONE ? Stamp.NONE : NEVER_NAMED;
+    RowStamp stamp(int number) {
+        return number >= 0 ? stamps.get(number) : number == NONE ? RowStamp.NONE : NEVER_NAMED;
     }
 }

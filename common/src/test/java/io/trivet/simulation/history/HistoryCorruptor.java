@@ -1,7 +1,7 @@
 package io.trivet.simulation.history;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ record HistoryCorruptor(Random random) {
     }
 
     private CallResult falsify(CallResult original, CallResult other) {
-        Stamp etag = random.nextBoolean() ? EtagIndex.etagOf(other) : EtagIndex.etagOf(original);
+        RowStamp etag = random.nextBoolean() ? EtagIndex.etagOf(other) : EtagIndex.etagOf(original);
         long plus = etag.equals(EtagIndex.etagOf(original)) ? random.nextInt(3) - 1 : random.nextInt(2);
         if (original instanceof CallResult.Read read) {
             Bytes value = other instanceof CallResult.Read r && r.seen().isPresent()

@@ -2,7 +2,7 @@ package io.trivet.simulation.history;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,9 +18,9 @@ import java.util.Optional;
 final class PlausibilityCheck {
     private final Bytes key;
     private final Collection<RecordedCall> calls;
-    private final Map<Stamp, RecordedCall> writers = new HashMap<>();
-    private final Map<Stamp, RecordedCall> readers = new HashMap<>();
-    private final Map<Stamp, RecordedCall> decliners = new HashMap<>();
+    private final Map<RowStamp, RecordedCall> writers = new HashMap<>();
+    private final Map<RowStamp, RecordedCall> readers = new HashMap<>();
+    private final Map<RowStamp, RecordedCall> decliners = new HashMap<>();
     private final List<RecordedCall> unknown;
 
     private PlausibilityCheck(Bytes key, Collection<RecordedCall> calls) {
@@ -55,9 +55,9 @@ final class PlausibilityCheck {
     }
 
     private Optional<HistoryViolation> checkSeen(RecordedCall call) {
-        Stamp etag = EtagIndex.etagOf(call.result());
+        RowStamp etag = EtagIndex.etagOf(call.result());
         RecordedCall writer = writers.get(etag);
-        if (etag.equals(Stamp.NONE) || writer == call) {
+        if (etag.equals(RowStamp.NONE) || writer == call) {
             return Optional.empty();
         }
         if (writer != null && call.returned() < writer.invoked()) {
@@ -116,15 +116,15 @@ final class PlausibilityCheck {
         if (call.result() instanceof CallResult.Read read) {
             return call.isRead()
                     && read.seen()
-                            .map(s -> s.version() > 0 && !s.etag().equals(Stamp.NONE))
+                            .map(s -> s.version() > 0 && !s.etag().equals(RowStamp.NONE))
                             .orElse(true);
         }
         return !(call.result() instanceof CallResult.Wrote wrote) || isPossible(call.action(), wrote.reply());
     }
 
     private static boolean isPossible(Operation.Action action, WriteReply reply) {
-        boolean absent = reply.version() == 0 && reply.etag().equals(Stamp.NONE);
-        boolean present = reply.version() > 0 && !reply.etag().equals(Stamp.NONE);
+        boolean absent = reply.version() == 0 && reply.etag().equals(RowStamp.NONE);
+        boolean present = reply.version() > 0 && !reply.etag().equals(RowStamp.NONE);
         boolean kind = switch (reply.kind()) {
             case CREATED -> present && reply.version() == 1 && writesValue(action);
             case REPLACED -> present && reply.version() > 1 && writesValue(action);

@@ -5,7 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,10 +19,10 @@ final class RandomHistory {
     private final Random random;
     private final Mixture mixture;
     /** The ETags that clients have seen and can use in preconditions. */
-    private final List<Stamp> etags = new ArrayList<>(List.of(new Stamp(Ballot.of(0, 1, 1), 1)));
+    private final List<RowStamp> etags = new ArrayList<>(List.of(new RowStamp(Ballot.of(0, 1, 1), 1)));
 
     private Bytes value = Bytes.EMPTY;
-    private Stamp etag = Stamp.NONE;
+    private RowStamp etag = RowStamp.NONE;
     private long version;
     private long expiresAt = Long.MAX_VALUE;
     private int written;
@@ -82,8 +82,8 @@ final class RandomHistory {
         } else {
             result = chance(mixture.failed()) ? CallResult.FAILED : perform(planned, condition);
         }
-        Stamp shown = EtagIndex.etagOf(result);
-        if (!shown.equals(Stamp.NONE)) {
+        RowStamp shown = EtagIndex.etagOf(result);
+        if (!shown.equals(RowStamp.NONE)) {
             etags.add(shown);
         }
         OperationId id = OperationId.of(planned.invoked(), random.nextLong(), random.nextLong());
@@ -168,7 +168,7 @@ final class RandomHistory {
         version++;
         if (!(action instanceof Operation.Action.Touch)) {
             step++;
-            etag = new Stamp(Ballot.of(0, 1 + step / 10, 1), step);
+            etag = new RowStamp(Ballot.of(0, 1 + step / 10, 1), step);
         }
     }
 
@@ -178,7 +178,7 @@ final class RandomHistory {
 
     private void clear() {
         value = Bytes.EMPTY;
-        etag = Stamp.NONE;
+        etag = RowStamp.NONE;
         version = 0;
         expiresAt = Long.MAX_VALUE;
     }

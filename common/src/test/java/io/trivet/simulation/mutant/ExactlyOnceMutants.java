@@ -9,10 +9,10 @@ final class ExactlyOnceMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "F2, F4: the decline of a retry is not recorded",
-                    in("WriteBatch").replace("!mayBeDuplicate", "true")),
+                    in("WriteBatchApplier").replace("!mayBeDuplicate", "true")),
             Mutant.of(
                     "F3: ids are looked up only for retries",
-                    in("WriteBatch")
+                    in("WriteBatchApplier")
                             .insertAfter("idempotency.check(", "mayBeDuplicate,")
                             .andIn("IdempotencyCheck")
                             .insertAfter("check(", "boolean mayBeDuplicate,")
@@ -28,7 +28,7 @@ final class ExactlyOnceMutants {
                             }""")),
             Mutant.of(
                     "R7: a recorded decline raises the version",
-                    in("WriteBatch")
+                    in("WriteBatchApplier")
                             .insertBefore(
                                     "state = state.isPresent() ?",
                                     "state = new KeyState(state.content(), state.etag(), state.version() + 1,"
@@ -49,12 +49,13 @@ final class ExactlyOnceMutants {
                                     }""")),
             Mutant.of(
                     "all writes of a batch share one ETag",
-                    in("WriteBatch")
+                    in("WriteBatchApplier")
                             .replace("stepBefore + changes + 1", "stepBefore + 1")
                             .replace("stepBefore + changes", "stepBefore + 1")),
             Mutant.of(
                     "R1: a new row does not inherit the purge watermark",
-                    in("WriteBatch").insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),
+                    in("WriteBatchApplier")
+                            .insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),
             Mutant.of(
                     "F4: a gateway returns the first decline",
                     in("IdempotencyTracker").replace("!reply.isDecline()", "true")),

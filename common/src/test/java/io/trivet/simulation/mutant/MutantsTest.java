@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MutantsTest {
     static final Mutant THROWING = Mutant.of(
             "a write batch throws",
-            SourcePatch.in("WriteBatch")
+            SourcePatch.in("WriteBatchApplier")
                     .insertBefore(
                             "state = state.isPresent() ?", "if (true) throw new IllegalStateException(\"injected\");"));
 

@@ -9,7 +9,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -139,7 +139,7 @@ final class ScriptedCluster {
 
     /** Gives a worker a row left over from an earlier epoch, which the other replicas have purged. */
     void plantStaleRow(int number, String key, String value) {
-        Stamp stamp = new Stamp(Ballot.of(0, 1, C), 1);
+        RowStamp stamp = new RowStamp(Ballot.of(0, 1, C), 1);
         RecentOperations recent = RecentOperations.droppedUpTo(OperationId.NONE);
         KeyState state = new KeyState(
                 new KeyState.Content.Value(Bytes.utf8(value), ""),

@@ -1,6 +1,6 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -74,7 +74,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
     }
 
     private WatchPosition position() {
-        Stamp stamp = stamp();
+        RowStamp stamp = stamp();
         return new WatchPosition(stamp.ballot(), stamp.step());
     }
 

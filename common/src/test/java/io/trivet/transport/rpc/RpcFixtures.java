@@ -13,7 +13,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -85,7 +85,7 @@ final class RpcFixtures {
     }
 
     static Row row(long step, Bytes value) {
-        Stamp stamp = new Stamp(Ballot.of(1, 1, 1), step);
+        RowStamp stamp = new RowStamp(Ballot.of(1, 1, 1), step);
         VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL);
         KeyState.Content content = new KeyState.Content.Value(value, "text/plain");
         return new Row(

@@ -8,7 +8,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.deploy.walk.RetriedOperation.Completion;
 import io.trivet.deploy.walk.RetriedOperation.Kind;
 import io.trivet.deploy.walk.WalkHttpClient.Answer;
@@ -32,8 +32,8 @@ class CallRecorderTest {
         return new Operation.Action.Put(Bytes.utf8(value), "text/plain", Operation.Action.NO_TTL);
     }
 
-    private static Stamp stamp(long version) {
-        return new Stamp(Ballot.of(1, 1, 1), version);
+    private static RowStamp stamp(long version) {
+        return new RowStamp(Ballot.of(1, 1, 1), version);
     }
 
     private static Completion answered(Kind kind, int status, long version, String content) {

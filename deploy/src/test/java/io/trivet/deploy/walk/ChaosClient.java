@@ -3,7 +3,7 @@ package io.trivet.deploy.walk;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.deploy.walk.WalkHttpClient.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -23,7 +23,7 @@ final class ChaosClient {
     private final List<String> keys;
     private final SplittableRandom random;
     private final LongSupplier numbers;
-    private final Map<String, Stamp> stamps = new HashMap<>();
+    private final Map<String, RowStamp> stamps = new HashMap<>();
     private final Promise<Void> end = Promise.promise();
     private CheckingClient client;
     private boolean running = true;

@@ -5,7 +5,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import io.trivet.deploy.walk.RetriedOperation.Completion;
 import io.trivet.deploy.walk.WalkHttpClient.Answer;
@@ -61,7 +61,7 @@ final class HttpCallMapper {
         return match instanceof Match.Any ? Optional.of("*") : Optional.empty();
     }
 
-    static Optional<Stamp> stamp(Answer answer) {
+    static Optional<RowStamp> stamp(Answer answer) {
         return answer.etag().flatMap(text -> EntityTags.toStamp(text.substring(1, text.length() - 1)));
     }
 
@@ -78,13 +78,13 @@ final class HttpCallMapper {
     private static CallResult read(Answer answer) {
         return answer.status() == NOT_FOUND
                 ? CallResult.ABSENT
-                : CallResult.seen(Bytes.utf8(answer.content()), stamp(answer).orElse(Stamp.NONE), version(answer));
+                : CallResult.seen(Bytes.utf8(answer.content()), stamp(answer).orElse(RowStamp.NONE), version(answer));
     }
 
     private static CallResult done(Operation.Action action, Answer answer) {
         long number = action instanceof Operation.Action.Increment ? Long.parseLong(answer.content()) : 0;
         return action instanceof Operation.Action.Delete
-                ? CallResult.wrote(WriteReply.Kind.DELETED, Stamp.NONE, 0, 0)
+                ? CallResult.wrote(WriteReply.Kind.DELETED, RowStamp.NONE, 0, 0)
                 : wrote(
                         answer.status() == CREATED ? WriteReply.Kind.CREATED : WriteReply.Kind.REPLACED,
                         answer,
@@ -104,7 +104,7 @@ final class HttpCallMapper {
     }
 
     private static CallResult wrote(WriteReply.Kind kind, Answer answer, long number) {
-        return CallResult.wrote(kind, stamp(answer).orElse(Stamp.NONE), version(answer), number);
+        return CallResult.wrote(kind, stamp(answer).orElse(RowStamp.NONE), version(answer), number);
     }
 
     /** The response for a missing key has no version. */

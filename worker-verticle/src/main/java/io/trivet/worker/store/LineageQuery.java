@@ -1,6 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -43,7 +44,7 @@ final class LineageQuery {
         if (!found.identity().equals(known.identity())) {
             return notOurs("the database was replaced with another worker's database");
         }
-        return DatabaseLineage.checkOnReconnect(known, found)
+        return RestoredDatabaseCheck.checkOnReconnect(known, found)
                 .map(LineageQuery::notOurs)
                 .orElseGet(() -> Future.succeededFuture(found));
     }

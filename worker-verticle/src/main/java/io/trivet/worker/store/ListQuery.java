@@ -63,7 +63,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
     @Override
     public void bind(List<Request> requests, Tuple parameters) {
         Request request = requests.get(0);
-        byte[] from = KeyPageQuery.successor(request.after);
+        byte[] from = RowSummaryQuery.successor(request.after);
         byte[] prefix = request.prefix.array();
         parameters
                 .addValue(request.partitions.toArray(Integer[]::new))

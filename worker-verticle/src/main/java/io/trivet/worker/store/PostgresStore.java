@@ -154,7 +154,7 @@ public final class PostgresStore implements ReplicaStorage {
     public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
         requireOwn(partition);
         int pageSize = Math.max(MIN_PAGE_SIZE, limit);
-        return unlessFailed(() -> queries.page(new KeyPageQuery.Request(partition, bucket, after, pageSize)));
+        return unlessFailed(() -> queries.page(new RowSummaryQuery.Request(partition, bucket, after, pageSize)));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -45,8 +45,8 @@ final class RowColumns {
         return Optional.of(new Row(stamp(found, from), state));
     }
 
-    static Stamp stamp(io.vertx.sqlclient.Row found, int from) {
-        return new Stamp(new Ballot(found.getLong(from)), found.getLong(from + 1));
+    static RowStamp stamp(io.vertx.sqlclient.Row found, int from) {
+        return new RowStamp(new Ballot(found.getLong(from)), found.getLong(from + 1));
     }
 
     static long expiry(io.vertx.sqlclient.Row found, int at) {

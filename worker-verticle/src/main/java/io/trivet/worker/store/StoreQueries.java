@@ -23,7 +23,7 @@ final class StoreQueries {
     private static final Fence.Check FENCE = new Fence.Check();
     private static final ReadQuery READ = new ReadQuery();
     private static final DigestQuery DIGESTS = new DigestQuery();
-    private static final KeyPageQuery PAGE = new KeyPageQuery();
+    private static final RowSummaryQuery PAGE = new RowSummaryQuery();
     private static final ListQuery LIST = new ListQuery();
     private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
 
@@ -39,7 +39,7 @@ final class StoreQueries {
     private final QueryQueue<Integer, Integer> fenceChecks;
     private final QueryQueue<ReadQuery.Keys, ReadQuery.Found> reads;
     private final QueryQueue<Integer, List<Long>> digests;
-    private final QueryQueue<KeyPageQuery.Request, ReplicaResponse.KeyPage> pages;
+    private final QueryQueue<RowSummaryQuery.Request, ReplicaResponse.KeyPage> pages;
     private final QueryQueue<ListQuery.Request, PostgresStore.ListPage> lists;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
 
@@ -116,7 +116,7 @@ final class StoreQueries {
         return digests.submit(partition);
     }
 
-    Future<ReplicaResponse.KeyPage> page(KeyPageQuery.Request request) {
+    Future<ReplicaResponse.KeyPage> page(RowSummaryQuery.Request request) {
         return pages.submit(request);
     }
 

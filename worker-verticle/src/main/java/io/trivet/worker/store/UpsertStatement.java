@@ -6,7 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.sqlclient.RowSet;
@@ -173,7 +173,7 @@ final class UpsertStatement implements FencedStatement {
         }
         List<Candidate> sent = List.copyOf(rows.values());
         for (int i = 0; i < skipped.length; i += VALUES_PER_SKIPPED_ROW) {
-            Stamp stored = new Stamp(new Ballot(skipped[i + 1]), skipped[i + 2]);
+            RowStamp stored = new RowStamp(new Ballot(skipped[i + 1]), skipped[i + 2]);
             sent.get((int) (skipped[i] - 1)).compareWithStored(stored, skipped[i + 3]);
         }
     }
@@ -227,7 +227,7 @@ final class UpsertStatement implements FencedStatement {
         }
 
         /** Sets the outcome of a row that PostgreSQL skipped. */
-        void compareWithStored(Stamp stored, long storedDigest) {
+        void compareWithStored(RowStamp stored, long storedDigest) {
             outcome = !stored.equals(row.stamp())
                     ? RowStatus.SUPERSEDED
                     : storedDigest == digest ? RowStatus.STORED : RowStatus.CONFLICT;

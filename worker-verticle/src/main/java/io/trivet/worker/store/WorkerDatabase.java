@@ -49,14 +49,14 @@ public final class WorkerDatabase {
     }
 
     /**
-     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link StartTransaction}. On
+     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link WorkerStartupTransaction}. On
      * failure, the {@link StoreException.Kind} tells whether to retry.
      *
      * @param identityToReset if the database has this identity, it is erased and gets a new identity
      */
     public static Future<WorkerDatabase> open(
             StoreContext context, int lanes, Optional<UUID> identityToReset, Listener listener) {
-        return PostgresConnections.open(context, SessionTakeover.LOCK_LABEL, 1)
+        return PostgresConnections.open(context, DatabaseOwnership.LOCK_LABEL, 1)
                 .compose(connection -> start(context, connection, lanes, identityToReset)
                         .map(startState -> new WorkerDatabase(context, listener, startState, connection))
                         .onFailure(cause -> PostgresConnections.close(connection)));
@@ -68,11 +68,11 @@ public final class WorkerDatabase {
         return PostgresServerCheck.requireDurability(
                         connection, context.settings().allowDataLoss())
                 .onSuccess(WorkerDatabase::warn)
-                .compose(checked -> SessionTakeover.seizeLock(connection))
-                .compose(locked -> SessionTakeover.terminateSessions(connection, SessionTakeover.LABEL_PREFIX))
+                .compose(checked -> DatabaseOwnership.seizeLock(connection))
+                .compose(locked -> DatabaseOwnership.terminateSessions(connection, DatabaseOwnership.LABEL_PREFIX))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .compose(ended -> SchemaMigrations.migrate(connection))
-                .compose(installed -> new StartTransaction(connection, lanes)
+                .compose(installed -> new WorkerStartupTransaction(connection, lanes)
                         .execute(nonce(), identityToReset)
                         .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .recover(StoreException::failedFuture);
@@ -127,7 +127,7 @@ public final class WorkerDatabase {
             context.scheduler()
                     .schedule(
                             RELOCK_MILLIS,
-                            () -> PostgresConnections.open(context, SessionTakeover.LOCK_LABEL, 1)
+                            () -> PostgresConnections.open(context, DatabaseOwnership.LOCK_LABEL, 1)
                                     .onSuccess(this::relock)
                                     .onFailure(cause -> scheduleRelock()));
         }
@@ -135,7 +135,7 @@ public final class WorkerDatabase {
 
     private void relock(PgConnection connection) {
         LineageQuery.requireSameDatabase(connection, startState.lineage())
-                .compose(own -> SessionTakeover.tryLock(connection))
+                .compose(own -> DatabaseOwnership.tryLock(connection))
                 .compose(locked ->
                         locked && !closed ? Future.succeededFuture() : Future.failedFuture(StoreException.closed()))
                 .onSuccess(locked -> holdLock(connection))

@@ -146,8 +146,8 @@ class PostgresOutageTest {
 
     @Test
     void losingAnySessionClosesTheStore() {
-        for (String session :
-                List.of(SessionTakeover.commitLabel(0), SessionTakeover.readLabel(0), SessionTakeover.scanLabel(0))) {
+        for (String session : List.of(
+                DatabaseOwnership.commitLabel(0), DatabaseOwnership.readLabel(0), DatabaseOwnership.scanLabel(0))) {
             EventLoopStore connected = process.connect();
             database.sql(
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.worker.store.StoreException.Kind;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
@@ -36,12 +37,13 @@ class RestoredDatabaseTest {
     /**
      * @param announced the lineage that other workers have seen
      */
-    private static DatabaseLineage.Verdict checkLineage(WorkerRun started, DatabaseLineage announced) {
-        return DatabaseLineage.checkAtStart(started.startState().lineage(), List.of(Optional.of(announced)), OTHERS);
+    private static RestoredDatabaseCheck.Verdict checkLineage(WorkerRun started, DatabaseLineage announced) {
+        return RestoredDatabaseCheck.checkAtStart(
+                started.startState().lineage(), List.of(Optional.of(announced)), OTHERS);
     }
 
-    private static void assertRejected(String reason, DatabaseLineage.Verdict verdict) {
-        String message = assertInstanceOf(DatabaseLineage.Verdict.Mismatch.class, verdict)
+    private static void assertRejected(String reason, RestoredDatabaseCheck.Verdict verdict) {
+        String message = assertInstanceOf(RestoredDatabaseCheck.Verdict.Mismatch.class, verdict)
                 .reason();
         assertTrue(message.contains(reason), message);
     }
@@ -73,7 +75,7 @@ class RestoredDatabaseTest {
         DatabaseLineage announced = commitTimes(database.start(), 3);
         server.kill();
         server.start();
-        assertInstanceOf(DatabaseLineage.Verdict.Serve.class, checkLineage(database.start(), announced));
+        assertInstanceOf(RestoredDatabaseCheck.Verdict.Serve.class, checkLineage(database.start(), announced));
     }
 
     @Test

@@ -15,7 +15,7 @@ import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RowColumnsTest {
     private static final int P = 4;
     private static final Bytes KEY = Bytes.utf8("key");
-    private static final Stamp STAMP = stamp(1, 1);
+    private static final RowStamp STAMP = stamp(1, 1);
 
     private TestDatabase database;
     private EventLoopStore store;
@@ -109,10 +109,11 @@ class RowColumnsTest {
 
     @Test
     void theLargestNumbers() {
-        Stamp greatest = new Stamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MAX_VALUE);
+        RowStamp greatest =
+                new RowStamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MAX_VALUE);
         KeyState state = new KeyState(
                 new KeyState.Content.Value(Bytes.EMPTY, "t"),
-                new Stamp(greatest.ballot(), 1),
+                new RowStamp(greatest.ballot(), 1),
                 Long.MAX_VALUE,
                 Long.MAX_VALUE - 1,
                 Long.MAX_VALUE,

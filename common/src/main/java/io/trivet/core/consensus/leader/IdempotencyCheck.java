@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Recognizes repeated writes by their operation id, so that each write is applied at most once. An instance serves one
- * {@link WriteBatch} and records its replies.
+ * {@link WriteBatchApplier} and records its replies.
  */
 final class IdempotencyCheck {
     private final ConsensusSettings settings;

@@ -7,7 +7,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Runs the reads and writes of one key at its leader.
  *
  * <p>Learning, writing, repairing and purging are tasks that run one at a time (F6). Writes that arrive during a task
- * form the next {@link WriteBatch}, and are answered when its row is chosen. A read of a known key needs no task, only
+ * form the next batch, and are answered when its row is chosen. A read of a known key needs no task, only
  * a {@link ReadConfirmation}.
  *
  * <p>Every cached key has an instance, so keep this class small in memory.
@@ -126,7 +126,7 @@ final class KeyQueue {
         if (!waiting.isEmpty()) {
             queueBatch();
         }
-        WriteBatch batch = leader.intake().newBatch(chosenRow.step(), chosenRow.state(watermark));
+        WriteBatchApplier batch = leader.intake().newBatch(chosenRow.step(), chosenRow.state(watermark));
         batch.expireIfDue();
         for (Caller caller : inFlight) {
             if (!caller.isRead()) {
@@ -178,7 +178,7 @@ final class KeyQueue {
 
     private Row nextRow(KeyState.Content content) {
         KeyState before = chosenRow.state(PurgeWatermark.NONE);
-        Stamp stamp = new Stamp(leader.ballot(), chosenRow.step() + 1);
+        RowStamp stamp = new RowStamp(leader.ballot(), chosenRow.step() + 1);
         VectorClock clock = before.clock().tick(VectorClock.LOCAL);
         long version = before.version() + 1;
         long writtenAt = leader.wallClockMillis();
@@ -212,7 +212,7 @@ final class KeyQueue {
             return propose(chosenRow.row().get().withBallot(leader.proposer().ballot()), "restamp over an orphan");
         }
         return leader.watermark().compose(watermark -> {
-            Stamp first = new Stamp(leader.proposer().ballot(), 1);
+            RowStamp first = new RowStamp(leader.proposer().ballot(), 1);
             return propose(
                     new Row(first, chosenRow.state(watermark).withWrittenAt(leader.wallClockMillis())),
                     "tombstone over an orphan");

@@ -4,7 +4,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -111,7 +111,7 @@ final class KeyRepair {
     }
 
     private static boolean isAboveChosenRow(KeyQueue queue, Optional<Row> stored) {
-        Optional<Stamp> chosen = queue.chosenRow().row().map(Row::stamp);
+        Optional<RowStamp> chosen = queue.chosenRow().row().map(Row::stamp);
         return stored.isPresent() && (chosen.isEmpty() || stored.get().stamp().isAbove(chosen.get()));
     }
 }

@@ -5,7 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -96,7 +96,7 @@ final class KeyScanner {
     }
 
     private static List<Bytes> differingKeys(List<KeyPage> pages, Optional<Bytes> end) {
-        Map<Bytes, List<Stamp>> stored = new TreeMap<>();
+        Map<Bytes, List<RowStamp>> stored = new TreeMap<>();
         for (KeyPage page : pages) {
             for (ReplicaResponse.RowSummary row : page.keys()) {
                 if (end.isEmpty() || row.key().compareTo(end.get()) <= 0) {

@@ -3,7 +3,7 @@ package io.trivet.core.consensus.leader;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Schedules a leader's background work, one task at a time. In order of priority: {@link StoreVerification}, {@link
+ * Schedules a leader's background work, one task at a time. In order of priority: {@link FailoverVerification}, {@link
  * JoiningReplicaSync}, repair of {@link MissedWrites}, and then {@link AntiEntropy} or {@link ExpirySweep}.
  *
  * <p>A comparison starts only while the {@link ScanThrottle} is idle. Waiting for the throttle could delay a replica
@@ -76,7 +76,7 @@ final class LeaderMaintenance {
             return Future.succeededFuture();
         }
         if (!leader.isVerified() && leader.env().hasAcceptor()) {
-            return new StoreVerification(leader).run();
+            return new FailoverVerification(leader).run();
         }
         if (sync.isDue()) {
             return sync.run();
@@ -118,7 +118,7 @@ final class LeaderMaintenance {
     }
 
     private Future<Void> repairRecordedKeys(KeyRepair repair, int worker) {
-        Map<Bytes, Stamp> left = new LinkedHashMap<>(leader.missedWrites().take(worker));
+        Map<Bytes, RowStamp> left = new LinkedHashMap<>(leader.missedWrites().take(worker));
         return FutureSequence.forEachInBatches(
                         List.copyOf(left.keySet()), key -> repair.repair(key).onSuccess(done -> left.remove(key)))
                 .onFailure(cause ->

@@ -1,7 +1,7 @@
 package io.trivet.core.consensus.leader;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,17 +16,17 @@ import java.util.TreeSet;
  */
 final class MissedWrites {
     private final int maxKeysPerReplica;
-    private final Map<Integer, Map<Bytes, Stamp>> missed = new TreeMap<>();
+    private final Map<Integer, Map<Bytes, RowStamp>> missed = new TreeMap<>();
     private final Set<Integer> needComparison = new TreeSet<>();
 
     MissedWrites(int maxKeysPerReplica) {
         this.maxKeysPerReplica = maxKeysPerReplica;
     }
 
-    void add(int worker, Bytes key, Stamp stamp) {
-        Map<Bytes, Stamp> keys = missed.computeIfAbsent(worker, w -> new LinkedHashMap<>());
+    void add(int worker, Bytes key, RowStamp stamp) {
+        Map<Bytes, RowStamp> keys = missed.computeIfAbsent(worker, w -> new LinkedHashMap<>());
         if (keys.size() < maxKeysPerReplica || keys.containsKey(key)) {
-            keys.merge(key, stamp, Stamp::max);
+            keys.merge(key, stamp, RowStamp::max);
         } else {
             requireComparison(worker);
         }
@@ -37,7 +37,7 @@ final class MissedWrites {
     }
 
     /** Handles a late acknowledgement. The key stays recorded if the replica has also missed a newer row. */
-    void remove(int worker, Bytes key, Stamp stamp) {
+    void remove(int worker, Bytes key, RowStamp stamp) {
         missed.computeIfPresent(worker, (same, keys) -> {
             keys.computeIfPresent(key, (sameKey, newest) -> newest.isAbove(stamp) ? newest : null);
             return keys.isEmpty() ? null : keys;
@@ -64,8 +64,8 @@ final class MissedWrites {
     }
 
     /** Removes and returns the keys that the worker has missed. */
-    Map<Bytes, Stamp> take(int worker) {
-        Map<Bytes, Stamp> keys = missed.remove(worker);
+    Map<Bytes, RowStamp> take(int worker) {
+        Map<Bytes, RowStamp> keys = missed.remove(worker);
         return keys == null ? Map.of() : keys;
     }
 

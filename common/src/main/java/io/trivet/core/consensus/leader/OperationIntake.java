@@ -105,8 +105,8 @@ final class OperationIntake {
         }
     }
 
-    WriteBatch newBatch(long stepBefore, KeyState state) {
-        return new WriteBatch(leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
+    WriteBatchApplier newBatch(long stepBefore, KeyState state) {
+        return new WriteBatchApplier(leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
     }
 
     /** Responses carry the newest observed id, so that gateways do not create ids that are too old (R10). */

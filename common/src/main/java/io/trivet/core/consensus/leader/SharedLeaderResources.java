@@ -5,14 +5,14 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 /** The batching, throttles and memory budget that all leaders of a lane share. */
 public final class SharedLeaderResources {
     private final ReplicaEnvironment env;
-    private final ConfirmationBatcher confirmationBatcher;
+    private final ReadConfirmationBatcher confirmationBatcher;
     private final JoiningReplicaSync.Throttle syncThrottle;
     private final ScanThrottle scanThrottle;
     private final KeyCacheBudget cacheBudget;
 
     public SharedLeaderResources(ReplicaEnvironment env) {
         this.env = env;
-        this.confirmationBatcher = new ConfirmationBatcher(env);
+        this.confirmationBatcher = new ReadConfirmationBatcher(env);
         this.syncThrottle = new JoiningReplicaSync.Throttle(env);
         this.scanThrottle = new ScanThrottle(env.scheduler());
         this.cacheBudget = new KeyCacheBudget(env.settings().limits());
@@ -22,7 +22,7 @@ public final class SharedLeaderResources {
         return env;
     }
 
-    ConfirmationBatcher confirmationBatcher() {
+    ReadConfirmationBatcher confirmationBatcher() {
         return confirmationBatcher;
     }
 

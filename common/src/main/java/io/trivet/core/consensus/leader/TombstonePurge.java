@@ -5,7 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.BitSet;
@@ -28,9 +28,9 @@ final class TombstonePurge {
     private final Proposer proposer;
     private final KeyQueue queue;
     private final ChosenRow chosenRow;
-    private final Stamp stamp;
+    private final RowStamp stamp;
 
-    TombstonePurge(Leader leader, KeyQueue queue, Stamp stamp) {
+    TombstonePurge(Leader leader, KeyQueue queue, RowStamp stamp) {
         this.leader = leader;
         this.proposer = leader.proposer();
         this.queue = queue;
@@ -86,7 +86,7 @@ final class TombstonePurge {
      * A purge needs a ballot above the tombstone's, under which no row of the key was sent. Otherwise a delayed accept
      * could bring the key back (F12).
      */
-    static boolean isAllowed(Leader leader, Bytes key, Stamp tombstone) {
+    static boolean isAllowed(Leader leader, Bytes key, RowStamp tombstone) {
         boolean above = tombstone.ballot().isBelow(leader.ballot());
         boolean clean = !leader.sentKeys().mayContain(key);
         return above && clean;
@@ -96,7 +96,7 @@ final class TombstonePurge {
     private Future<Void> requireTombstoneEverywhere(Map<Integer, Optional<Row>> responses, boolean mayPush) {
         WorkerSet lagging = WorkerSet.empty();
         for (Map.Entry<Integer, Optional<Row>> response : responses.entrySet()) {
-            Optional<Stamp> stored = response.getValue().map(Row::stamp);
+            Optional<RowStamp> stored = response.getValue().map(Row::stamp);
             if (stored.isPresent() && stored.get().isAbove(stamp)) {
                 return postpone("a replica has a newer row than the tombstone");
             }
@@ -129,7 +129,7 @@ final class TombstonePurge {
                 return Future.succeededFuture();
             }
             long step = before.map(row -> row.stamp().step()).orElse(0L) + 1;
-            Stamp next = new Stamp(leader.proposer().ballot(), step);
+            RowStamp next = new RowStamp(leader.proposer().ballot(), step);
             return watermark.propose(new Row(next, raised.toState(leader.wallClockMillis())), "purge watermark");
         }));
     }

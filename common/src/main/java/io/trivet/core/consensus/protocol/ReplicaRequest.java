@@ -3,7 +3,7 @@ package io.trivet.core.consensus.protocol;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.List;
 
@@ -33,7 +33,7 @@ public sealed interface ReplicaRequest {
     record PartitionBallot(int partition, Ballot ballot) {}
 
     /** Asks to remove the key's row if it has exactly this stamp. */
-    record Purge(int partition, Ballot ballot, Bytes key, Stamp stamp) implements ReplicaRequest {}
+    record Purge(int partition, Ballot ballot, Bytes key, RowStamp stamp) implements ReplicaRequest {}
 
     /** Asks for the digest of each bucket of the partition. */
     record Digest(int partition, Ballot ballot) implements ReplicaRequest {}

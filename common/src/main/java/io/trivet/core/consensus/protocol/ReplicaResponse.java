@@ -3,7 +3,7 @@ package io.trivet.core.consensus.protocol;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public sealed interface ReplicaResponse {
      *
      * @param size the size of the value in bytes
      */
-    record RowSummary(Bytes key, Stamp stamp, boolean tombstone, long expiresAt, long writtenAt, int size) {
+    record RowSummary(Bytes key, RowStamp stamp, boolean tombstone, long expiresAt, long writtenAt, int size) {
         public static RowSummary of(Bytes key, Row row) {
             return new RowSummary(
                     key,

@@ -3,7 +3,7 @@ package io.trivet.core.consensus.protocol;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.List;
@@ -64,13 +64,13 @@ public interface ReplicaStorage {
             return new Write(partition, acceptorState, false, rows, Optional.empty());
         }
 
-        public static Write removal(int partition, Bytes key, Stamp stamp) {
+        public static Write removal(int partition, Bytes key, RowStamp stamp) {
             return new Write(partition, Optional.empty(), false, List.of(), Optional.of(new Removal(key, stamp)));
         }
     }
 
     /** Removes the key's row if it has exactly this stamp. */
-    record Removal(Bytes key, Stamp stamp) {}
+    record Removal(Bytes key, RowStamp stamp) {}
 
     /** The status of each row of a write, in the same order. */
     record CommitResult(List<RowStatus> rows) {

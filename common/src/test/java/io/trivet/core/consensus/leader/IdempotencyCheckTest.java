@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests, through {@link WriteBatch}, that each write is applied exactly once. */
+/** Tests, through {@link WriteBatchApplier}, that each write is applied exactly once. */
 class IdempotencyCheckTest {
     private static final long AHEAD =
             ConsensusSettings.DEFAULT.times().retention().maxIdAheadMillis();

@@ -10,7 +10,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -126,7 +126,7 @@ class JoiningReplicaSyncTest {
     private static List<Integer> chunks(int... sizes) {
         List<RowSummary> page = IntStream.range(0, sizes.length)
                 .mapToObj(i ->
-                        new RowSummary(Bytes.utf8("k" + i), new Stamp(Ballot.of(0, 1, 1), i), false, 0, 0, sizes[i]))
+                        new RowSummary(Bytes.utf8("k" + i), new RowStamp(Ballot.of(0, 1, 1), i), false, 0, 0, sizes[i]))
                 .toList();
         List<List<Bytes>> chunks = JoiningReplicaSync.splitIntoChunks(page);
         List<Bytes> all = chunks.stream().flatMap(List::stream).toList();

@@ -12,7 +12,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -38,7 +38,7 @@ class KeyCachePackingTest {
     }
 
     private static Row row(int step) {
-        return TestRows.value(new Stamp(BALLOT, step), "v" + step);
+        return TestRows.value(new RowStamp(BALLOT, step), "v" + step);
     }
 
     private static KeyQueue learn(KeyCache cache, char key, Optional<Row> row, boolean storedLocally) {

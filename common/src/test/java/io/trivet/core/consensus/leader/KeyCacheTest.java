@@ -11,7 +11,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -41,7 +41,7 @@ class KeyCacheTest {
 
     private KeyQueue learn(String key, int bytes, boolean storedLocally) {
         KeyQueue queue = cache.get(Bytes.utf8(key));
-        Row row = TestRows.value(new Stamp(BALLOT, 1), "v".repeat(bytes));
+        Row row = TestRows.value(new RowStamp(BALLOT, 1), "v".repeat(bytes));
         queue.chosenRow().learn(Optional.of(row), storedLocally);
         return queue;
     }

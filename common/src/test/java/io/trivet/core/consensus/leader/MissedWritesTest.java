@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class MissedWritesTest {
     private static final Bytes X = Bytes.utf8("x");
     private static final Bytes Y = Bytes.utf8("y");
-    private static final Stamp OLD = new Stamp(Ballot.NONE, 1);
-    private static final Stamp NEW = new Stamp(Ballot.NONE, 2);
+    private static final RowStamp OLD = new RowStamp(Ballot.NONE, 1);
+    private static final RowStamp NEW = new RowStamp(Ballot.NONE, 2);
 
     private final MissedWrites missed = new MissedWrites(2);
 

@@ -12,7 +12,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 
@@ -25,10 +25,10 @@ final class WriteBatchFixture {
     private long step;
     private long wallClockMillis = WALL_CLOCK;
     private long ids;
-    private WriteBatch batch = begin();
+    private WriteBatchApplier batch = begin();
 
-    private WriteBatch begin() {
-        return new WriteBatch(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
+    private WriteBatchApplier begin() {
+        return new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
     }
 
     /** Makes the key absent, in a partition with this purge watermark. */
@@ -89,7 +89,7 @@ final class WriteBatchFixture {
         return new KeyState.Content.Value(Bytes.utf8(value), "text/x");
     }
 
-    static Stamp etag(long step) {
-        return new Stamp(BALLOT, step);
+    static RowStamp etag(long step) {
+        return new RowStamp(BALLOT, step);
     }
 }

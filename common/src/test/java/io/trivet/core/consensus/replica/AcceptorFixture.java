@@ -7,7 +7,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -78,14 +78,14 @@ final class AcceptorFixture {
     }
 
     static Row.Entry entry(String key, Ballot ballot, String value) {
-        return new Row.Entry(Bytes.utf8(key), TestRows.value(new Stamp(ballot, 1), value));
+        return new Row.Entry(Bytes.utf8(key), TestRows.value(new RowStamp(ballot, 1), value));
     }
 
     static ReplicaRequest read(Ballot ballot, String key) {
         return new ReplicaRequest.Read(P, ballot, List.of(Bytes.utf8(key)));
     }
 
-    static ReplicaRequest purge(Ballot ballot, String key, Stamp stamp) {
+    static ReplicaRequest purge(Ballot ballot, String key, RowStamp stamp) {
         return new ReplicaRequest.Purge(P, ballot, Bytes.utf8(key), stamp);
     }
 

@@ -20,7 +20,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -163,10 +163,10 @@ class AcceptorTest {
     @Test
     void purgesOnlyTheExactStampUnderThePromisedBallot() {
         replica.accept(MIDDLE, entry("k", MIDDLE, "v"));
-        Stamp stamp = new Stamp(MIDDLE, 1);
+        RowStamp stamp = new RowStamp(MIDDLE, 1);
         assertEquals(refused(MIDDLE), replica.call(purge(LOW, "k", stamp)));
         assertEquals(refused(MIDDLE), replica.call(purge(HIGH, "k", stamp)));
-        assertEquals(new ReplicaResponse.Purged(), replica.call(purge(MIDDLE, "k", new Stamp(MIDDLE, 2))));
+        assertEquals(new ReplicaResponse.Purged(), replica.call(purge(MIDDLE, "k", new RowStamp(MIDDLE, 2))));
         assertTrue(replica.stored("k").isPresent());
         assertEquals(new ReplicaResponse.Purged(), replica.call(purge(MIDDLE, "k", stamp)));
         assertEquals(Optional.empty(), replica.stored("k"));
@@ -180,7 +180,7 @@ class AcceptorTest {
         assertEquals(refused(MIDDLE), replica.accept(MIDDLE, entry("other", MIDDLE, "v")));
         assertFalse(replica.acceptor().hasPromised(MIDDLE));
         assertEquals(refused(MIDDLE), replica.call(read(MIDDLE, "k")));
-        assertEquals(refused(MIDDLE), replica.call(purge(MIDDLE, "k", new Stamp(MIDDLE, 1))));
+        assertEquals(refused(MIDDLE), replica.call(purge(MIDDLE, "k", new RowStamp(MIDDLE, 1))));
         assertEquals(new ReplicaResponse.Promised(MIDDLE), replica.prepare(HIGH, VOTER));
         assertFalse(replica.acceptor().hasPromised(HIGH));
     }

@@ -7,7 +7,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -79,7 +79,7 @@ final class InMemoryPartition {
         return order < 0 ? RowStatus.SUPERSEDED : row.equals(old.row) ? RowStatus.STORED : RowStatus.CONFLICT;
     }
 
-    private void remove(Bytes key, Stamp stamp) {
+    private void remove(Bytes key, RowStamp stamp) {
         Slot slot = slots.get(key);
         if (slot != null && slot.row.stamp().equals(stamp)) {
             slots.remove(key);
@@ -98,7 +98,7 @@ final class InMemoryPartition {
         }
     }
 
-    private boolean holds(Bytes key, Stamp stamp) {
+    private boolean holds(Bytes key, RowStamp stamp) {
         Slot slot = slots.get(key);
         return slot != null && slot.row.stamp().equals(stamp);
     }

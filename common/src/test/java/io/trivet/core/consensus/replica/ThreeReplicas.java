@@ -35,8 +35,8 @@ final class ThreeReplicas {
 
     /** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
     void open(int preferredLeader) {
-        MonitoredStorage monitored =
-                new MonitoredStorage(storage, scheduler, () -> 1_000, new MonitoredStorage.Listener() {
+        StallDetectingStorage monitored =
+                new StallDetectingStorage(storage, scheduler, () -> 1_000, new StallDetectingStorage.Listener() {
                     @Override
                     public void onLost(Throwable cause) {
                         replicas.get(SELF).close("the store is lost");

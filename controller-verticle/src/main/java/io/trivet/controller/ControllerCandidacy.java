@@ -12,7 +12,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /** Decides whether this controller is the active controller, and holds its identity as a proposer of maps. */
-final class ActiveControllerCandidacy {
+final class ControllerCandidacy {
     /** After a gap this long, this controller has also missed its heartbeats, and another may have taken over. */
     private static final long STALL_MILLIS = 2_000;
 
@@ -24,7 +24,7 @@ final class ActiveControllerCandidacy {
     private long checkedAt;
     private boolean withdrawn;
 
-    ActiveControllerCandidacy(RpcEndpoint endpoint, Scheduler scheduler) {
+    ControllerCandidacy(RpcEndpoint endpoint, Scheduler scheduler) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.candidateSince = scheduler.nowMillis();

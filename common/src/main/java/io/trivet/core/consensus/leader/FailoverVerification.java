@@ -18,12 +18,12 @@ import java.util.TreeMap;
  *
  * <p>Joining replicas start empty and differ in every key, so they are left out if the others form a quorum.
  */
-final class StoreVerification {
+final class FailoverVerification {
     private final Leader leader;
     private final Proposer proposer;
     private final Map<Integer, List<Long>> digests = new TreeMap<>();
 
-    StoreVerification(Leader leader) {
+    FailoverVerification(Leader leader) {
         this.leader = leader;
         this.proposer = leader.proposer();
     }

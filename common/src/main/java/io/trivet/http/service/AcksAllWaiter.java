@@ -1,7 +1,7 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.Backend;
@@ -9,12 +9,12 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Finds out which replicas have stored a committed write. A replica that does not answer counts as missing. */
-public final class ReplicaAcknowledgement {
+public final class AcksAllWaiter {
     private static final long LEADER_WAIT_MILLIS = 100;
 
     private final Backend backend;
 
-    public ReplicaAcknowledgement(Backend backend) {
+    public AcksAllWaiter(Backend backend) {
         this.backend = backend;
     }
 
@@ -32,7 +32,7 @@ public final class ReplicaAcknowledgement {
     }
 
     /** Waits until all replicas have the write or the timeout passes. */
-    public Future<Acks> awaitAll(Bytes key, Stamp write, long timeoutMillis) {
+    public Future<Acks> awaitAll(Bytes key, RowStamp write, long timeoutMillis) {
         WorkerSet replicas = replicas(key);
         return awaitAcks(key, write, replicas, replicas.size(), timeoutMillis);
     }
@@ -43,7 +43,7 @@ public final class ReplicaAcknowledgement {
      */
     public Future<Acks> awaitMajority(Bytes key, WriteReceipt receipt, long timeoutMillis) {
         WorkerSet replicas = replicas(key);
-        Stamp write = receipt.reply().etag();
+        RowStamp write = receipt.reply().etag();
         return awaitAcks(key, write, replicas, replicas.size() / 2 + 1, timeoutMillis)
                 .compose(first -> first.holders().contains(receipt.worker())
                         ? Future.succeededFuture(first)
@@ -57,7 +57,7 @@ public final class ReplicaAcknowledgement {
                 .orElseGet(WorkerSet::empty);
     }
 
-    private Future<Acks> awaitAcks(Bytes key, Stamp write, WorkerSet replicas, int enough, long timeoutMillis) {
+    private Future<Acks> awaitAcks(Bytes key, RowStamp write, WorkerSet replicas, int enough, long timeoutMillis) {
         return backend.storage()
                 .holders(key, write, enough, timeoutMillis)
                 // The write is committed, so this check must not fail the request.

@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class ActiveControllerCandidacyTest {
+final class ControllerCandidacyTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final List<Boolean> roleChanges = new ArrayList<>();
 
     /** A controller that checks its candidacy as often as the map manager does. */
     private final class Candidate {
         private final InMemoryNode node;
-        private final ActiveControllerCandidacy candidacy;
+        private final ControllerCandidacy candidacy;
         private final WorkerDiscovery discovery;
         private boolean active;
 
         Candidate(String name, long clock) {
             node = network.addNode(name, clock);
-            candidacy = new ActiveControllerCandidacy(
+            candidacy = new ControllerCandidacy(
                     node.openEndpoint(
                             EventBusAddresses.MAIN_ENDPOINT,
                             (from, request) -> Future.failedFuture("unexpected request")),

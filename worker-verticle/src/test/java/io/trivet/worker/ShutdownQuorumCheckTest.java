@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Runs as worker 1. Workers 0, 1 and 2 hold all six partitions and the cluster map. */
-final class QuorumGuardTest {
+final class ShutdownQuorumCheckTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode here = network.addNode("w1", 9_000);
     private final InMemoryNode zero = network.addNode("w0", 0);
     private final InMemoryNode two = network.addNode("w2", 0);
-    private final QuorumGuard guard = new QuorumGuard(here.nodeList());
+    private final ShutdownQuorumCheck guard = new ShutdownQuorumCheck(here.nodeList());
     private ClusterMap map = MembershipSamples.map(6);
 
     private void receiveHeartbeats(List<InMemoryNode> others) {

@@ -2,6 +2,7 @@ package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
@@ -20,13 +21,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Verifies at startup that this worker's database is not a restored backup or a copy. Such a database has forgotten
- * promises that leaders rely on.
+ * Asks other workers at startup for the lineage that they last saw of this worker's database. It stops once {@link
+ * RestoredDatabaseCheck} has a verdict.
  *
- * <p>The check asks other workers for the lineage that they last saw, until enough have responded. It skips workers
- * without replicas, which may have been down for months without harm.
+ * <p>Workers without replicas are not asked. They may have been down for months without harm.
  */
-final class RestoredDatabaseCheck {
+final class LineageCollector {
     private static final long RETRY_MILLIS = 500;
     /** Three heartbeats, to learn the newest map. The map in an old backup may list no other workers. */
     private static final long MAP_WAIT_MILLIS = 1_500;
@@ -41,7 +41,7 @@ final class RestoredDatabaseCheck {
     private final Promise<Void> result = Promise.promise();
     private final long startedAt;
 
-    private RestoredDatabaseCheck(
+    private LineageCollector(
             Supplier<DatabaseLineage> ownLineage,
             RpcEndpoint endpoint,
             Scheduler scheduler,
@@ -71,10 +71,10 @@ final class RestoredDatabaseCheck {
             WorkerDirectory directory,
             Supplier<ClusterMap> newestMap,
             Predicate<UUID> declaredLost) {
-        RestoredDatabaseCheck check =
-                new RestoredDatabaseCheck(ownLineage, endpoint, scheduler, directory, newestMap, declaredLost);
-        check.ask();
-        return check.result.future();
+        LineageCollector collector =
+                new LineageCollector(ownLineage, endpoint, scheduler, directory, newestMap, declaredLost);
+        collector.ask();
+        return collector.result.future();
     }
 
     private List<WorkerInfo> workersToAsk() {
@@ -122,10 +122,11 @@ final class RestoredDatabaseCheck {
                 .filter(other -> responses.containsKey(other.number()))
                 .map(other -> responses.get(other.number()))
                 .toList();
-        DatabaseLineage.Verdict verdict = DatabaseLineage.checkAtStart(ownLineage.get(), seen, others.size());
-        if (verdict instanceof DatabaseLineage.Verdict.Serve) {
+        RestoredDatabaseCheck.Verdict verdict =
+                RestoredDatabaseCheck.checkAtStart(ownLineage.get(), seen, others.size());
+        if (verdict instanceof RestoredDatabaseCheck.Verdict.Serve) {
             result.tryComplete();
-        } else if (verdict instanceof DatabaseLineage.Verdict.Mismatch rejection) {
+        } else if (verdict instanceof RestoredDatabaseCheck.Verdict.Mismatch rejection) {
             result.tryFail(new RejectedException(ownLineage.get().identity(), rejection.reason()));
         }
     }

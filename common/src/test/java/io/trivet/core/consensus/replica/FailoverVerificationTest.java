@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests a worker that becomes leader of many large partitions at once. */
-final class StoreVerificationTest {
+final class FailoverVerificationTest {
     private static final int PARTITIONS = 60;
 
     private final ManualScheduler scheduler = new ManualScheduler();

@@ -14,7 +14,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the row and the reply that each kind of write produces. */
-class WriteBatchTest {
+class WriteBatchApplierTest {
     private final WriteBatchFixture key = new WriteBatchFixture();
 
     private static WriteReply reply(Kind kind, long etagStep, long version) {
@@ -32,7 +32,7 @@ class WriteBatchTest {
     }
 
     private static WriteReply absent(Kind kind) {
-        return new WriteReply(kind, Stamp.NONE, 0, 0);
+        return new WriteReply(kind, RowStamp.NONE, 0, 0);
     }
 
     @Test
@@ -119,7 +119,7 @@ class WriteBatchTest {
 
     @Test
     void aPreconditionSeesEarlierWritesOfTheBatch() {
-        Stamp first = key.apply(put("a")).etag();
+        RowStamp first = key.apply(put("a")).etag();
         assertEquals(
                 Kind.REPLACED, key.apply(put("b"), Precondition.ifMatch(first)).kind());
         assertEquals(

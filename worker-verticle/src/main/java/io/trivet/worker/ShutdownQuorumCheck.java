@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Checks whether a partition or the cluster map would lose its quorum if this worker stopped. */
-final class QuorumGuard {
+final class ShutdownQuorumCheck {
     private final NodeList nodes;
 
-    QuorumGuard(NodeList nodes) {
+    ShutdownQuorumCheck(NodeList nodes) {
         this.nodes = nodes;
     }
 

@@ -9,11 +9,11 @@ import java.util.Optional;
  * Determines the active controller: the live controller that has been a candidate for the longest time. Nodes may
  * briefly disagree about the result. That is safe, because every map change goes through consensus.
  */
-public final class ActiveController {
+public final class ActiveControllerElection {
     /** Heartbeats cannot resolve smaller differences. Such ties are decided by session id. */
     private static final long TIE_MILLIS = 1_000;
 
-    private ActiveController() {}
+    private ActiveControllerElection() {}
 
     public static Optional<NodeInfo> find(NodeList nodeList) {
         List<NodeInfo> controllers = nodeList.liveNodes().stream()
@@ -21,7 +21,7 @@ public final class ActiveController {
                         node.role() == Role.CONTROLLER && node.heartbeat().eligibleForMillis() > 0)
                 .toList();
         long earliest = controllers.stream()
-                .mapToLong(ActiveController::candidateSince)
+                .mapToLong(ActiveControllerElection::candidateSince)
                 .min()
                 .orElse(0);
         return controllers.stream()

@@ -8,7 +8,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Stamp;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Applies the waiting writes of one key in memory, so that only the final row needs to be replicated. The caller must
  * hold back the replies until that row is chosen (F5).
  */
-final class WriteBatch {
+final class WriteBatchApplier {
     private final IdempotencyCheck idempotency;
     private final long wallClockMillis;
     private final Ballot ballot;
@@ -27,7 +27,8 @@ final class WriteBatch {
     private KeyState state;
     private int changes;
 
-    WriteBatch(ConsensusSettings settings, long wallClockMillis, Ballot ballot, long stepBefore, KeyState state) {
+    WriteBatchApplier(
+            ConsensusSettings settings, long wallClockMillis, Ballot ballot, long stepBefore, KeyState state) {
         this.idempotency = new IdempotencyCheck(settings, wallClockMillis);
         this.wallClockMillis = wallClockMillis;
         this.ballot = ballot;
@@ -129,10 +130,10 @@ final class WriteBatch {
     private void write(KeyState.Content content, long version, long expiresAt) {
         // Each write gets its own ETag, although the batch produces only one row.
         long step = stepBefore + changes + 1;
-        change(content, new Stamp(ballot, step), version, expiresAt);
+        change(content, new RowStamp(ballot, step), version, expiresAt);
     }
 
-    private void change(KeyState.Content content, Stamp etag, long version, long expiresAt) {
+    private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt) {
         changes++;
         VectorClock clock = state.clock().tick(VectorClock.LOCAL);
         state = new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, state.recent());
@@ -150,6 +151,6 @@ final class WriteBatch {
     Row toRow(Predicate<RecentOperations.Entry> answered) {
         // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
         RecentOperations recent = idempotency.appendTo(state.recent(), answered);
-        return new Row(new Stamp(ballot, stepBefore + changes), state.withRecentOperations(recent));
+        return new Row(new RowStamp(ballot, stepBefore + changes), state.withRecentOperations(recent));
     }
 }

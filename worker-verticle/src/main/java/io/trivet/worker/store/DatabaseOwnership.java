@@ -10,7 +10,7 @@ import io.vertx.sqlclient.Tuple;
  * <p>Safety does not depend on this, because the {@link Fence} blocks those sessions. But a session that hangs inside a
  * statement holds the fence's row lock, which prevents raising the fence.
  */
-final class SessionTakeover {
+final class DatabaseOwnership {
     /** Starts the {@code application_name} of every session, so that a successor can find the session. */
     static final String LABEL_PREFIX = "trivet ";
 
@@ -36,7 +36,7 @@ final class SessionTakeover {
 
     private static final long LOCK_HOLDER_WAIT_MILLIS = 2_000;
 
-    private SessionTakeover() {}
+    private DatabaseOwnership() {}
 
     /** Tries to take the advisory lock that marks the database's owner. The lock ends with its session. */
     static Future<Boolean> tryLock(PgConnection connection) {

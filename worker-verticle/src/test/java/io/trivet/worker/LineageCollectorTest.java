@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Runs as worker 0. Each test sets the lineage that other workers have seen of it. */
-final class RestoredDatabaseCheckTest {
+final class LineageCollectorTest {
     private static final DatabaseLineage OWN = MembershipSamples.lineage(0, 5, 100);
 
     private final InMemoryNetwork network = new InMemoryNetwork();
@@ -55,7 +55,7 @@ final class RestoredDatabaseCheckTest {
     }
 
     private Future<Void> startCheck() {
-        return RestoredDatabaseCheck.run(
+        return LineageCollector.run(
                 () -> announced,
                 endpoint,
                 here.scheduler(),
@@ -78,7 +78,7 @@ final class RestoredDatabaseCheckTest {
 
     private void assertRejected(DatabaseLineage seen, String reason) {
         String message = assertInstanceOf(
-                        RestoredDatabaseCheck.RejectedException.class,
+                        LineageCollector.RejectedException.class,
                         checkAgainst(seen).cause())
                 .getMessage();
         assertTrue(message.contains(reason), message);
@@ -139,7 +139,7 @@ final class RestoredDatabaseCheckTest {
         assertFalse(result.isComplete());
         newest = present;
         network.advance(2_000);
-        assertInstanceOf(RestoredDatabaseCheck.RejectedException.class, result.cause());
+        assertInstanceOf(LineageCollector.RejectedException.class, result.cause());
     }
 
     @Test

@@ -23,14 +23,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Worker 1 leads partitions on workers 1 to 3. Partitions 0 to 9 are in one lane, and the rest in another. */
-class ConfirmationBatcherTest {
+class ReadConfirmationBatcherTest {
     private static final long HEDGE = ConsensusSettings.DEFAULT.times().hedgeMillis();
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private final List<SentRequest> sent = new ArrayList<>();
     private final ReplicaEnvironment env =
             ConsensusFixtures.environment(1, new ManualClient(), scheduler, ConsensusSettings.DEFAULT);
-    private final ConfirmationBatcher.QuorumSelector selector = new ConfirmationBatcher.QuorumSelector(env);
+    private final ReadConfirmationBatcher.QuorumSelector selector = new ReadConfirmationBatcher.QuorumSelector(env);
 
     private record SentRequest(int worker, List<PartitionBallot> ballots, Promise<ReplicaResponse> response) {
         void confirms(PartitionBallot... refused) {
@@ -67,7 +67,7 @@ class ConfirmationBatcherTest {
     }
 
     private Future<Void> startRound(Vote... votes) {
-        return new ConfirmationBatcher.Round(env, selector, List.of(votes)).start();
+        return new ReadConfirmationBatcher.Round(env, selector, List.of(votes)).start();
     }
 
     private SentRequest of(int worker, int at) {

@@ -14,8 +14,8 @@ import java.util.UUID;
  * majority is not enough: two voters that lost their disks could then start a second cluster beside the existing one
  * (R9).
  */
-public final class BootstrapCheck {
-    private BootstrapCheck() {}
+public final class BootstrapSafetyCheck {
+    private BootstrapSafetyCheck() {}
 
     /** @param cluster the id of the worker's cluster, once the worker has seen a chosen map */
     public record DiscoveredWorker(String name, UUID identity, Optional<UUID> cluster) {}

@@ -20,14 +20,14 @@ import java.util.function.Function;
  * Combines the {@link ReadConfirmation}s of all leaders in a lane into shared requests. New confirmations collect while
  * a round is in flight, so batches grow with the load.
  */
-final class ConfirmationBatcher {
+final class ReadConfirmationBatcher {
     private final ReplicaEnvironment env;
     private final QuorumSelector selector;
     private Set<ReadConfirmation> waiting = new LinkedHashSet<>();
     private boolean scheduled;
     private boolean roundInFlight;
 
-    ConfirmationBatcher(ReplicaEnvironment env) {
+    ReadConfirmationBatcher(ReplicaEnvironment env) {
         this.env = env;
         this.selector = new QuorumSelector(env);
     }

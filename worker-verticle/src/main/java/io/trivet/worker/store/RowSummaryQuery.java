@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Reads one page of a partition's keys with their stamps, for a leader's background scans. */
-final class KeyPageQuery implements FencedQuery<KeyPageQuery.Request, ReplicaResponse.KeyPage> {
+final class RowSummaryQuery implements FencedQuery<RowSummaryQuery.Request, ReplicaResponse.KeyPage> {
     /**
      * @param bucket negative for all buckets
      */

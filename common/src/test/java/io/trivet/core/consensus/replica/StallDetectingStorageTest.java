@@ -16,17 +16,18 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class MonitoredStorageTest {
+class StallDetectingStorageTest {
     private static final int P = 5;
     private static final long STALL_MILLIS = 100;
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private final DelayedStorage store = new DelayedStorage(new InMemoryStorage(new InMemoryRows(0)));
     private final List<String> events = new ArrayList<>();
-    private final MonitoredStorage monitored = new MonitoredStorage(store, scheduler, () -> STALL_MILLIS, listener());
+    private final StallDetectingStorage monitored =
+            new StallDetectingStorage(store, scheduler, () -> STALL_MILLIS, listener());
 
-    private MonitoredStorage.Listener listener() {
-        return new MonitoredStorage.Listener() {
+    private StallDetectingStorage.Listener listener() {
+        return new StallDetectingStorage.Listener() {
             @Override
             public void onLost(Throwable cause) {
                 events.add("lost");

@@ -5,23 +5,23 @@ package io.trivet.core.data;
  *
  * @param step counts the writes to the key
  */
-public record Stamp(Ballot ballot, long step) implements Comparable<Stamp> {
-    public static final Stamp NONE = new Stamp(Ballot.NONE, 0);
+public record RowStamp(Ballot ballot, long step) implements Comparable<RowStamp> {
+    public static final RowStamp NONE = new RowStamp(Ballot.NONE, 0);
 
-    public static Stamp max(Stamp a, Stamp b) {
+    public static RowStamp max(RowStamp a, RowStamp b) {
         return a.isAbove(b) ? a : b;
     }
 
-    public boolean isAbove(Stamp other) {
+    public boolean isAbove(RowStamp other) {
         return compareTo(other) > 0;
     }
 
-    public Stamp withBallot(Ballot newer) {
-        return new Stamp(newer, step);
+    public RowStamp withBallot(Ballot newer) {
+        return new RowStamp(newer, step);
     }
 
     @Override
-    public int compareTo(Stamp other) {
+    public int compareTo(RowStamp other) {
         int byBallot = ballot.compareTo(other.ballot);
         return byBallot != 0 ? byBallot : Long.compare(step, other.step);
     }

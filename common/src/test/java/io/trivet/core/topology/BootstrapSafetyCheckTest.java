@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.topology.BootstrapCheck.DiscoveredWorker;
-import io.trivet.core.topology.BootstrapCheck.Verdict;
+import io.trivet.core.topology.BootstrapSafetyCheck.DiscoveredWorker;
+import io.trivet.core.topology.BootstrapSafetyCheck.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class BootstrapCheckTest {
+class BootstrapSafetyCheckTest {
     private static final List<String> MAP_VOTERS = List.of("b", "a", "c");
     private static final UUID CLUSTER = new UUID(7, 7);
     private static final DiscoveredWorker A = fresh("a", 1);
@@ -33,7 +33,7 @@ class BootstrapCheckTest {
         for (DiscoveredWorker worker : discovered) {
             byName.put(worker.name(), worker);
         }
-        return BootstrapCheck.decide(MAP_VOTERS, byName);
+        return BootstrapSafetyCheck.decide(MAP_VOTERS, byName);
     }
 
     private static void assertWaits(String reason, DiscoveredWorker... discovered) {

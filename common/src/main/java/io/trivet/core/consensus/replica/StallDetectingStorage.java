@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * Wraps a lane's storage and reports when it fails or stalls. A paused PostgreSQL hangs instead of failing, and its
  * worker must then let others lead (R13).
  */
-public final class MonitoredStorage implements ReplicaStorage {
+public final class StallDetectingStorage implements ReplicaStorage {
     public interface Listener {
         /** Called once, on the first failure. The lane must discard its state, reconnect and recover. */
         void onLost(Throwable cause);
@@ -37,7 +37,8 @@ public final class MonitoredStorage implements ReplicaStorage {
     private boolean stalled;
     private boolean lost;
 
-    public MonitoredStorage(ReplicaStorage storage, Scheduler scheduler, LongSupplier stallMillis, Listener listener) {
+    public StallDetectingStorage(
+            ReplicaStorage storage, Scheduler scheduler, LongSupplier stallMillis, Listener listener) {
         this.storage = storage;
         this.scheduler = scheduler;
         this.stallMillis = stallMillis;

@@ -21,7 +21,7 @@ import java.util.UUID;
  * <p>These steps must be atomic. Between two transactions, an earlier process could take a fence back. The fences are
  * locked first, as in every write statement, to avoid deadlocks.
  */
-final class StartTransaction {
+final class WorkerStartupTransaction {
 
     private static final String LANE_COMMITS = "select beat from fences where lane < $1 order by lane";
 
@@ -35,7 +35,7 @@ final class StartTransaction {
     private final PgConnection connection;
     private final int lanes;
 
-    StartTransaction(PgConnection connection, int lanes) {
+    WorkerStartupTransaction(PgConnection connection, int lanes) {
         this.connection = connection;
         this.lanes = lanes;
     }
