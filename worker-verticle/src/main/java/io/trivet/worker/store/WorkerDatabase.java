@@ -49,8 +49,8 @@ public final class WorkerDatabase {
     }
 
     /**
-     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link WorkerStartupTransaction}. On
-     * failure, the {@link StoreException.Kind} tells whether to retry.
+     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link WorkerStartupTransaction}.
+     * On failure, the {@link StoreException.Kind} tells whether to retry.
      *
      * @param identityToReset if the database has this identity, it is erased and gets a new identity
      */
