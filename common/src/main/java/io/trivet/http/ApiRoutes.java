@@ -12,15 +12,15 @@ import io.trivet.http.backend.WatchService;
 import io.trivet.http.endpoint.AdminEndpoints;
 import io.trivet.http.endpoint.BatchEndpoint;
 import io.trivet.http.endpoint.ClusterEndpoints;
-import io.trivet.http.endpoint.JsonStatusEndpoints;
-import io.trivet.http.endpoint.JsonValueEndpoints;
+import io.trivet.http.endpoint.JsonApiKeyEndpoints;
+import io.trivet.http.endpoint.JsonApiStatusEndpoints;
 import io.trivet.http.endpoint.KeyEndpoints;
-import io.trivet.http.endpoint.KeyWaitEndpoint;
+import io.trivet.http.endpoint.LongPollEndpoint;
 import io.trivet.http.endpoint.MonitoringEndpoints;
 import io.trivet.http.endpoint.PartitionEndpoint;
-import io.trivet.http.endpoint.RebalanceTracker;
+import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.endpoint.RecoverEndpoint;
-import io.trivet.http.endpoint.TextEndpoints;
+import io.trivet.http.endpoint.TextApiEndpoints;
 import io.trivet.http.endpoint.WatchEndpoint;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -49,7 +49,7 @@ final class ApiRoutes {
     private final Backend backend;
     private final WatchService watchService;
     private final HttpApiSettings settings;
-    private final RebalanceTracker rebalance;
+    private final RebalanceEstimator rebalance;
     private final MemoryBudget memory;
     private final KeyValueService service;
     private final AcksAllWaiter replication;
@@ -62,7 +62,7 @@ final class ApiRoutes {
             Backend backend,
             WatchService watchService,
             HttpApiSettings settings,
-            RebalanceTracker rebalance,
+            RebalanceEstimator rebalance,
             MemoryBudget memory) {
         this.vertx = vertx;
         this.scheduler = scheduler;
@@ -89,9 +89,9 @@ final class ApiRoutes {
     private void addNativeApi() {
         KeyEndpoints keys = new KeyEndpoints(service, replication);
         String key = "/v1/kv/{key}";
-        routes.add(Route.of(GET, key, Kind.DATA, new KeyWaitEndpoint(keys::get, watchService, vertx))
-                .withParameters("consistency", "worker", "timeout", KeyWaitEndpoint.WAIT)
-                .withWaitParameter(KeyWaitEndpoint.WAIT));
+        routes.add(Route.of(GET, key, Kind.DATA, new LongPollEndpoint(keys::get, watchService, vertx))
+                .withParameters("consistency", "worker", "timeout", LongPollEndpoint.WAIT)
+                .withWaitParameter(LongPollEndpoint.WAIT));
         data(PUT, key, settings.sizes().value(), keys::put, "ttl", "acks", "timeout");
         data(DELETE, key, keys::delete, "timeout");
         data(POST, key + "/increment", keys::postIncrement, "by", "acks", "timeout", "increment", "touch", "ttl");
@@ -103,7 +103,7 @@ final class ApiRoutes {
     }
 
     private void addJsonApi() {
-        JsonValueEndpoints values = new JsonValueEndpoints(service, replication, parser);
+        JsonApiKeyEndpoints values = new JsonApiKeyEndpoints(service, replication, parser);
         data(GET, "/kv/{key}", values::getByPath, "consistency", "worker", "timeout");
         data(PUT, "/kv/{key}", settings.sizes().batch(), values::putByPath, "timeout");
         data(DELETE, "/kv/{key}", values::deleteByPath, "timeout");
@@ -112,7 +112,7 @@ final class ApiRoutes {
         data(DELETE, "/kv", values::deleteByQuery, "key", "timeout");
         data(GET, "/keys", values::listWorkerKeys, "worker", "after", "limit", "timeout");
 
-        JsonStatusEndpoints node = new JsonStatusEndpoints(backend.cluster(), backend.telemetry());
+        JsonApiStatusEndpoints node = new JsonApiStatusEndpoints(backend.cluster(), backend.telemetry());
         status("/nodes", request -> node.workers());
         status("/workers", request -> node.workers());
         status("/status", request -> node.status());
@@ -120,7 +120,7 @@ final class ApiRoutes {
     }
 
     private void addTextApi() {
-        TextEndpoints text = new TextEndpoints(service, replication, backend.cluster());
+        TextApiEndpoints text = new TextApiEndpoints(service, replication, backend.cluster());
         status("/api/kv/workers", request -> text.workers());
         data(GET, "/api/kv/worker/{id}", text::listWorkerEntries, "after", "limit", "timeout");
         data(GET, "/api/kv/{key}", text::get, "consistency", "worker", "timeout");

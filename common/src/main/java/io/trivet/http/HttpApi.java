@@ -8,13 +8,13 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
-import io.trivet.http.endpoint.RebalanceTracker;
+import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.Route;
 import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.LargeValueThrottle;
+import io.trivet.http.service.LargeValueClassifier;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -72,8 +72,8 @@ public final class HttpApi {
         this.connections = new ConnectionLimiter(settings.capacity());
 
         Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations())));
-        Backend queued = LargeValueThrottle.wrap(checked, limiter, scheduler, memory);
-        RebalanceTracker rebalance = startRebalanceTracker(backend.cluster());
+        Backend queued = LargeValueClassifier.wrap(checked, limiter, scheduler, memory);
+        RebalanceEstimator rebalance = startRebalanceTracker(backend.cluster());
         this.routes =
                 new ApiRoutes(vertx, scheduler, queued, watchService, settings, rebalance, clients).all(readOpenApi());
         this.dispatcher = new HttpDispatcher(
@@ -82,12 +82,12 @@ public final class HttpApi {
     }
 
     /** The timer stops when the verticle is undeployed. */
-    private RebalanceTracker startRebalanceTracker(ClusterInfo cluster) {
-        RebalanceTracker tracker = new RebalanceTracker(System::nanoTime);
+    private RebalanceEstimator startRebalanceTracker(ClusterInfo cluster) {
+        RebalanceEstimator estimator = new RebalanceEstimator(System::nanoTime);
         vertx.setPeriodic(
-                RebalanceTracker.INTERVAL_MILLIS,
-                tick -> tracker.sample(cluster.progress().remaining()));
-        return tracker;
+                RebalanceEstimator.INTERVAL_MILLIS,
+                tick -> estimator.sample(cluster.progress().remaining()));
+        return estimator;
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {

@@ -2,7 +2,7 @@ package io.trivet.http;
 
 import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
-import io.trivet.telemetry.HealthChecks;
+import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
 import java.util.Map;
 import java.util.Queue;
@@ -16,12 +16,12 @@ import java.util.function.LongSupplier;
 public final class NodeTelemetry implements TelemetrySource {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
-    private final HealthChecks health;
+    private final HealthCheckRegistry health;
     private final Metrics metrics;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
     private final Queue<LongSupplier> sources = new ConcurrentLinkedQueue<>();
 
-    public NodeTelemetry(HealthChecks health, Metrics metrics) {
+    public NodeTelemetry(HealthCheckRegistry health, Metrics metrics) {
         this.health = health;
         this.metrics = metrics;
     }
@@ -75,7 +75,7 @@ public final class NodeTelemetry implements TelemetrySource {
                 Integer.toString(labels.status));
     }
 
-    private static Report report(HealthChecks.Report report) {
+    private static Report report(HealthCheckRegistry.Report report) {
         return new Report(report.checks().stream()
                 .map(check -> new Check(
                         check.name(), check.problem().isEmpty(), check.problem().orElse("")))

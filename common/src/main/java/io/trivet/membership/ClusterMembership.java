@@ -2,9 +2,6 @@ package io.trivet.membership;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.Quorum;
-import io.trivet.core.topology.WorkerInfo;
-import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.transport.message.EventBusAddresses;
@@ -260,38 +257,14 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         return connection;
     }
 
-    /** Why this node cannot serve clients, or empty if it can. */
+    /** Returns why this node cannot serve clients, or empty if it can. */
     public Optional<String> notReadyReason() {
-        if (connection.session().isEmpty()) {
-            return Optional.of("this node is joining the cluster");
-        }
-        return maps.newest()
-                .map(map -> missingQuorumReason(nodeList, map, localLanes.number()))
-                .orElse(Optional.of("there is no cluster map yet"));
+        return ClusterReadiness.notReadyReason(
+                connection.session().isPresent(), maps.newest(), nodeList, localLanes.number());
     }
 
-    /**
-     * Returns a reason if no partition has a quorum of reachable workers. Missing heartbeats show within two seconds
-     * that this node is cut off. Hazelcast needs several seconds more.
-     *
-     * @param self this worker's number, or a negative number if this node has none
-     */
-    static Optional<String> missingQuorumReason(NodeList nodeList, ClusterMap map, int self) {
-        WorkerSet reachable = WorkerSet.of(map.workers().stream()
-                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
-                .mapToInt(WorkerInfo::number)
-                .filter(number -> number == self || nodeList.liveWorker(number).isPresent())
-                .toArray());
-        boolean anyQuorum = map.partitions().stream()
-                .anyMatch(assignment -> Quorum.of(assignment.config()).isReachedBy(reachable));
-        return anyQuorum
-                ? Optional.empty()
-                : Optional.of(
-                        "only %d of the workers can be reached, too few to serve any key".formatted(reachable.size()));
-    }
-
-    public WorkerDirectory directory() {
-        return new NodeListDirectory(nodeList, () -> localLanes);
+    public AddressLookup directory() {
+        return new HeartbeatAddressLookup(nodeList, () -> localLanes);
     }
 
     /** Makes the directory resolve this worker's number to local addresses, which work without a session. */

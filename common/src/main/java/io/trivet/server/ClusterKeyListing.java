@@ -5,7 +5,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse.KeyPage;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -30,15 +30,15 @@ final class ClusterKeyListing implements KeyListing {
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
     private final ClusterInfo cluster;
-    private final WorkerDirectory directory;
-    private final LeaderSearch search;
+    private final AddressLookup directory;
+    private final ListingLeaderSearch search;
 
     ClusterKeyListing(
             RpcEndpoint endpoint,
             Scheduler scheduler,
             ClusterInfo cluster,
-            WorkerDirectory directory,
-            LeaderSearch search) {
+            AddressLookup directory,
+            ListingLeaderSearch search) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.cluster = cluster;

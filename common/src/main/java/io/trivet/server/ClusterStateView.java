@@ -11,10 +11,10 @@ import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.membership.ActiveControllerElection;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetector;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.NodeHealth;
 import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
-import io.trivet.membership.WorkerAvailability;
 import io.trivet.transport.message.Heartbeat;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,14 +26,14 @@ import java.util.OptionalInt;
 final class ClusterStateView implements ClusterInfo {
     private final NodeList nodeList;
     private final ClusterMapTracker maps;
-    private final WorkerAvailability availability;
+    private final LostWorkerDetector availability;
     private final String self;
     private final Role role;
 
     ClusterStateView(
             NodeList nodeList,
             ClusterMapTracker maps,
-            WorkerAvailability availability,
+            LostWorkerDetector availability,
             String self,
             Heartbeat.Role role) {
         this.nodeList = nodeList;

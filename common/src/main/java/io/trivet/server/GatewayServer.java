@@ -11,9 +11,9 @@ import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.WatchService;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.PortUnavailableException;
-import io.trivet.membership.WorkerAvailability;
-import io.trivet.telemetry.HealthChecks;
+import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -50,9 +50,9 @@ public final class GatewayServer {
     private final Heartbeat.Role role;
     private final RpcEndpoint endpoint;
     private final Gateway gateway;
-    private final WorkerAvailability availability;
+    private final LostWorkerDetector availability;
     private final ClusterStateView cluster;
-    private final HealthChecks health = new HealthChecks();
+    private final HealthCheckRegistry health = new HealthCheckRegistry();
     private final Metrics metrics;
     private final WatchHub watchHub;
     private final Backend backend;
@@ -83,7 +83,7 @@ public final class GatewayServer {
         this.endpoint = membership.openEndpoint(
                 lineages::senderState, new NodeRpcHandler(membership.maps(), lineages, commandHandler));
         this.gateway = createGateway(new SplittableRandom(new SecureRandom().nextLong()));
-        this.availability = new WorkerAvailability(membership.nodeList(), membership.scheduler(), settings.detection());
+        this.availability = new LostWorkerDetector(membership.nodeList(), membership.scheduler(), settings.detection());
         this.cluster =
                 new ClusterStateView(membership.nodeList(), membership.maps(), availability, settings.name(), role);
         this.watchHub = createWatchHub();
@@ -130,7 +130,7 @@ public final class GatewayServer {
         return new Backend(
                 this::submit,
                 new ClusterKeyListing(
-                        endpoint, scheduler, cluster, membership.directory(), new LeaderSearch(gateway::submit)),
+                        endpoint, scheduler, cluster, membership.directory(), new ListingLeaderSearch(gateway::submit)),
                 storage,
                 cluster,
                 new RpcAdminClient(endpoint, membership.nodeList(), scheduler, this::leave, () -> leaving),
@@ -186,8 +186,8 @@ public final class GatewayServer {
     }
 
     private void startWarmUp() {
-        LeaderSearch search = new LeaderSearch(gateway::submit);
-        WarmUp warmUp = new WarmUp(
+        ListingLeaderSearch search = new ListingLeaderSearch(gateway::submit);
+        ReadinessWarmUp warmUp = new ReadinessWarmUp(
                 membership.scheduler(),
                 () -> membership.notReadyReason().isEmpty(),
                 () -> partitions()
@@ -225,11 +225,11 @@ public final class GatewayServer {
         return endpoint;
     }
 
-    public WorkerAvailability availability() {
+    public LostWorkerDetector availability() {
         return availability;
     }
 
-    public HealthChecks health() {
+    public HealthCheckRegistry health() {
         return health;
     }
 

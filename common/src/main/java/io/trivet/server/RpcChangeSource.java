@@ -5,7 +5,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.ChangeSource;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -16,9 +16,9 @@ import java.util.Optional;
 final class RpcChangeSource implements ChangeSource {
     private final RpcEndpoint endpoint;
     private final ClusterInfo cluster;
-    private final WorkerDirectory directory;
+    private final AddressLookup directory;
 
-    RpcChangeSource(RpcEndpoint endpoint, ClusterInfo cluster, WorkerDirectory directory) {
+    RpcChangeSource(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory) {
         this.endpoint = endpoint;
         this.cluster = cluster;
         this.directory = directory;

@@ -10,7 +10,7 @@ import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.backend.WorkerStorageClient;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
@@ -30,9 +30,9 @@ final class RpcStorageClient implements WorkerStorageClient {
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
     private final ClusterInfo cluster;
-    private final WorkerDirectory directory;
+    private final AddressLookup directory;
 
-    RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, ClusterInfo cluster, WorkerDirectory directory) {
+    RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, ClusterInfo cluster, AddressLookup directory) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.cluster = cluster;

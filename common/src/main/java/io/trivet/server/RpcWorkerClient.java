@@ -5,7 +5,7 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -20,10 +20,10 @@ final class RpcWorkerClient implements WorkerClient {
 
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
-    private final WorkerDirectory directory;
+    private final AddressLookup directory;
     private final long mapTimeoutMillis;
 
-    RpcWorkerClient(RpcEndpoint endpoint, Scheduler scheduler, WorkerDirectory directory, long mapTimeoutMillis) {
+    RpcWorkerClient(RpcEndpoint endpoint, Scheduler scheduler, AddressLookup directory, long mapTimeoutMillis) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.directory = directory;

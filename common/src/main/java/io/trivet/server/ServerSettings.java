@@ -4,7 +4,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.settings.Configuration;
-import io.trivet.settings.HttpSettings;
+import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
@@ -18,7 +18,7 @@ public record ServerSettings(
         String name,
         String zone,
         Logging.Format logFormat,
-        HttpSettings http,
+        HttpListenerSettings http,
         ClusterSettings cluster,
         HttpApiSettings api,
         WatchSettings watch,
@@ -43,7 +43,7 @@ public record ServerSettings(
     public static List<SettingGroup> groupsWith(SettingGroup... roleGroups) {
         List<SettingGroup> groups = new ArrayList<>(List.of(
                 GROUP,
-                HttpSettings.GROUP,
+                HttpListenerSettings.GROUP,
                 ClusterSettings.GROUP,
                 HttpApiSettings.GROUP,
                 WatchSettings.GROUP,
@@ -54,7 +54,7 @@ public record ServerSettings(
 
     public static ServerSettings read(Configuration configuration) {
         ClusterSettings cluster = ClusterSettings.read(configuration);
-        HttpSettings http = HttpSettings.read(configuration, cluster.host());
+        HttpListenerSettings http = HttpListenerSettings.read(configuration, cluster.host());
         return new ServerSettings(
                 configuration.get(NAME),
                 configuration.get(ZONE),

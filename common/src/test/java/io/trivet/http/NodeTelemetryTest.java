@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.http.backend.TelemetrySource.Check;
 import io.trivet.http.backend.TelemetrySource.Report;
-import io.trivet.telemetry.HealthChecks;
+import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the metrics and health checks that the HTTP API exposes. */
 class NodeTelemetryTest {
-    private final HealthChecks health = new HealthChecks();
+    private final HealthCheckRegistry health = new HealthCheckRegistry();
     private final NodeTelemetry telemetry = new NodeTelemetry(health, new Metrics("w1"));
 
     @Test

@@ -28,7 +28,7 @@ final class ClusterKeyListingTest {
     }
 
     private Future<KeyListing.Page> list(Backend.Operations reads) {
-        LeaderSearch search = new LeaderSearch(reads);
+        ListingLeaderSearch search = new ListingLeaderSearch(reads);
         ClusterKeyListing listing = new ClusterKeyListing(
                 fixture.endpoint, fixture.localNode.scheduler(), fixture.cluster, fixture.directory, search);
         return listing.page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, TIMEOUT_MILLIS));

@@ -11,9 +11,9 @@ import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.NodeHealth;
-import io.trivet.membership.WorkerAvailability;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.Status;
@@ -30,7 +30,7 @@ final class ClusterStateViewTest {
     private final InMemoryNode one = network.addNode("w1", 0);
     private final InMemoryNode two = network.addNode("w2", 0);
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final WorkerAvailability availability = new WorkerAvailability(
+    private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
     private final ClusterStateView view =
             new ClusterStateView(localNode.nodeList(), maps, availability, "c1", Role.CONTROLLER);

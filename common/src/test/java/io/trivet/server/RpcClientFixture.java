@@ -5,11 +5,11 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership.LocalLanes;
 import io.trivet.membership.FailureDetectionSettings;
+import io.trivet.membership.HeartbeatAddressLookup;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.NodeListDirectory;
-import io.trivet.membership.WorkerAvailability;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -28,8 +28,8 @@ final class RpcClientFixture {
     final RpcEndpoint endpoint = localNode.openEndpoint(
             EventBusAddresses.MAIN_ENDPOINT, (from, request) -> Future.failedFuture("unexpected request"));
     final ClusterMapTracker maps = new ClusterMapTracker();
-    final NodeListDirectory directory = new NodeListDirectory(localNode.nodeList(), () -> LocalLanes.NONE);
-    final WorkerAvailability availability = new WorkerAvailability(
+    final HeartbeatAddressLookup directory = new HeartbeatAddressLookup(localNode.nodeList(), () -> LocalLanes.NONE);
+    final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
     final ClusterStateView cluster =
             new ClusterStateView(localNode.nodeList(), maps, availability, "c1", Heartbeat.Role.CONTROLLER);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HostPort;
-import io.trivet.settings.HttpSettings;
+import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.telemetry.Logging;
 import io.trivet.transport.cluster.ClusterSettings;
@@ -28,7 +28,7 @@ final class ServerSettingsTest {
         assertEquals("default", settings.zone());
         assertEquals(Logging.Format.TEXT, settings.logFormat());
         assertEquals(
-                new HttpSettings(
+                new HttpListenerSettings(
                         "127.0.0.1", 8000, "127.0.0.1", Optional.empty(), Optional.empty(), List.of("localhost")),
                 settings.http());
         assertEquals(

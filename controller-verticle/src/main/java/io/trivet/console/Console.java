@@ -11,7 +11,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.server.RequestTarget;
-import io.trivet.http.service.RequestFields;
+import io.trivet.http.service.RequestFieldParser;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -36,7 +36,7 @@ public final class Console {
     private final ClusterStateJson stateJson;
     private final LiveUpdates updates = new LiveUpdates();
     private final EventLog eventLog;
-    private final ProbeClients probes;
+    private final ProbeClientManager probes;
     private boolean stopped;
 
     public Console(Vertx vertx, GatewayServer server, Access access, ConsoleSettings settings, Scheduler scheduler) {
@@ -45,7 +45,7 @@ public final class Console {
         this.cluster = server.backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
         this.eventLog = new EventLog(scheduler::wallClockMillis);
-        this.probes = new ProbeClients(vertx, cluster, server::localUrl, updates, scheduler, access.token());
+        this.probes = new ProbeClientManager(vertx, cluster, server::localUrl, updates, scheduler, access.token());
         server.onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =
@@ -53,7 +53,7 @@ public final class Console {
         Router router = server.router();
         router.get("/console/about").handler(guardedJson(query -> Future.succeededFuture(settings.toJson())));
         router.get("/console/events").handler(guarded(this::subscribe));
-        router.get("/console/key").handler(guardedJson(query -> keys.describe(RequestFields.keyFromQuery(query))));
+        router.get("/console/key").handler(guardedJson(query -> keys.describe(RequestFieldParser.keyFromQuery(query))));
         new ConsolePage(vertx, settings.faultServer()).mount(router);
     }
 

@@ -18,7 +18,7 @@ final class ProbeClient {
     private static final long PAUSE_MILLIS = 60;
 
     private final ProbeHttpClient http;
-    private final NodeOrder nodeOrder;
+    private final ProbeNodeOrder nodeOrder;
     private final Scheduler scheduler;
     private final Supplier<OperationId> ids;
     private final Listener listener;
@@ -31,7 +31,7 @@ final class ProbeClient {
 
     ProbeClient(
             ProbeHttpClient http,
-            NodeOrder nodeOrder,
+            ProbeNodeOrder nodeOrder,
             List<String> keys,
             Scheduler scheduler,
             Supplier<OperationId> ids,
@@ -95,7 +95,7 @@ final class ProbeClient {
         return !reply.content().matches("\\d{1,18}") || Long.parseLong(reply.content()) < minimum;
     }
 
-    private Future<Reply> attempt(String key, boolean read, Function<NodeOrder.Target, Future<Reply>> call) {
+    private Future<Reply> attempt(String key, boolean read, Function<ProbeNodeOrder.Target, Future<Reply>> call) {
         long startedAt = scheduler.nowMillis();
         return new ProbeRequest(nodeOrder, scheduler, stats, call)
                 .run()

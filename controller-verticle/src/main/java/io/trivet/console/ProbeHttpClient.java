@@ -42,18 +42,22 @@ final class ProbeHttpClient {
         }
     }
 
-    Future<Reply> read(NodeOrder.Target target, String key) {
+    Future<Reply> read(ProbeNodeOrder.Target target, String key) {
         return call(HttpMethod.GET, target, key + "?timeout=" + SERVER_TIMEOUT_MILLIS + "ms", Optional.empty(), "");
     }
 
     /** The id becomes the idempotency key, so the write is applied at most once even if it is sent to several nodes. */
-    Future<Reply> write(NodeOrder.Target target, String key, String value, OperationId id) {
+    Future<Reply> write(ProbeNodeOrder.Target target, String key, String value, OperationId id) {
         String query = "?" + TTL + "&timeout=" + SERVER_TIMEOUT_MILLIS + "ms";
         return call(HttpMethod.PUT, target, key + query, Optional.of(id), value);
     }
 
     private Future<Reply> call(
-            HttpMethod method, NodeOrder.Target target, String keyAndQuery, Optional<OperationId> id, String content) {
+            HttpMethod method,
+            ProbeNodeOrder.Target target,
+            String keyAndQuery,
+            Optional<OperationId> id,
+            String content) {
         RequestOptions options = new RequestOptions()
                 .setMethod(method)
                 .setAbsoluteURI(target.url() + "/v1/kv/" + keyAndQuery)

@@ -15,28 +15,28 @@ import java.util.function.Function;
 final class ProbeRequest {
     private static final long HEDGE_AFTER_MILLIS = 300;
 
-    private final NodeOrder nodeOrder;
+    private final ProbeNodeOrder nodeOrder;
     private final Scheduler scheduler;
     private final ProbeStats stats;
-    private final Function<NodeOrder.Target, Future<Reply>> call;
-    private final Iterator<NodeOrder.Target> untried;
+    private final Function<ProbeNodeOrder.Target, Future<Reply>> call;
+    private final Iterator<ProbeNodeOrder.Target> untried;
     private final Promise<Answer> answer = Promise.promise();
     private int inFlight;
 
     ProbeRequest(
-            NodeOrder nodeOrder,
+            ProbeNodeOrder nodeOrder,
             Scheduler scheduler,
             ProbeStats stats,
-            Function<NodeOrder.Target, Future<Reply>> call) {
+            Function<ProbeNodeOrder.Target, Future<Reply>> call) {
         this.nodeOrder = nodeOrder;
         this.scheduler = scheduler;
         this.stats = stats;
         this.call = call;
-        List<NodeOrder.Target> order = nodeOrder.inOrder(scheduler.nowMillis());
+        List<ProbeNodeOrder.Target> order = nodeOrder.inOrder(scheduler.nowMillis());
         this.untried = order.iterator();
     }
 
-    record Answer(NodeOrder.Target target, Reply reply) {}
+    record Answer(ProbeNodeOrder.Target target, Reply reply) {}
 
     Future<Answer> run() {
         tryNextNode();
@@ -55,7 +55,7 @@ final class ProbeRequest {
         }
     }
 
-    private void send(NodeOrder.Target target) {
+    private void send(ProbeNodeOrder.Target target) {
         inFlight++;
         Scheduler.Cancellable hedgeTimer = scheduler.schedule(HEDGE_AFTER_MILLIS, () -> {
             nodeOrder.avoid(target, scheduler.nowMillis());

@@ -9,8 +9,8 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.NodeInfo;
-import io.trivet.membership.WorkerAvailability;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +30,14 @@ final class MapMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(MapMaintenance.class);
 
     private final WorkerDiscovery discovery;
-    private final WorkerAvailability availability;
+    private final LostWorkerDetector availability;
     private final Planner planner;
     private final Set<UUID> loggedNameClashes = new HashSet<>();
 
     private int votersSyncedEpoch = -1;
     private Optional<Idle> idle = Optional.empty();
 
-    MapMaintenance(WorkerDiscovery discovery, WorkerAvailability availability, Planner.Settings settings) {
+    MapMaintenance(WorkerDiscovery discovery, LostWorkerDetector availability, Planner.Settings settings) {
         this.discovery = discovery;
         this.availability = availability;
         this.planner = new Planner(settings);

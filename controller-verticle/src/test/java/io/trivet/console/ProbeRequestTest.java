@@ -17,9 +17,11 @@ final class ProbeRequestTest {
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private final ProbeStats stats = new ProbeStats();
-    private final NodeOrder nodeOrder = new NodeOrder(
+    private final ProbeNodeOrder nodeOrder = new ProbeNodeOrder(
             () -> List.of(
-                    new NodeOrder.Target("w1", "a"), new NodeOrder.Target("w2", "b"), new NodeOrder.Target("w3", "c")),
+                    new ProbeNodeOrder.Target("w1", "a"),
+                    new ProbeNodeOrder.Target("w2", "b"),
+                    new ProbeNodeOrder.Target("w3", "c")),
             "w2");
     private final List<String> asked = new ArrayList<>();
     private final List<Promise<Reply>> answers = new ArrayList<>();

@@ -6,8 +6,8 @@ import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.WorkerAvailability;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -42,7 +42,7 @@ final class ControllerFixture {
             ClusterBootstrap.Settings settings = new ClusterBootstrap.Settings(4, 3, List.of("w1", "w2", "w3"), 0, 0);
             ClusterBootstrap bootstrap = new ClusterBootstrap(
                     settings, discovery, node.scheduler()::nowMillis, () -> new UUID(0, ++lastClusterId));
-            WorkerAvailability availability = new WorkerAvailability(
+            LostWorkerDetector availability = new LostWorkerDetector(
                     node.nodeList(), node.scheduler(), new FailureDetectionSettings(2_000, 6_000, REPLACE_AFTER));
             availability.start(maps);
             MapMaintenance maintenance = new MapMaintenance(discovery, availability, new Planner.Settings(3, 4));

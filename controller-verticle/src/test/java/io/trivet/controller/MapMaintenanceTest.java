@@ -13,8 +13,8 @@ import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
+import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.WorkerAvailability;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
@@ -28,7 +28,7 @@ final class MapMaintenanceTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode localNode = network.addNode("c1", 5_000);
     private final ClusterMapTracker maps = new ClusterMapTracker();
-    private final WorkerAvailability availability = new WorkerAvailability(
+    private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 600_000));
     private final MapMaintenance maintenance =
             new MapMaintenance(new WorkerDiscovery(localNode.nodeList()), availability, new Planner.Settings(3, 100));

@@ -87,7 +87,7 @@ class VertxRunTest {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m", "-Dvertx.hazelcast.config=classpath:alone.xml"));
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.trivet.deploy.local.VertxCommand"));
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.trivet.deploy.local.VertxCli"));
         words.addAll(List.of("run", verticle, "-conf", file.toString()));
         words.addAll(List.of(options));
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);

@@ -21,18 +21,18 @@ final class GracefulShutdown {
     static final long ANNOUNCE_MILLIS = 1_500;
 
     private final Scheduler scheduler;
-    private final ShutdownQuorumCheck quorumGuard;
+    private final ShutdownQuorumCheck quorumCheck;
     private final Consumer<Boolean> announceLeaving;
     private final Supplier<Future<Void>> transferLeaderships;
     private Optional<Future<Void>> inProgress = Optional.empty();
 
     GracefulShutdown(
             Scheduler scheduler,
-            ShutdownQuorumCheck quorumGuard,
+            ShutdownQuorumCheck quorumCheck,
             Consumer<Boolean> announceLeaving,
             Supplier<Future<Void>> transferLeaderships) {
         this.scheduler = scheduler;
-        this.quorumGuard = quorumGuard;
+        this.quorumCheck = quorumCheck;
         this.announceLeaving = announceLeaving;
         this.transferLeaderships = transferLeaderships;
     }
@@ -40,8 +40,8 @@ final class GracefulShutdown {
     /** Succeeds when the worker can be stopped safely. Fails if the worker has to keep running. */
     Future<Void> prepare(int self, Supplier<ClusterMap> newestMap) {
         if (inProgress.isEmpty()) {
-            WorkerSet healthy = quorumGuard.healthyOthers(self, newestMap.get());
-            Optional<String> objection = quorumGuard.objectionToLeaving(self, newestMap.get(), healthy);
+            WorkerSet healthy = quorumCheck.healthyOthers(self, newestMap.get());
+            Optional<String> objection = quorumCheck.objectionToLeaving(self, newestMap.get(), healthy);
             if (objection.isPresent()) {
                 return reject(objection.get());
             }
@@ -56,7 +56,7 @@ final class GracefulShutdown {
     }
 
     private Future<Void> decide(int self, ClusterMap map, WorkerSet healthy) {
-        Optional<String> objection = quorumGuard.objectionToLeaving(self, map, quorumGuard.staying(self, healthy));
+        Optional<String> objection = quorumCheck.objectionToLeaving(self, map, quorumCheck.staying(self, healthy));
         if (objection.isEmpty()) {
             return transferLeaderships.get();
         }

@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.worker.store.StoreContext;
 
@@ -17,7 +17,7 @@ record LaneEnvironment(
         long session,
         StoreContext storeContext,
         WorkerState.CommitCounter commitCounter,
-        WorkerDirectory directory,
+        AddressLookup directory,
         Tuning tuning,
         LaneEvents events) {
 

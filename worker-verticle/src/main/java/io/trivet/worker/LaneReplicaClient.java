@@ -7,7 +7,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -28,7 +28,7 @@ final class LaneReplicaClient implements ReplicaClient {
     /** Half of the time that a leader has to answer a probe. */
     private static final long PROBE_RESEND_MILLIS = 50;
 
-    private final WorkerDirectory directory;
+    private final AddressLookup directory;
     private final Scheduler scheduler;
     private final ReplicaLatency latency = new ReplicaLatency();
     private final Map<Sent, Long> unanswered = new HashMap<>();
@@ -50,7 +50,7 @@ final class LaneReplicaClient implements ReplicaClient {
         }
     }
 
-    LaneReplicaClient(WorkerDirectory directory, Scheduler scheduler, long timeoutMillis) {
+    LaneReplicaClient(AddressLookup directory, Scheduler scheduler, long timeoutMillis) {
         this.scheduler = scheduler;
         this.directory = directory;
         this.timeoutMillis = timeoutMillis;

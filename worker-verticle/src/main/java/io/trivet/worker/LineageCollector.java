@@ -6,7 +6,7 @@ import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.membership.WorkerDirectory;
+import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -34,7 +34,7 @@ final class LineageCollector {
     private final Supplier<DatabaseLineage> ownLineage;
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
-    private final WorkerDirectory directory;
+    private final AddressLookup directory;
     private final Supplier<ClusterMap> newestMap;
     private final Predicate<UUID> declaredLost;
     private final Map<Integer, Optional<DatabaseLineage>> responses = new TreeMap<>();
@@ -45,7 +45,7 @@ final class LineageCollector {
             Supplier<DatabaseLineage> ownLineage,
             RpcEndpoint endpoint,
             Scheduler scheduler,
-            WorkerDirectory directory,
+            AddressLookup directory,
             Supplier<ClusterMap> newestMap,
             Predicate<UUID> declaredLost) {
         this.ownLineage = ownLineage;
@@ -68,7 +68,7 @@ final class LineageCollector {
             Supplier<DatabaseLineage> ownLineage,
             RpcEndpoint endpoint,
             Scheduler scheduler,
-            WorkerDirectory directory,
+            AddressLookup directory,
             Supplier<ClusterMap> newestMap,
             Predicate<UUID> declaredLost) {
         LineageCollector collector =

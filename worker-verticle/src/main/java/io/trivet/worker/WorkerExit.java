@@ -1,5 +1,7 @@
 package io.trivet.worker;
 
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ProcessExit;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.JoinFailedException;
@@ -44,11 +46,18 @@ record WorkerExit(ProcessExit process) {
                         + ". Make sure that no other process uses the database, then restart this worker.");
     }
 
-    void removedFromCluster(UUID identity) {
+    /** Returns true if the worker is exiting. */
+    boolean exitIfRemoved(ClusterMap map, UUID identity) {
+        if (map.worker(identity)
+                .filter(self -> self.state() == WorkerInfo.State.REMOVED)
+                .isEmpty()) {
+            return false;
+        }
         process.exit(
                 ProcessExit.NEEDS_OPERATOR,
                 "this worker was removed from the cluster. To add it as a new worker, start it with an empty"
                         + " database or with NEW_IDENTITY=" + identity + ", which erases the current database.");
+        return true;
     }
 
     static String messageOf(Throwable cause) {

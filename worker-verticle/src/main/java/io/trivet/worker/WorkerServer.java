@@ -3,8 +3,6 @@ package io.trivet.worker;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.WorkerInfo;
-import io.trivet.core.topology.WorkerInfo.State;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
@@ -177,12 +175,12 @@ final class WorkerServer implements LineageSource {
         }
         lanes.runOnAll(lane -> lane.updateMap(map));
         saveLastSeen(state);
-        Optional<WorkerInfo> self = map.worker(state.identity());
-        if (self.filter(known -> known.state() == State.REMOVED).isPresent()) {
-            exit.removedFromCluster(state.identity());
+        if (exit.exitIfRemoved(map, state.identity())) {
             return;
         }
-        self.filter(known -> known.number() != number).ifPresent(known -> checkLineageAndServe(known.number(), state));
+        map.worker(state.identity())
+                .filter(known -> known.number() != number)
+                .ifPresent(known -> checkLineageAndServe(known.number(), state));
     }
 
     private void checkLineageAndServe(int assignedNumber, WorkerState state) {

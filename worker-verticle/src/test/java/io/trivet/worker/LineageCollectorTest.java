@@ -10,10 +10,10 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.membership.AddressLookup;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.WorkerDirectory;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -212,7 +212,7 @@ final class LineageCollectorTest {
         assertRejected(MembershipSamples.lineage(0, 6, 90), "with a copy of its database");
     }
 
-    private final class FakeDirectory implements WorkerDirectory {
+    private final class FakeDirectory implements AddressLookup {
         @Override
         public Optional<String> laneAddress(int worker, int partition) {
             return Optional.empty();

@@ -21,7 +21,7 @@ public final class Planner {
     /** Returns the next map, or empty if nothing can be done now. */
     public Optional<ClusterMap> nextMap(ClusterMap map, ClusterHealth health) {
         PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
-        PreferredLeaderPlanner leaders = new PreferredLeaderPlanner(input);
+        PreferredLeaderSwitch leaders = new PreferredLeaderSwitch(input);
         ReplicaMovePlanner moves = new ReplicaMovePlanner(input, leaders);
         MapDraft draft = new MapDraft(input);
         draft.setReplicationFactor(settings.replicationFactor());

@@ -31,11 +31,11 @@ final class ReplicaMovePlanner {
     private static final int MAX_UP_COUNT = 0xFF;
 
     private final PlannerInput input;
-    private final PreferredLeaderPlanner leaders;
+    private final PreferredLeaderSwitch leaders;
     /** By worker number, the replicas in the target placement plus those assigned as spares. */
     private final int[] plannedLoad;
 
-    ReplicaMovePlanner(PlannerInput input, PreferredLeaderPlanner leaders) {
+    ReplicaMovePlanner(PlannerInput input, PreferredLeaderSwitch leaders) {
         this.input = input;
         this.leaders = leaders;
         this.plannedLoad = new int[input.map().nextWorkerNumber()];

@@ -94,7 +94,7 @@ public final class Gateway {
     }
 
     /** Updates the shared state from a response, even if its operation finished long ago. */
-    void onResponse(IdempotencyTracker.Attempt attempt, OperationResponse response) {
+    void onResponse(RetrySafety.Attempt attempt, OperationResponse response) {
         suspects.onResponse(attempt.worker());
         idClock.observe(response.newestIdMillis());
         boolean served = response.outcome() instanceof OperationOutcome.Done
@@ -108,14 +108,14 @@ public final class Gateway {
      * Records the time until a response or a timeout. Timeouts count because an overloaded cluster sends few responses.
      * Failovers do not count, because they say nothing about normal latency.
      */
-    void recordLatency(IdempotencyTracker.Attempt attempt) {
+    void recordLatency(RetrySafety.Attempt attempt) {
         if (!attempt.failover()) {
             attemptTimeout.record(scheduler.nowMillis() - attempt.sentAt());
         }
     }
 
     private Optional<Reason> checkClientId(OperationId clientId) {
-        return IdempotencyTracker.checkClientId(clientId, idClock.time(), scheduler.wallClockMillis(), settings.ids());
+        return RetrySafety.checkClientId(clientId, idClock.time(), scheduler.wallClockMillis(), settings.ids());
     }
 
     private static Future<GatewayResult> refused(OperationId id, Reason reason) {

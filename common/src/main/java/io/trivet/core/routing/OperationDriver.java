@@ -8,15 +8,15 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
 import io.trivet.core.routing.GatewayResult.Unknown;
-import io.trivet.core.routing.IdempotencyTracker.Attempt;
 import io.trivet.core.routing.LeaderRouter.Route;
+import io.trivet.core.routing.RetrySafety.Attempt;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 
 /**
- * Drives one operation until it has a result that {@link IdempotencyTracker} allows, or until its deadline.
+ * Drives one operation until it has a result that {@link RetrySafety} allows, or until its deadline.
  *
  * <p>The first attempt goes to the last known leader. After a rejection, the driver follows the redirect or retries
  * with {@link Backoff}. After a timeout, it asks the next voter for a failover. Late responses to earlier attempts
@@ -33,7 +33,7 @@ final class OperationDriver {
 
     private final Gateway gateway;
     private final GatewayRequest operation;
-    private final IdempotencyTracker tracker;
+    private final RetrySafety retrySafety;
     private final Backoff backoff;
     private final long deadline;
     private final Promise<GatewayResult> promise = Promise.promise();
@@ -47,7 +47,7 @@ final class OperationDriver {
     OperationDriver(Gateway gateway, GatewayRequest operation, OperationId id) {
         this.gateway = gateway;
         this.operation = operation;
-        this.tracker = new IdempotencyTracker(gateway, operation, id);
+        this.retrySafety = new RetrySafety(gateway, operation, id);
         this.backoff = new Backoff(gateway.settings.pauses(), gateway.random);
         this.deadline = gateway.scheduler.nowMillis() + operation.timeoutOr(gateway.settings.defaultTimeoutMillis());
     }
@@ -71,23 +71,23 @@ final class OperationDriver {
             giveUp();
             return;
         }
-        if (!tracker.maySendAgain()) {
-            if (!tracker.mayTakeNewId()) {
-                if (!tracker.awaitsResponses()) {
+        if (!retrySafety.maySendAgain()) {
+            if (!retrySafety.mayTakeNewId()) {
+                if (!retrySafety.awaitsResponses()) {
                     giveUp(Reason.ID_TOO_OLD);
                 }
                 return; // Open attempts may still get a response before the deadline.
             }
-            tracker.takeNewId(OperationId.NONE);
+            retrySafety.takeNewId(OperationId.NONE);
         }
-        Attempt attempt = tracker.startAttempt(route, gateway.router.leader(partition()));
+        Attempt attempt = retrySafety.startAttempt(route, gateway.router.leader(partition()));
         long transferMillis = Math.min(
                 MAX_TRANSFER_MILLIS,
                 gateway.attemptTimeout.millis(false) * operation.action().largeBytes() / BYTES_PER_ATTEMPT_TIMEOUT);
         schedule(gateway.attemptTimeout.millis(route.failover()) + transferMillis, () -> onTimeout(attempt));
         awaited = Optional.of(attempt);
         gateway.workers
-                .send(route.worker(), tracker.request(attempt, partition(), deadline))
+                .send(route.worker(), retrySafety.request(attempt, partition(), deadline))
                 .onComplete(response -> onCompletion(attempt, response));
     }
 
@@ -126,7 +126,7 @@ final class OperationDriver {
     private void onFailure(Attempt attempt, Throwable cause) {
         // After any other failure, the attempt may have arrived.
         if (cause instanceof WorkerClient.NeverSentException) {
-            tracker.discard(attempt);
+            retrySafety.discard(attempt);
         } else {
             attempt.finish();
         }
@@ -144,7 +144,7 @@ final class OperationDriver {
 
     private void onOutcome(Attempt attempt, OperationOutcome outcome) {
         if (outcome instanceof Rejected rejection) {
-            tracker.discard(attempt);
+            retrySafety.discard(attempt);
             if (isAwaited(attempt)) {
                 onRejected(attempt, rejection);
             }
@@ -154,11 +154,11 @@ final class OperationDriver {
             gateway.router.onServed(partition(), attempt.worker());
         }
         if (outcome instanceof OperationOutcome.Found found) {
-            finish(new GatewayResult.Found(tracker.id(), attempt.worker(), found.row()));
+            finish(new GatewayResult.Found(retrySafety.id(), attempt.worker(), found.row()));
         } else if (outcome instanceof OperationOutcome.TooLarge large) {
-            finish(new GatewayResult.TooLarge(tracker.id(), large.size()));
-        } else if (outcome instanceof OperationOutcome.Done done && tracker.mayReturn(attempt, done.reply())) {
-            finish(new GatewayResult.Done(tracker.id(), attempt.worker(), done.reply()));
+            finish(new GatewayResult.TooLarge(retrySafety.id(), large.size()));
+        } else if (outcome instanceof OperationOutcome.Done done && retrySafety.mayReturn(attempt, done.reply())) {
+            finish(new GatewayResult.Done(retrySafety.id(), attempt.worker(), done.reply()));
         } else {
             onInconclusive(attempt);
         }
@@ -224,7 +224,7 @@ final class OperationDriver {
      * that.
      */
     private void onIdTooOld(Attempt attempt, OperationId newest) {
-        if (tracker.mayTakeNewId() || !tracker.awaitsResponses()) {
+        if (retrySafety.mayTakeNewId() || !retrySafety.awaitsResponses()) {
             retryWithNewId(attempt, newest);
         } else {
             schedule(gateway.attemptTimeout.millis(false), () -> retryWithNewId(attempt, newest));
@@ -232,8 +232,8 @@ final class OperationDriver {
     }
 
     private void retryWithNewId(Attempt attempt, OperationId newest) {
-        if (tracker.mayTakeNewId()) {
-            tracker.takeNewId(newest);
+        if (retrySafety.mayTakeNewId()) {
+            retrySafety.takeNewId(newest);
             schedule(backoff.nextRetryDelayMillis(), () -> send(new Route(attempt.worker(), false)));
         } else {
             giveUp(Reason.ID_TOO_OLD);
@@ -245,13 +245,16 @@ final class OperationDriver {
     }
 
     private void giveUp(Reason reason) {
-        finish(tracker.isOutcomeUnknown() ? new Unknown(tracker.id()) : new NotApplied(tracker.id(), reason));
+        finish(
+                retrySafety.isOutcomeUnknown()
+                        ? new Unknown(retrySafety.id())
+                        : new NotApplied(retrySafety.id(), reason));
     }
 
     private void finish(GatewayResult result) {
         nextStep.cancel();
         deadlineTimer.cancel();
-        tracker.close();
+        retrySafety.close();
         promise.complete(result);
     }
 

@@ -1,6 +1,7 @@
 package io.trivet.core.watch;
 
 import io.trivet.core.data.Ballot;
+import io.trivet.core.topology.ClusterMap;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -36,6 +37,18 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
 
     boolean isComplete() {
         return positions.size() == partitions;
+    }
+
+    /** A watcher whose cursor does not belong to the current map cannot resume, and gets a reset. */
+    boolean belongsTo(ClusterMap map) {
+        return isComplete()
+                && clusterTag == tagOf(map)
+                && partitions == map.partitions().size();
+    }
+
+    /** A recovery changes the tag, because older cursors may cover changes that were lost. */
+    static int tagOf(ClusterMap map) {
+        return map.clusterId().hashCode() ^ Long.hashCode(map.recoveredInVersion());
     }
 
     /** Returns the event id, or an empty string if it would be too long or a partition has no position. */

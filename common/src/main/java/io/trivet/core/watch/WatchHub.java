@@ -62,24 +62,13 @@ public final class WatchHub {
         if (closed || map.isEmpty() || watcherCount >= settings.maxWatchers()) {
             return Optional.empty();
         }
-        Optional<WatchCursor> usable = since.filter(cursor -> belongsTo(map.get(), cursor));
+        Optional<WatchCursor> usable = since.filter(cursor -> cursor.belongsTo(map.get()));
         WatchSession session = new WatchSession(filter, listener, usable, since.isPresent() && usable.isEmpty());
         sessions.computeIfAbsent(filter, first -> new LinkedHashSet<>()).add(session);
         watcherCount++;
         updateIncludeValues();
         start(map.get());
         return Optional.of(new SessionSubscription(session, map.get()));
-    }
-
-    private static boolean belongsTo(ClusterMap map, WatchCursor cursor) {
-        return cursor.isComplete()
-                && cursor.clusterTag() == clusterTag(map)
-                && cursor.partitions() == map.partitions().size();
-    }
-
-    /** A recovery changes the tag, because older cursors may cover changes that were lost. */
-    private static int clusterTag(ClusterMap map) {
-        return map.clusterId().hashCode() ^ Long.hashCode(map.recoveredInVersion());
     }
 
     private void updateIncludeValues() {
@@ -240,7 +229,7 @@ public final class WatchHub {
     private String currentEventId() {
         ClusterMap map = source.map().orElseThrow();
 
-        return new WatchCursor(clusterTag(map), map.partitions().size(), poller.positions()).encode();
+        return new WatchCursor(WatchCursor.tagOf(map), map.partitions().size(), poller.positions()).encode();
     }
 
     /** Ends all watches and accepts no new ones. */

@@ -3,7 +3,7 @@ package io.trivet.http.backend;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.settings.Configuration;
-import io.trivet.settings.HttpSettings;
+import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
@@ -173,7 +173,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         }
 
         /** Also allows the names that this node advertises. */
-        static Access of(HttpSettings http) {
+        static Access of(HttpListenerSettings http) {
             List<String> hosts = new ArrayList<>(http.allowedHosts());
             hosts.add(http.advertisedHost());
             http.publicUrl().map(URI::getHost).ifPresent(hosts::add);
@@ -181,7 +181,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         }
     }
 
-    public static HttpApiSettings read(Configuration configuration, HttpSettings http) {
+    public static HttpApiSettings read(Configuration configuration, HttpListenerSettings http) {
         Sizes sizes = new Sizes(
                 configuration.get(MAX_VALUE_SIZE).intValue(),
                 configuration.get(MAX_BATCH_SIZE).intValue(),

@@ -10,7 +10,7 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.RequestFields;
+import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -22,14 +22,14 @@ public final class AdminEndpoints {
     private final AdminClient admin;
     private final ClusterInfo cluster;
     private final ClusterLookup names;
-    private final RebalanceTracker tracker;
+    private final RebalanceEstimator estimator;
     private final long defaultTimeoutMillis;
 
-    public AdminEndpoints(Backend backend, RebalanceTracker tracker, long defaultTimeoutMillis) {
+    public AdminEndpoints(Backend backend, RebalanceEstimator estimator, long defaultTimeoutMillis) {
         this.admin = backend.admin();
         this.cluster = backend.cluster();
         this.names = new ClusterLookup(cluster);
-        this.tracker = tracker;
+        this.estimator = estimator;
         this.defaultTimeoutMillis = defaultTimeoutMillis;
     }
 
@@ -74,12 +74,12 @@ public final class AdminEndpoints {
     }
 
     private long timeoutMillis(ApiRequest request) {
-        return RequestFields.timeoutMillis(request.query(), defaultTimeoutMillis);
+        return RequestFieldParser.timeoutMillis(request.query(), defaultTimeoutMillis);
     }
 
     private ApiResponse accepted(long mapVersion) {
         JsonObject json =
-                new JsonObject().put("map_version", mapVersion).put("progress", tracker.toJson(cluster.progress()));
+                new JsonObject().put("map_version", mapVersion).put("progress", estimator.toJson(cluster.progress()));
         return ApiResponse.json(202, json).withHeader(HttpHeaders.LOCATION, "/v1/cluster");
     }
 

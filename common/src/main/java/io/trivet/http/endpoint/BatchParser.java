@@ -8,8 +8,8 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.StrictDecoding;
 import io.trivet.http.service.JsonReader;
-import io.trivet.http.service.RequestFields;
-import io.trivet.http.service.RequestPreconditions;
+import io.trivet.http.service.PreconditionParser;
+import io.trivet.http.service.RequestFieldParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,7 +34,7 @@ final class BatchParser {
     private Optional<String> ifMatch = Optional.empty();
     private Optional<String> ifNoneMatch = Optional.empty();
     private Optional<OperationId> id = Optional.empty();
-    private String defaultType = RequestFields.OCTET_STREAM;
+    private String defaultType = RequestFieldParser.OCTET_STREAM;
 
     private BatchParser(JsonReader input, int maxValueBytes) {
         this.input = input;
@@ -68,7 +68,7 @@ final class BatchParser {
         try {
             input.object("An operation", this::readField);
             Bytes requiredKey = key.orElseThrow(() -> JsonReader.malformed("'key' is required."));
-            return new BatchItem(requiredKey, action(), RequestPreconditions.of(ifMatch, ifNoneMatch), id);
+            return new BatchItem(requiredKey, action(), PreconditionParser.of(ifMatch, ifNoneMatch), id);
         } catch (ProblemException problem) {
             String detail = "operations[" + index + "]: " + problem.getMessage() + " No operation was run.";
             throw new ProblemException(problem.type(), detail).withField("index", index);
@@ -78,13 +78,13 @@ final class BatchParser {
     private void readField(String name) throws IOException {
         switch (name) {
             case "op" -> op = input.string(name);
-            case "key" -> key = Optional.of(RequestFields.key(input.string(name)));
+            case "key" -> key = Optional.of(RequestFieldParser.key(input.string(name)));
             case "value" -> input.object("'value'", this::readValue);
-            case "type" -> type = Optional.of(RequestFields.mediaType(input.string(name)));
-            case "ttl" -> ttl = Optional.of(RequestFields.ttlMillis(input.string(name)));
+            case "type" -> type = Optional.of(RequestFieldParser.mediaType(input.string(name)));
+            case "ttl" -> ttl = Optional.of(RequestFieldParser.ttlMillis(input.string(name)));
             case "if_match" -> ifMatch = Optional.of(input.string(name));
             case "if_none_match" -> ifNoneMatch = Optional.of(input.string(name));
-            case "idempotency_key" -> id = Optional.of(RequestFields.idempotencyKey(input.string(name)));
+            case "idempotency_key" -> id = Optional.of(RequestFieldParser.idempotencyKey(input.string(name)));
             default -> throw input.unknownField(name, FIELDS);
         }
     }
@@ -106,7 +106,7 @@ final class BatchParser {
     }
 
     private byte[] text() throws IOException {
-        defaultType = RequestFields.TEXT_PLAIN;
+        defaultType = RequestFieldParser.TEXT_PLAIN;
         return StrictDecoding.encodeUtf8(input.longString("text"))
                 .orElseThrow(() -> JsonReader.malformed("'text' contains an unpaired UTF-16 surrogate. Use 'base64'."));
     }

@@ -8,7 +8,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.service.ApiHeaders;
-import io.trivet.http.service.StoredValue;
+import io.trivet.http.service.ReadResponse;
 import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.json.JsonObject;
@@ -71,7 +71,7 @@ final class BatchResults {
     }
 
     /** Throws a {@link ProblemException} if the value exceeds the response limit or the available memory. */
-    byte[] ofRead(Bytes key, StoredValue stored) {
+    byte[] ofRead(Bytes key, ReadResponse stored) {
         int size = stored.content().bytes().length();
         if (valueBytes + size > maxValueBytes) {
             throw new ProblemException(

@@ -8,7 +8,7 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.RequestFields;
+import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 /** Shows the cluster, its workers and the location of a key. All responses come from this node's memory. */
 public final class ClusterEndpoints {
     private final ClusterInfo cluster;
-    private final RebalanceTracker rebalance;
+    private final RebalanceEstimator rebalance;
     private final ClusterLookup names;
 
-    public ClusterEndpoints(ClusterInfo cluster, RebalanceTracker rebalance) {
+    public ClusterEndpoints(ClusterInfo cluster, RebalanceEstimator rebalance) {
         this.cluster = cluster;
         this.rebalance = rebalance;
         this.names = new ClusterLookup(cluster);
@@ -102,7 +102,7 @@ public final class ClusterEndpoints {
     }
 
     private ApiResponse locateKey(ApiRequest request, String preferredLeaderField) {
-        Bytes key = RequestFields.keyFromQuery(request.query());
+        Bytes key = RequestFieldParser.keyFromQuery(request.query());
         ClusterMap map = ClusterLookup.requireMap(cluster);
         int partition = map.partitionOf(key.array());
         ClusterMap.Assignment assignment = map.assignment(partition);

@@ -16,8 +16,8 @@ import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
-import io.trivet.http.service.RequestFields;
-import io.trivet.http.service.RequestPreconditions;
+import io.trivet.http.service.PreconditionParser;
+import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
@@ -46,14 +46,14 @@ public final class KeyEndpoints {
     }
 
     public Future<ApiResponse> get(ApiRequest request) {
-        Precondition condition = RequestPreconditions.of(request);
+        Precondition condition = PreconditionParser.of(request);
         return service.read(key(request), request).map(stored -> stored.toResponse(condition, service.wallClock()));
     }
 
     public Future<ApiResponse> put(ApiRequest request) {
         Bytes key = key(request);
-        long ttlMillis = RequestFields.ttlMillis(request.query()).orElse(Action.NO_TTL);
-        Action put = new Action.Put(Bytes.of(request.body()), RequestFields.mediaType(request), ttlMillis);
+        long ttlMillis = RequestFieldParser.ttlMillis(request.query()).orElse(Action.NO_TTL);
+        Action put = new Action.Put(Bytes.of(request.body()), RequestFieldParser.mediaType(request), ttlMillis);
         return writeWithAcks(key, put, request, receipt -> ApiResponse.of(receipt.created() ? 201 : 200));
     }
 
@@ -86,7 +86,7 @@ public final class KeyEndpoints {
     }
 
     private Future<ApiResponse> touch(ApiRequest request) {
-        long ttlMillis = RequestFields.ttlMillis(request.query())
+        long ttlMillis = RequestFieldParser.ttlMillis(request.query())
                 .orElseThrow(() -> malformed("'touch' requires 'ttl', for example ?touch&ttl=60s."));
         return service.write(key(request), new Action.Touch(ttlMillis), request)
                 .map(receipt -> receipt.addHeadersWithEtag(ApiResponse.of(200)));
@@ -180,7 +180,7 @@ public final class KeyEndpoints {
     }
 
     private static Bytes key(ApiRequest request) {
-        return RequestFields.keyFromPath(request.pathVariable());
+        return RequestFieldParser.keyFromPath(request.pathVariable());
     }
 
     private static ProblemException malformed(String detail) {

@@ -14,7 +14,7 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ListParameters.ResultPage;
-import io.trivet.http.service.StoredValue.Consistency;
+import io.trivet.http.service.ReadResponse.Consistency;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -64,13 +64,14 @@ public final class KeyValueService {
 
     public WriteOptions writeOptions(ApiRequest request) {
         return new WriteOptions(
-                RequestPreconditions.of(request),
+                PreconditionParser.of(request),
                 timeoutMillis(request),
-                request.header(ApiHeaders.IDEMPOTENCY_KEY).map(RequestFields::idempotencyKey));
+                request.header(ApiHeaders.IDEMPOTENCY_KEY).map(RequestFieldParser::idempotencyKey));
     }
 
     public long timeoutMillis(ApiRequest request) {
-        return RequestFields.timeoutMillis(request.query(), settings.timeouts().requestMillis());
+        return RequestFieldParser.timeoutMillis(
+                request.query(), settings.timeouts().requestMillis());
     }
 
     public Future<WriteReceipt> write(Bytes key, Action action, ApiRequest request) {
@@ -91,7 +92,7 @@ public final class KeyValueService {
     }
 
     /** Reads at the consistency level that the request asks for. */
-    public Future<StoredValue> read(Bytes key, ApiRequest request) {
+    public Future<ReadResponse> read(Bytes key, ApiRequest request) {
         long timeoutMillis = timeoutMillis(request);
         Consistency consistency =
                 request.query().get("consistency").map(Consistency::of).orElse(Consistency.LINEARIZABLE);
@@ -99,7 +100,7 @@ public final class KeyValueService {
             throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'worker' requires consistency=local.");
         }
         // Session reads go to the leader, which is never behind a client. So the header is only validated.
-        request.header(ApiHeaders.SEEN).ifPresent(etag -> RequestPreconditions.parseSingleTag("Trivet-Seen", etag));
+        request.header(ApiHeaders.SEEN).ifPresent(etag -> PreconditionParser.parseSingleTag("Trivet-Seen", etag));
         if (consistency != Consistency.LOCAL) {
             return readFromLeader(key, consistency, timeoutMillis);
         }
@@ -108,11 +109,11 @@ public final class KeyValueService {
                 .map(row -> requireValue(row, worker, consistency, Optional.empty()));
     }
 
-    public Future<StoredValue> readLinearizable(Bytes key, long timeoutMillis) {
+    public Future<ReadResponse> readLinearizable(Bytes key, long timeoutMillis) {
         return readFromLeader(key, Consistency.LINEARIZABLE, timeoutMillis);
     }
 
-    private Future<StoredValue> readFromLeader(Bytes key, Consistency consistency, long timeoutMillis) {
+    private Future<ReadResponse> readFromLeader(Bytes key, Consistency consistency, long timeoutMillis) {
         GatewayRequest operation = GatewayRequest.of(key, new Action.Get()).withTimeoutMillis(timeoutMillis);
         return backend.operations().submit(operation).map(result -> {
             GatewayResult.Found found = outcomes.requireFound(result);
@@ -120,10 +121,11 @@ public final class KeyValueService {
         });
     }
 
-    private StoredValue requireValue(Optional<Row> row, int worker, Consistency consistency, Optional<OperationId> id) {
+    private ReadResponse requireValue(
+            Optional<Row> row, int worker, Consistency consistency, Optional<OperationId> id) {
         String replica = names.nameOf(worker);
         if (row.isPresent() && row.get().state().content() instanceof KeyState.Content.Value value) {
-            return new StoredValue(row.get().state(), value, replica, consistency, id);
+            return new ReadResponse(row.get().state(), value, replica, consistency, id);
         }
         ProblemException absent = new ProblemException(ProblemType.NO_SUCH_KEY, "The key does not exist.")
                 .withHeader(ApiHeaders.REPLICA, replica)

@@ -42,8 +42,9 @@ public record ListParameters(Bytes after, int limit, boolean values) {
     private static Bytes decodeToken(String token) {
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(token);
-            boolean valid =
-                    bytes.length > 1 && bytes.length <= RequestFields.MAX_KEY_BYTES + 1 && bytes[0] == TOKEN_VERSION;
+            boolean valid = bytes.length > 1
+                    && bytes.length <= RequestFieldParser.MAX_KEY_BYTES + 1
+                    && bytes[0] == TOKEN_VERSION;
             byte[] key = valid ? Arrays.copyOfRange(bytes, 1, bytes.length) : new byte[0];
             if (valid && StrictDecoding.isUtf8(key)) {
                 return Bytes.of(key);

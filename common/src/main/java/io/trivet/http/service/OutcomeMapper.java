@@ -126,7 +126,7 @@ final class OutcomeMapper {
                         ProblemType.UNAVAILABLE,
                         "No worker accepted the write in time. Nothing was changed by this request. Retry it"
                                 + (clientChoseId ? " with the same idempotency key." : ".") + SEE_CLUSTER);
-            case ID_NOT_VERSION_7 -> RequestFields.malformedIdempotencyKey();
+            case ID_NOT_VERSION_7 -> RequestFieldParser.malformedIdempotencyKey();
             case ID_TOO_OLD ->
                 new ProblemException(
                         ProblemType.IDEMPOTENCY_KEY_TOO_OLD,

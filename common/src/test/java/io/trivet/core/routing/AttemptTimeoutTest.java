@@ -65,8 +65,8 @@ class AttemptTimeoutTest {
     @Test
     void countsTimeouts() {
         Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, fixture.scheduler, new Random(1)::nextLong, fixture);
-        IdempotencyTracker.Attempt attempt = new IdempotencyTracker.Attempt(
-                new LeaderRouter.Route(0, false), false, 0, 1, fixture.scheduler.nowMillis());
+        RetrySafety.Attempt attempt =
+                new RetrySafety.Attempt(new LeaderRouter.Route(0, false), false, 0, 1, fixture.scheduler.nowMillis());
         fixture.advance(GatewayFixture.ATTEMPT_TIMEOUT);
         IntStream.range(0, 32).forEach(i -> gateway.recordLatency(attempt));
         assertEquals(3 * GatewayFixture.ATTEMPT_TIMEOUT, gateway.attemptTimeout.millis(false));
@@ -74,7 +74,7 @@ class AttemptTimeoutTest {
 
     private void recordResponses(Gateway gateway, boolean failover) {
         for (int i = 0; i < 100; i++) {
-            IdempotencyTracker.Attempt attempt = new IdempotencyTracker.Attempt(
+            RetrySafety.Attempt attempt = new RetrySafety.Attempt(
                     new LeaderRouter.Route(0, failover), false, 0, 1, fixture.scheduler.nowMillis());
             gateway.onResponse(attempt, new OperationResponse(new OperationOutcome.Done(GatewayFixture.CREATED), 0));
         }

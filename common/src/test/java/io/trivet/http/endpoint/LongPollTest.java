@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.http.endpoint.KeyWaitEndpoint.LongPoll;
+import io.trivet.http.endpoint.LongPollEndpoint.LongPoll;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;

@@ -57,12 +57,11 @@ final class ExactlyOnceMutants {
                     in("WriteBatchApplier")
                             .insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),
             Mutant.of(
-                    "F4: a gateway returns the first decline",
-                    in("IdempotencyTracker").replace("!reply.isDecline()", "true")),
+                    "F4: a gateway returns the first decline", in("RetrySafety").replace("!reply.isDecline()", "true")),
             Mutant.of(
                     "a write gets a new id while the old one may be applied",
-                    in("IdempotencyTracker").replace("!hasClientId() && openAttempts.isEmpty()", "true")),
-            Mutant.of("a read ends as unknown", in("IdempotencyTracker").remove("!operation.isRead() &&")));
+                    in("RetrySafety").replace("!hasClientId() && openAttempts.isEmpty()", "true")),
+            Mutant.of("a read ends as unknown", in("RetrySafety").remove("!operation.isRead() &&")));
 
     private ExactlyOnceMutants() {}
 }

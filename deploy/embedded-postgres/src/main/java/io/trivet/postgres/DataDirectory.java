@@ -157,8 +157,8 @@ record DataDirectory(Path home) {
         return Files.readString(passwordFile());
     }
 
-    Optional<LocalProcess> process() throws IOException {
-        return recordedProcess().filter(LocalProcess::isAlive);
+    Optional<ProcessControl> process() throws IOException {
+        return recordedProcess().filter(ProcessControl::isAlive);
     }
 
     /**
@@ -166,15 +166,17 @@ record DataDirectory(Path home) {
      * process for a running server. Otherwise the file stays, because PostgreSQL needs it to clean up after the crash.
      */
     void removePidFileIfPidReused() throws IOException {
-        Optional<LocalProcess> recorded = recordedProcess();
+        Optional<ProcessControl> recorded = recordedProcess();
         if (recorded.isPresent() && ProcessHandle.of(recorded.get().pid()).isPresent()) {
             Files.delete(pidFile());
         }
     }
 
-    private Optional<LocalProcess> recordedProcess() throws IOException {
+    private Optional<ProcessControl> recordedProcess() throws IOException {
         List<String> lines = Files.exists(pidFile()) ? Files.readAllLines(pidFile()) : List.of();
-        return lines.stream().findFirst().map(pid -> new LocalProcess(Long.parseLong(pid.strip()), data().toString()));
+        return lines.stream()
+                .findFirst()
+                .map(pid -> new ProcessControl(Long.parseLong(pid.strip()), data().toString()));
     }
 
     private Path pidFile() {

@@ -142,11 +142,11 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Sends SIGSTOP to all processes of the server. Queries hang until {@link #unpause}. */
     public void pause() {
-        process().ifPresent(LocalProcess::pause);
+        process().ifPresent(ProcessControl::pause);
     }
 
     public void unpause() {
-        process().ifPresent(LocalProcess::unpause);
+        process().ifPresent(ProcessControl::unpause);
     }
 
     /** Stops and deletes a temporary server. Has no effect on other servers. */
@@ -180,11 +180,11 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     public boolean isPaused() {
-        return process().filter(LocalProcess::isPaused).isPresent();
+        return process().filter(ProcessControl::isPaused).isPresent();
     }
 
     /** Returns the postmaster process if the server is running. */
-    public Optional<LocalProcess> process() {
+    public Optional<ProcessControl> process() {
         return accessFiles(directory::process);
     }
 

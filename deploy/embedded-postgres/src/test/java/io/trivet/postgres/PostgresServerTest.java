@@ -97,7 +97,7 @@ class PostgresServerTest {
         server.kill();
         // PostgreSQL mistakes a reused PID for a server only if the process belongs to the same user.
         long another = server.process()
-                .map(LocalProcess::pid)
+                .map(ProcessControl::pid)
                 .orElse(ProcessHandle.current().pid());
         Files.writeString(server.home().resolve("data/postmaster.pid"), another + "\n");
         assertFalse(server.isRunning());
@@ -132,7 +132,7 @@ class PostgresServerTest {
 
     @Test
     void closeDeletesATemporaryServer() {
-        LocalProcess process = server.process().orElseThrow();
+        ProcessControl process = server.process().orElseThrow();
         server.close();
         assertFalse(process.isAlive());
         assertFalse(Files.exists(server.home()));

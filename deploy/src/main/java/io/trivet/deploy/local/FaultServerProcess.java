@@ -48,7 +48,7 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
         JsonArray origins = new JsonArray();
         spec.controllerNodes().forEach(node -> origins.add(node.url()).add("http://localhost:" + node.httpPort()));
         try {
-            DetachedProcess.createDirectory(directory());
+            BackgroundLauncher.createDirectory(directory());
         } catch (IOException e) {
             throw new UserError("Cannot create " + directory() + " (" + e + ").");
         }
@@ -63,7 +63,7 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
 
     void start() {
         try {
-            DetachedProcess.start(directory(), commandLine());
+            BackgroundLauncher.start(directory(), commandLine());
         } catch (IOException e) {
             throw new UserError("Cannot start the server for the console's fault buttons (" + e + ").");
         }
@@ -84,7 +84,7 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
     }
 
     void stop() {
-        DetachedProcess.find(directory(), settingsFile().toString())
+        BackgroundLauncher.find(directory(), settingsFile().toString())
                 .ifPresent(process -> process.stop(ManagedProcess.STOP_TIMEOUT));
     }
 }

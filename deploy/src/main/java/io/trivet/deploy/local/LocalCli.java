@@ -5,8 +5,8 @@ import io.trivet.deploy.tools.CliSupport;
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.Terminal;
 import io.trivet.deploy.tools.UserError;
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
+import io.trivet.postgres.ProcessControl;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -90,8 +90,8 @@ public final class LocalCli {
             case "down" -> down();
             case "status" -> exitCode = new StatusReport(context).printStatus();
             case "start" -> start();
-            case "pause" -> signal("Paused", LocalProcess::pause);
-            case "unpause" -> signal("Resumed", LocalProcess::unpause);
+            case "pause" -> signal("Paused", ProcessControl::pause);
+            case "unpause" -> signal("Resumed", ProcessControl::unpause);
             case "kill" -> signal("Killed", process -> process.kill(ManagedProcess.STOP_TIMEOUT));
             case "logs" -> exitCode = logs();
             case "psql" -> exitCode = psql();
@@ -202,7 +202,7 @@ public final class LocalCli {
         starter.awaitReady(processes);
     }
 
-    private void signal(String pastTense, Consumer<LocalProcess> action) {
+    private void signal(String pastTense, Consumer<ProcessControl> action) {
         List<ManagedProcess> processes = namedProcesses(context.cluster());
         directory.withLock(() -> processes.forEach(process -> {
             action.accept(process.osProcess().orElseThrow(() -> notRunning(process)));

@@ -1,9 +1,9 @@
 package io.trivet.deploy.local;
 
 import io.trivet.deploy.tools.UserError;
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresException;
+import io.trivet.postgres.ProcessControl;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ public final class LocalCluster {
     void stopAll() {
         faultServer.stop();
         // Stopping nodes would wait for responses from paused processes.
-        processes().forEach(process -> process.osProcess().ifPresent(LocalProcess::unpause));
+        processes().forEach(process -> process.osProcess().ifPresent(ProcessControl::unpause));
         try {
             runInParallel(nodes.stream().map(node -> node::stop));
         } finally {
@@ -127,7 +127,7 @@ public final class LocalCluster {
     void stopWorker(String name) {
         Optional<PostgresProcess> postgres = postgresOf(name);
         // The worker would wait for a paused database.
-        postgres.flatMap(ManagedProcess::osProcess).ifPresent(LocalProcess::unpause);
+        postgres.flatMap(ManagedProcess::osProcess).ifPresent(ProcessControl::unpause);
         process(name).stop();
         postgres.ifPresent(ManagedProcess::stop);
     }

@@ -1,6 +1,6 @@
 package io.trivet.deploy.local;
 
-import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.ProcessControl;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +16,7 @@ interface ManagedProcess {
     Path log();
 
     /** Returns empty if the process is not running. A paused process counts as running. */
-    Optional<LocalProcess> osProcess();
+    Optional<ProcessControl> osProcess();
 
     /** Starts the process, which must not be running. It may not be ready when this returns. */
     void start();

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * Builds the command line that starts a node's JVM.
  *
  * @param java the path of the Java executable
- * @param archive the class data sharing archive that {@link WarmUpVerticle} has produced
+ * @param archive the class data sharing archive that {@link ClassArchiveVerticle} has produced
  */
 record NodeCommandLine(
         String java, String classPath, Optional<String> archive, String workerVerticle, String controllerVerticle) {

@@ -1,7 +1,7 @@
 package io.trivet.deploy.local;
 
 import io.trivet.deploy.tools.UserError;
-import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.ProcessControl;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +34,7 @@ record NodeProcess(NodeSpec spec, Path directory, Supplier<JsonObject> settings,
 
     @Override
     public Path log() {
-        return DetachedProcess.log(directory);
+        return BackgroundLauncher.log(directory);
     }
 
     private Path settingsFile() {
@@ -42,16 +42,16 @@ record NodeProcess(NodeSpec spec, Path directory, Supplier<JsonObject> settings,
     }
 
     @Override
-    public Optional<LocalProcess> osProcess() {
-        return DetachedProcess.find(directory, settingsFile().toString());
+    public Optional<ProcessControl> osProcess() {
+        return BackgroundLauncher.find(directory, settingsFile().toString());
     }
 
     @Override
     public void start() {
         try {
-            DetachedProcess.createDirectory(directory);
+            BackgroundLauncher.createDirectory(directory);
             ClusterDirectory.writeAtomically(settingsFile(), settings.get());
-            DetachedProcess.start(directory, commandLine.forNode(spec, settingsFile()));
+            BackgroundLauncher.start(directory, commandLine.forNode(spec, settingsFile()));
         } catch (IOException e) {
             throw new UserError("Cannot start " + name() + " (" + e + ").");
         }

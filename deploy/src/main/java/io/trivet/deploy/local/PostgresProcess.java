@@ -1,9 +1,9 @@
 package io.trivet.deploy.local;
 
 import io.trivet.deploy.tools.LocalPorts;
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -29,7 +29,7 @@ record PostgresProcess(NodeSpec worker, PostgresServer server) implements Manage
     }
 
     @Override
-    public Optional<LocalProcess> osProcess() {
+    public Optional<ProcessControl> osProcess() {
         return server.process();
     }
 

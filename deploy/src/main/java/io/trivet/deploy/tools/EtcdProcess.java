@@ -1,6 +1,6 @@
 package io.trivet.deploy.tools;
 
-import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.ProcessControl;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ public final class EtcdProcess implements AutoCloseable {
     private final String name;
     private final int port;
     private final List<String> command;
-    private LocalProcess process;
+    private ProcessControl process;
 
     private EtcdProcess(Path directory, String name, int port, List<String> command) {
         this.directory = directory;
@@ -67,14 +67,14 @@ public final class EtcdProcess implements AutoCloseable {
         }
     }
 
-    private LocalProcess launch() {
+    private ProcessControl launch() {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         // The user's ETCD_ variables would conflict with the command line.
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD_"));
         try {
-            return new LocalProcess(builder.start().pid(), directory.toString());
+            return new ProcessControl(builder.start().pid(), directory.toString());
         } catch (IOException e) {
             throw UserError.usage("Cannot start etcd (" + e.getMessage() + ").");
         }
@@ -88,7 +88,7 @@ public final class EtcdProcess implements AutoCloseable {
         return port;
     }
 
-    public LocalProcess process() {
+    public ProcessControl process() {
         return process;
     }
 

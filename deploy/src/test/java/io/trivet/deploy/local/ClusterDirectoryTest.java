@@ -29,8 +29,8 @@ class ClusterDirectoryTest {
     /** A power failure can leave the file empty. */
     @Test
     void ignoresAnEmptyPidFile() throws IOException {
-        Files.createFile(DetachedProcess.pidFile(directory));
-        assertEquals(Optional.empty(), DetachedProcess.find(directory, "mark"));
+        Files.createFile(BackgroundLauncher.pidFile(directory));
+        assertEquals(Optional.empty(), BackgroundLauncher.find(directory, "mark"));
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.walk.HostShell.Result;
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -193,12 +193,12 @@ final class LocalTestCluster implements ClusterUnderTest {
 
     @Override
     public void pause(List<String> names) {
-        names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(LocalProcess::pause));
+        names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(ProcessControl::pause));
     }
 
     @Override
     public void unpause(List<String> names) {
-        names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(LocalProcess::unpause));
+        names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(ProcessControl::unpause));
     }
 
     @Override

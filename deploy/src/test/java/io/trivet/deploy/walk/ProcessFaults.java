@@ -1,7 +1,7 @@
 package io.trivet.deploy.walk;
 
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class ProcessFaults {
     private ProcessFaults() {}
 
     /** Returns the node or PostgreSQL server that is running in the directory. */
-    static Optional<LocalProcess> process(Path directory) {
+    static Optional<ProcessControl> process(Path directory) {
         if (directory.getFileName().toString().startsWith("pg")) {
             return PostgresServer.in(directory).process();
         }
@@ -32,9 +32,9 @@ final class ProcessFaults {
         }
         try {
             long pid = Long.parseLong(Files.readString(file).strip());
-            return Optional.of(
-                            new LocalProcess(pid, directory.resolve("node.json").toString()))
-                    .filter(LocalProcess::isAlive);
+            return Optional.of(new ProcessControl(
+                            pid, directory.resolve("node.json").toString()))
+                    .filter(ProcessControl::isAlive);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,7 +24,7 @@ final class LaneConnector {
     static final List<String> COMMIT_STATEMENTS = List.of(
             UpsertStatement.ROWS_SQL,
             UpsertStatement.ROWS_AND_STATES_SQL,
-            DeleteStatement.SQL,
+            PurgeStatement.SQL,
             DroppedRowCleanup.DeletePage.SQL,
             SaveClusterStateStatement.SQL);
 
@@ -54,7 +54,7 @@ final class LaneConnector {
             Map<Integer, AcceptorStateTable.PartitionState> acceptorStates) {}
 
     Future<Connected> connect() {
-        return open(DatabaseOwnership.commitLabel(lane), context.settings().maxInFlight())
+        return open(OldSessionTerminator.commitLabel(lane), context.settings().maxInFlight())
                 .compose(this::connect)
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .recover(cause -> {
@@ -67,7 +67,7 @@ final class LaneConnector {
     private Future<Connected> connect(PgConnection commits) {
         return PostgresServerCheck.requireDurability(commits, context.settings().allowDataLoss())
                 .compose(checked -> LineageQuery.requireSameDatabase(commits, known))
-                .compose(own -> DatabaseOwnership.terminateSessions(commits, DatabaseOwnership.lanePrefix(lane)))
+                .compose(own -> OldSessionTerminator.terminateSessions(commits, OldSessionTerminator.lanePrefix(lane)))
                 .compose(ended -> PostgresServerCheck.requireDiskSpace(commits))
                 .compose(checked -> Fence.raise(commits, lane))
                 .compose(fence -> LineageQuery.requireSameDatabase(commits, known)
@@ -77,10 +77,10 @@ final class LaneConnector {
     private Future<Connected> prepare(PgConnection commits, Fence fence, DatabaseLineage lineage) {
         Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
         Future<Map<String, PreparedStatement>> forReads = open(
-                        DatabaseOwnership.readLabel(lane), StoreQueries.READ_STATEMENTS.size())
+                        OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS.size())
                 .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.READ_STATEMENTS));
         Future<Map<String, PreparedStatement>> forScans = open(
-                        DatabaseOwnership.scanLabel(lane), StoreQueries.SCAN_STATEMENTS.size())
+                        OldSessionTerminator.scanLabel(lane), StoreQueries.SCAN_STATEMENTS.size())
                 .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.SCAN_STATEMENTS));
         return Future.join(forCommits, forReads, forScans)
                 .compose(all -> new FencedQuery.Executor(forScans.result(), fence)

@@ -37,7 +37,7 @@ final class PostgresConnections {
     private PostgresConnections() {}
 
     /**
-     * @param label the session's {@code application_name}, by which {@link DatabaseOwnership} finds it
+     * @param label the session's {@code application_name}, by which {@link OldSessionTerminator} finds it
      * @param pipelined the maximum number of statements in flight
      */
     static Future<PgConnection> open(StoreContext context, String label, int pipelined) {

@@ -112,12 +112,12 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     private Future<CommitResult> remove(Write write) {
-        Optional<DeleteStatement> open = pipeline.lastWaiting()
-                .filter(DeleteStatement.class::isInstance)
-                .map(DeleteStatement.class::cast)
+        Optional<PurgeStatement> open = pipeline.lastWaiting()
+                .filter(PurgeStatement.class::isInstance)
+                .map(PurgeStatement.class::cast)
                 .filter(last -> last.canAdd(write));
-        DeleteStatement statement =
-                open.orElseGet(() -> new DeleteStatement(context.settings().batchRows()));
+        PurgeStatement statement =
+                open.orElseGet(() -> new PurgeStatement(context.settings().batchRows()));
         if (open.isEmpty()) {
             pipeline.add(statement);
         }

@@ -56,7 +56,7 @@ public final class WorkerDatabase {
      */
     public static Future<WorkerDatabase> open(
             StoreContext context, int lanes, Optional<UUID> identityToReset, Listener listener) {
-        return PostgresConnections.open(context, DatabaseOwnership.LOCK_LABEL, 1)
+        return PostgresConnections.open(context, OldSessionTerminator.LOCK_LABEL, 1)
                 .compose(connection -> start(context, connection, lanes, identityToReset)
                         .map(startState -> new WorkerDatabase(context, listener, startState, connection))
                         .onFailure(cause -> PostgresConnections.close(connection)));
@@ -68,8 +68,9 @@ public final class WorkerDatabase {
         return PostgresServerCheck.requireDurability(
                         connection, context.settings().allowDataLoss())
                 .onSuccess(WorkerDatabase::warn)
-                .compose(checked -> DatabaseOwnership.seizeLock(connection))
-                .compose(locked -> DatabaseOwnership.terminateSessions(connection, DatabaseOwnership.LABEL_PREFIX))
+                .compose(checked -> OldSessionTerminator.seizeLock(connection))
+                .compose(
+                        locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .compose(ended -> SchemaMigrations.migrate(connection))
                 .compose(installed -> new WorkerStartupTransaction(connection, lanes)
@@ -127,7 +128,7 @@ public final class WorkerDatabase {
             context.scheduler()
                     .schedule(
                             RELOCK_MILLIS,
-                            () -> PostgresConnections.open(context, DatabaseOwnership.LOCK_LABEL, 1)
+                            () -> PostgresConnections.open(context, OldSessionTerminator.LOCK_LABEL, 1)
                                     .onSuccess(this::relock)
                                     .onFailure(cause -> scheduleRelock()));
         }
@@ -135,7 +136,7 @@ public final class WorkerDatabase {
 
     private void relock(PgConnection connection) {
         LineageQuery.requireSameDatabase(connection, startState.lineage())
-                .compose(own -> DatabaseOwnership.tryLock(connection))
+                .compose(own -> OldSessionTerminator.tryLock(connection))
                 .compose(locked ->
                         locked && !closed ? Future.succeededFuture() : Future.failedFuture(StoreException.closed()))
                 .onSuccess(locked -> holdLock(connection))

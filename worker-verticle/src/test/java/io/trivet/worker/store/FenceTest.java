@@ -11,7 +11,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.TestRows;
-import io.trivet.postgres.LocalProcess;
+import io.trivet.postgres.ProcessControl;
 import io.trivet.worker.store.StoreException.Kind;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
 import io.vertx.core.Future;
@@ -121,7 +121,7 @@ class FenceTest {
         database.sql(blocker, "begin; select * from rows for update");
         Future<?> hanging = old.commit(write(P, entry("a", 1, 2, "late")));
         database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
-        LocalProcess frozen = new LocalProcess(
+        ProcessControl frozen = new ProcessControl(
                 database.sql("select pid from pg_stat_activity where wait_event_type = 'Lock'")
                         .get(0)
                         .getInteger(0),

@@ -147,7 +147,9 @@ class PostgresOutageTest {
     @Test
     void losingAnySessionClosesTheStore() {
         for (String session : List.of(
-                DatabaseOwnership.commitLabel(0), DatabaseOwnership.readLabel(0), DatabaseOwnership.scanLabel(0))) {
+                OldSessionTerminator.commitLabel(0),
+                OldSessionTerminator.readLabel(0),
+                OldSessionTerminator.scanLabel(0))) {
             EventLoopStore connected = process.connect();
             database.sql(
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",

@@ -6,9 +6,9 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -77,7 +77,7 @@ public final class PostgresBaseline implements SystemUnderTest {
     public Map<ProcessKind, List<Long>> processes() {
         return Map.of(
                 ProcessKind.POSTGRES,
-                server.process().map(LocalProcess::processTree).orElse(List.of()));
+                server.process().map(ProcessControl::processTree).orElse(List.of()));
     }
 
     @Override

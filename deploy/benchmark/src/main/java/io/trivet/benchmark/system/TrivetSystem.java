@@ -10,9 +10,9 @@ import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.UserError;
-import io.trivet.postgres.LocalProcess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -142,7 +142,7 @@ public final class TrivetSystem implements SystemUnderTest {
                         servers()
                                 .map(PostgresServer::process)
                                 .flatMap(Optional::stream)
-                                .map(LocalProcess::processTree)
+                                .map(ProcessControl::processTree)
                                 .flatMap(List::stream)
                                 .toList());
     }
@@ -180,7 +180,7 @@ public final class TrivetSystem implements SystemUnderTest {
     /** Kills a worker and its PostgreSQL, as {@code deploy/local kill} does. */
     public void kill(int worker) {
         String name = "w" + worker;
-        new LocalProcess(pid(name), dataDirectory.resolve(name) + "/").kill(KILL_TIMEOUT);
+        new ProcessControl(pid(name), dataDirectory.resolve(name) + "/").kill(KILL_TIMEOUT);
         PostgresServer.in(dataDirectory.resolve("pg" + worker)).kill();
     }
 

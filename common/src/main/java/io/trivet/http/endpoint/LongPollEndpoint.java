@@ -1,0 +1,201 @@
+package io.trivet.http.endpoint;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.http.backend.WatchService;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.Route.Endpoint;
+import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Adds long polling to {@code GET /v1/kv/{key}}. With {@code ?wait=30s}, the response is held back until the key
+ * changes or the time is up.
+ */
+public final class LongPollEndpoint implements Endpoint {
+    public static final String WAIT = "wait";
+
+    private final Endpoint read;
+    private final WatchService watchService;
+    private final Vertx vertx;
+    private final LongPollReadQueue reads;
+
+    /**
+     * @param read performs a normal read
+     */
+    public LongPollEndpoint(Endpoint read, WatchService watchService, Vertx vertx) {
+        this.read = read;
+        this.watchService = watchService;
+        this.vertx = vertx;
+        this.reads = new LongPollReadQueue(vertx);
+    }
+
+    @Override
+    public Future<ApiResponse> serve(ApiRequest request) {
+        return request.query().get(WAIT).isPresent() ? await(request) : read.serve(request);
+    }
+
+    private Future<ApiResponse> await(ApiRequest request) {
+        long millis = RequestFieldParser.waitMillis(request.query().get(WAIT).orElseThrow());
+        if (request.query().get("consistency").filter("local"::equals).isPresent()) {
+            throw new ProblemException(
+                    ProblemType.MALFORMED_PARAMETER, "'wait' cannot be combined with consistency=local.");
+        }
+        Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
+        boolean absenceIsChange = request.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
+        LongPoll poll = new LongPoll(
+                vertx,
+                timedOut -> reads.read(() -> timedOut.getAsBoolean() ? LongPoll.notReadInTime() : read.serve(request)),
+                key,
+                absenceIsChange);
+        WatchHub.Subscription subscription = watchService
+                .watchers()
+                .watch(new WatchFilter(key, false), Optional.empty(), poll::onEvent)
+                .orElseThrow(WatchEndpoint::cannotWatch);
+        Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.cancel());
+        request.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
+        poll.readKey();
+        // The key may change between the first read and the moment the subscription takes effect.
+        subscription.whenCovered(key).onSuccess(covered -> poll.readKey());
+        return response;
+    }
+
+    /**
+     * One waiting request. It reads the key again whenever the key may have changed. It also reads at the expiry time,
+     * because the leader reports an expiry only after it has looked at the key.
+     */
+    static final class LongPoll {
+        private static final int NOT_MODIFIED = 304;
+        /** Avoids a busy loop if the leader's clock, which decides the expiry, is behind. */
+        private static final long MIN_EXPIRY_DELAY_MILLIS = 200;
+        /** Vert.x timer ids start at 0. */
+        private static final long NO_TIMER = -1;
+
+        private final Vertx vertx;
+        private final Function<BooleanSupplier, Future<ApiResponse>> read;
+        private final Bytes key;
+        private final boolean absenceIsChange;
+        private final Promise<ApiResponse> response = Promise.promise();
+        private Optional<AsyncResult<ApiResponse>> last = Optional.empty();
+        private boolean reading;
+        private boolean readStarted;
+        private boolean readAgain;
+        private boolean timedOut;
+        private long expiryTimer = NO_TIMER;
+
+        /**
+         * @param read queues a read; when the read starts, it must call the supplier to check for a timeout
+         * @param absenceIsChange true if the client has seen a value, false if it waits for the key to be created
+         */
+        LongPoll(Vertx vertx, Function<BooleanSupplier, Future<ApiResponse>> read, Bytes key, boolean absenceIsChange) {
+            this.vertx = vertx;
+            this.read = read;
+            this.key = key;
+            this.absenceIsChange = absenceIsChange;
+        }
+
+        Future<ApiResponse> respondWithin(long millis) {
+            long timer = vertx.setTimer(millis, fired -> timeOut());
+            return response.future().onComplete(answered -> {
+                vertx.cancelTimer(timer);
+                vertx.cancelTimer(expiryTimer);
+            });
+        }
+
+        void onEvent(WatchEvent event) {
+            boolean otherKey = event instanceof WatchEvent.Changed changed
+                    && changed.changes().stream()
+                            .noneMatch(change -> change.key().equals(key));
+            boolean noChange = event instanceof WatchEvent.Checkpoint
+                    || event instanceof WatchEvent.KeepAlive
+                    || event instanceof WatchEvent.Ready;
+            if (event instanceof WatchEvent.End) {
+                timeOut();
+            } else if (!otherKey && !noChange) {
+                readKey();
+            }
+        }
+
+        void readKey() {
+            if (reading) {
+                readAgain = true;
+            } else if (!response.future().isComplete()) {
+                reading = true;
+                readAgain = false;
+                read.apply(this::markStartedAndCheckTimeout).onComplete(this::onRead);
+            }
+        }
+
+        private boolean markStartedAndCheckTimeout() {
+            readStarted = true;
+            return timedOut;
+        }
+
+        private void onRead(AsyncResult<ApiResponse> result) {
+            reading = false;
+            last = Optional.of(result);
+            if (timedOut || isChange(result)) {
+                respond(result);
+            } else if (readAgain) {
+                readKey();
+            } else if (result.succeeded()) {
+                rereadAtExpiry(result.result());
+            }
+        }
+
+        private void rereadAtExpiry(ApiResponse found) {
+            vertx.cancelTimer(expiryTimer);
+            found.header(ApiHeaders.EXPIRES_AT)
+                    .map(instant -> Instant.parse(instant).toEpochMilli() - System.currentTimeMillis())
+                    .ifPresent(millis -> expiryTimer =
+                            vertx.setTimer(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis), fired -> readKey()));
+        }
+
+        private boolean isChange(AsyncResult<ApiResponse> result) {
+            if (result.succeeded()) {
+                return result.result().status() != NOT_MODIFIED;
+            }
+            boolean absent =
+                    result.cause() instanceof ProblemException problem && problem.type() == ProblemType.NO_SUCH_KEY;
+            return !absent || absenceIsChange;
+        }
+
+        /** Responds with the last result. A running first read may finish, but a queued one fails the request. */
+        void timeOut() {
+            timedOut = true;
+            last.ifPresent(this::respond);
+            if (!readStarted) {
+                response.tryFail(notReadInTime().cause());
+            }
+        }
+
+        static Future<ApiResponse> notReadInTime() {
+            return Future.failedFuture(new ProblemException(
+                    ProblemType.OVERLOADED,
+                    "The key was not read in time, because this node has too many long polls."
+                            + " Retry, or use another node."));
+        }
+
+        private void respond(AsyncResult<ApiResponse> result) {
+            if (result.succeeded()) {
+                response.tryComplete(result.result());
+            } else {
+                response.tryFail(result.cause());
+            }
+        }
+    }
+}

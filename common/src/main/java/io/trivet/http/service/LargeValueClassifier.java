@@ -1,0 +1,155 @@
+package io.trivet.http.service;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.backend.KeyListing.Page;
+import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.http.server.RequestLimiter;
+import io.trivet.memory.MemoryBudget;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Sends large values and listings through a {@link LargeValueQueue}.
+ *
+ * <p>The size of a read is not known in advance, so the first attempt accepts only a small value. If the leader reports
+ * a larger value, the read queues without holding memory and then tries again.
+ */
+public final class LargeValueClassifier implements Backend.Operations, KeyListing, WorkerStorageClient {
+    private static final int WINDOW_BUDGET_DIVISOR = 24;
+
+    /** A larger heap does not make the workers faster. */
+    private static final int MAX_WINDOW_BYTES = 8 << 20;
+
+    /** The estimated memory for one listed key without its value, as objects plus JSON. */
+    private static final int BYTES_PER_LISTED_KEY = 512;
+
+    private static final long RETRY_MILLIS = 200;
+
+    private static final Action GET_SMALL = new Action.Get(KeyState.Content.LARGE_BYTES);
+
+    private final Backend backend;
+    private final RequestLimiter limiter;
+    private final Scheduler scheduler;
+    private final LargeValueQueue writes;
+    private final LargeValueQueue reads;
+    private final LargeValueQueue pages;
+
+    private LargeValueClassifier(Backend backend, RequestLimiter limiter, Scheduler scheduler, long window) {
+        this.backend = backend;
+        this.limiter = limiter;
+        this.scheduler = scheduler;
+        this.writes = new LargeValueQueue(scheduler, window, limiter::overloaded);
+        this.reads = new LargeValueQueue(scheduler, window, limiter::overloaded);
+        this.pages = new LargeValueQueue(scheduler, 2 * window, limiter::overloaded);
+    }
+
+    public static Backend wrap(Backend backend, RequestLimiter limiter, Scheduler scheduler, MemoryBudget memory) {
+        LargeValueClassifier queued = new LargeValueClassifier(
+                backend, limiter, scheduler, Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR));
+        return new Backend(
+                queued, queued, queued, backend.cluster(), backend.admin(), backend.telemetry(), backend.wallClock());
+    }
+
+    @Override
+    public Future<GatewayResult> submit(GatewayRequest operation) {
+        if (operation.isRead()) {
+            long deadline = scheduler.nowMillis() + operation.timeoutMillis();
+            return backend.operations()
+                    .submit(operation.withAction(GET_SMALL))
+                    .compose(result -> rereadIfLarge(operation, result, deadline));
+        }
+        int bytes = operation.action().largeBytes();
+        return bytes == 0
+                ? backend.operations().submit(operation)
+                : writes.run(
+                        bytes,
+                        operation.timeoutMillis(),
+                        millisLeft -> backend.operations().submit(operation.withTimeoutMillis(millisLeft)));
+    }
+
+    /** Allows for some growth of the value. Otherwise a reader might never catch up with a writer that appends. */
+    private Future<GatewayResult> rereadIfLarge(GatewayRequest read, GatewayResult result, long deadline) {
+        if (!(result instanceof GatewayResult.TooLarge large)) {
+            return Future.succeededFuture(result);
+        }
+
+        GatewayRequest again = read.withAction(new Action.Get(large.size() + large.size() / 4));
+        return fetch(
+                        reads,
+                        large.size(),
+                        deadline - scheduler.nowMillis(),
+                        millisLeft -> backend.operations().submit(again.withTimeoutMillis(millisLeft)))
+                .compose(next -> rereadIfLarge(read, next, deadline));
+    }
+
+    @Override
+    public Future<Page> page(Query query) {
+        return page(
+                query.limit(),
+                query.values(),
+                query.timeoutMillis(),
+                millisLeft -> backend.listing()
+                        .page(new Query(
+                                query.prefix(),
+                                query.after(),
+                                query.limit(),
+                                query.values(),
+                                query.bytes(),
+                                millisLeft)));
+    }
+
+    @Override
+    public Future<Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
+        return page(
+                limit,
+                values,
+                timeoutMillis,
+                millisLeft -> backend.storage().page(worker, after, limit, values, millisLeft));
+    }
+
+    private Future<Page> page(int limit, boolean values, long timeoutMillis, LongFunction<Future<Page>> fetch) {
+        int bytes = values ? MAX_PAGE_BYTES : limit * BYTES_PER_LISTED_KEY;
+        return fetch(pages, bytes, timeoutMillis, fetch);
+    }
+
+    private <T> Future<T> fetch(LargeValueQueue queue, int bytes, long timeoutMillis, LongFunction<Future<T>> fetch) {
+        if (!limiter.newTicket().hasRoomForResponse(bytes)) {
+            return Future.failedFuture(limiter.overloaded());
+        }
+        return queue.run(
+                bytes, timeoutMillis, millisLeft -> reserveAndFetch(bytes, scheduler.nowMillis() + millisLeft, fetch));
+    }
+
+    /** Reserves memory before the fetch. If none is free, waits for clients to read earlier responses. */
+    private <T> Future<T> reserveAndFetch(int bytes, long deadline, LongFunction<Future<T>> fetch) {
+        RequestLimiter.Ticket ticket = limiter.newTicket();
+        long millisLeft = Math.max(1, deadline - scheduler.nowMillis());
+        if (!ticket.hasRoomForResponse(bytes) && millisLeft > RETRY_MILLIS) {
+            return scheduler.delay(RETRY_MILLIS).compose(elapsed -> reserveAndFetch(bytes, deadline, fetch));
+        }
+        ticket.reserveResponse(bytes);
+        return Future.succeededFuture(millisLeft).compose(fetch::apply).andThen(done -> ticket.release());
+    }
+
+    /** Not queued, because the size is unknown. The worker rejects the read if it has too much data to send. */
+    @Override
+    public Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {
+        return backend.storage().row(worker, key, timeoutMillis);
+    }
+
+    @Override
+    public Future<WorkerSet> holders(Bytes key, RowStamp atLeast, int enough, long timeoutMillis) {
+        return backend.storage().holders(key, atLeast, enough, timeoutMillis);
+    }
+}

@@ -1,0 +1,153 @@
+package io.trivet.http.service;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.OperationId;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.QueryParameters;
+import io.trivet.http.server.StrictDecoding;
+import io.vertx.core.http.HttpHeaders;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses and validates the keys, durations, media types and idempotency keys in requests. */
+public final class RequestFieldParser {
+
+    public static final String OCTET_STREAM = "application/octet-stream";
+    public static final String TEXT_PLAIN = "text/plain";
+    public static final String APPLICATION_JSON = "application/json";
+    static final int MAX_KEY_BYTES = 1_024;
+    private static final int MAX_MEDIA_TYPE_CHARS = 255;
+
+    private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]++";
+    private static final String QUOTED = "\"(?:[\\t !#-\\[\\]-~]|\\\\[\\t -~])*+\"";
+    /** The grammar of RFC 9110, section 8.3.1, restricted to ASCII. */
+    private static final Pattern MEDIA_TYPE = Pattern.compile(
+            TOKEN + "/" + TOKEN + "(?:[ \\t]*+;[ \\t]*+(?:" + TOKEN + "=(?:" + TOKEN + "|" + QUOTED + "))?+)*+");
+
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,15})(ms|s|m|h|d)");
+    private static final long MIN_TIMEOUT_MILLIS = 100;
+    private static final long MAX_TIMEOUT_MILLIS = 30_000;
+    private static final long MAX_TTL_MILLIS = toMillis(36_500, "d");
+
+    private static final Pattern UUID_FORM = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
+
+    private RequestFieldParser() {}
+
+    public static Bytes keyFromPath(String raw) {
+        return key(StrictDecoding.percentDecode(raw)
+                .orElseThrow(
+                        () -> malformedKey("The key is not correctly percent-encoded. Write %25 for a literal '%'.")));
+    }
+
+    public static Bytes keyFromQuery(QueryParameters query) {
+        return key(query.get("key").orElseThrow(() -> malformedKey("The query parameter 'key' is required.")));
+    }
+
+    public static Bytes key(String text) {
+        return key(StrictDecoding.encodeUtf8(text)
+                .orElseThrow(() -> malformedKey("The key contains an unpaired UTF-16 surrogate.")));
+    }
+
+    private static Bytes key(byte[] bytes) {
+        if (bytes.length == 0 || bytes.length > MAX_KEY_BYTES) {
+            throw malformedKey("A key must have 1 to " + MAX_KEY_BYTES + " bytes; this one has " + bytes.length + ".");
+        }
+        if (!StrictDecoding.isUtf8(bytes)) {
+            throw malformedKey("The key is not valid UTF-8.");
+        }
+        return Bytes.of(bytes);
+    }
+
+    private static ProblemException malformedKey(String detail) {
+        return new ProblemException(ProblemType.MALFORMED_KEY, detail);
+    }
+
+    public static OptionalLong ttlMillis(QueryParameters query) {
+        return query.get("ttl")
+                .map(RequestFieldParser::ttlMillis)
+                .map(OptionalLong::of)
+                .orElseGet(OptionalLong::empty);
+    }
+
+    public static long ttlMillis(String text) {
+        return parseDuration("ttl", text, 1, MAX_TTL_MILLIS, "such as 60s, between 1ms and 36500d");
+    }
+
+    public static long timeoutMillis(QueryParameters query, long defaultMillis) {
+        return query.get("timeout")
+                .map(text -> parseDuration(
+                        "timeout", text, MIN_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS, "such as 2s, between 100ms and 30s"))
+                .orElse(defaultMillis);
+    }
+
+    public static long waitMillis(String text) {
+        return parseDuration(
+                "wait", text, MIN_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS, "such as 30s, between 100ms and 30s");
+    }
+
+    private static long parseDuration(String name, String text, long min, long max, String range) {
+        Matcher matcher = DURATION.matcher(text);
+        long millis = matcher.matches() ? toMillis(Long.parseLong(matcher.group(1)), matcher.group(2)) : -1;
+        if (millis < min || millis > max) {
+            throw new ProblemException(
+                    ProblemType.MALFORMED_PARAMETER,
+                    "'" + name + "' must be an integer with a unit (ms, s, m, h or d), " + range + ".");
+        }
+        return millis;
+    }
+
+    /** Returns -1 on overflow. */
+    private static long toMillis(long number, String unit) {
+        long factor = switch (unit) {
+            case "ms" -> 1;
+            case "s" -> 1_000;
+            case "m" -> 60_000;
+            case "h" -> 3_600_000;
+            default -> 86_400_000;
+        };
+        return number > Long.MAX_VALUE / factor ? -1 : number * factor;
+    }
+
+    public static String mediaType(ApiRequest request) {
+        String header =
+                request.header(HttpHeaders.CONTENT_TYPE).map(String::strip).orElse("");
+        return header.isEmpty() ? OCTET_STREAM : mediaType(header);
+    }
+
+    public static String mediaType(String text) {
+        if (text.length() > MAX_MEDIA_TYPE_CHARS || !MEDIA_TYPE.matcher(text).matches()) {
+            throw new ProblemException(
+                    ProblemType.MALFORMED_HEADER,
+                    "The content type must be a media type of at most " + MAX_MEDIA_TYPE_CHARS
+                            + " characters, such as text/plain.");
+        }
+        return text;
+    }
+
+    /** Accepts a UUID with or without the quotes that the IETF draft for Idempotency-Key specifies. */
+    public static OperationId idempotencyKey(String text) {
+        String plain = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"")
+                ? text.substring(1, text.length() - 1)
+                : text;
+        if (!UUID_FORM.matcher(plain).matches()) {
+            throw malformedIdempotencyKey();
+        }
+        OperationId id = OperationId.of(UUID.fromString(plain));
+        if (!id.isVersion7()) {
+            throw malformedIdempotencyKey();
+        }
+        return id;
+    }
+
+    static ProblemException malformedIdempotencyKey() {
+        return new ProblemException(
+                ProblemType.MALFORMED_IDEMPOTENCY_KEY,
+                "The idempotency key must be a version 7 UUID (RFC 9562), which contains a timestamp."
+                        + " Generate one with a UUID library, or retry with the value of the Trivet-Operation"
+                        + " header.");
+    }
+}

@@ -1,0 +1,19 @@
+package io.trivet.membership;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Looks up the RPC addresses of nodes with a recent heartbeat. Any event loop may use it. */
+public interface AddressLookup {
+    /** The address of the worker's lane that handles the partition. */
+    Optional<String> laneAddress(int worker, int partition);
+
+    List<String> laneAddresses(int worker);
+
+    /** The main endpoint of the worker with this database, even if the worker does not serve yet. */
+    Optional<String> mainAddress(UUID identity);
+
+    /** The main endpoint of a node that reports the highest map version. */
+    Optional<String> newestMapAddress();
+}

@@ -1,0 +1,42 @@
+package io.trivet.telemetry;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.telemetry.HealthCheckRegistry.Check;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class HealthCheckRegistryTest {
+    private final HealthCheckRegistry health = new HealthCheckRegistry();
+    private Optional<String> problem = Optional.empty();
+
+    @Test
+    void reportsEveryCheck() {
+        health.addReadinessCheck("store", () -> problem).addReadinessCheck("cluster", Optional::empty);
+        assertTrue(health.readiness().isHealthy());
+        problem = Optional.of("PostgreSQL does not answer");
+        assertFalse(health.readiness().isHealthy());
+        assertEquals(
+                List.of(new Check("cluster", Optional.empty()), new Check("store", problem)),
+                health.readiness().checks());
+    }
+
+    @Test
+    void aNodeCanBeLiveButNotReady() {
+        health.addLivenessCheck("loop", Optional::empty)
+                .addReadinessCheck("map", () -> Optional.of("there is none yet"));
+        assertTrue(health.liveness().isHealthy());
+        assertFalse(health.readiness().isHealthy());
+    }
+
+    @Test
+    void aCheckThatThrowsCountsAsFailed() {
+        health.addLivenessCheck("broken", () -> {
+            throw new IllegalStateException("oops");
+        });
+        assertFalse(health.liveness().isHealthy());
+    }
+}

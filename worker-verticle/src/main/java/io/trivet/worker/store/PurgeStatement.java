@@ -1,0 +1,84 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
+import io.trivet.core.consensus.protocol.ReplicaStorage.Removal;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import io.vertx.sqlclient.Tuple;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deletes purged rows, each only if it still has the given stamp. Deletes never share a statement with upserts, because
+ * the parts of one statement cannot see each other's changes.
+ */
+final class PurgeStatement implements FencedStatement {
+    static final String SQL = Fence.WRITE_GUARD + """
+            , d as (
+              delete from rows r
+              using f, unnest($4::int[], $5::int[], $6::bytea[], $7::bigint[], $8::bigint[])
+                as i(partition, fill, key, ballot, step)
+              where (r.partition, r.fill, r.key, r.ballot, r.step) = (i.partition, i.fill, i.key, i.ballot, i.step)
+            )
+            select f.beat from f""";
+
+    private final int maxRows;
+    private final List<PendingDelete> deletes = new ArrayList<>();
+
+    private record PendingDelete(int partition, int generation, Removal removal, Promise<CommitResult> promise) {}
+
+    PurgeStatement(int maxRows) {
+        this.maxRows = maxRows;
+    }
+
+    boolean canAdd(ReplicaStorage.Write write) {
+        return write.removal().isPresent() && deletes.size() < maxRows;
+    }
+
+    Future<CommitResult> add(ReplicaStorage.Write write, int generation) {
+        PendingDelete delete =
+                new PendingDelete(write.partition(), generation, write.removal().orElseThrow(), Promise.promise());
+        deletes.add(delete);
+        return delete.promise.future();
+    }
+
+    @Override
+    public String sql() {
+        return SQL;
+    }
+
+    @Override
+    public void bind(Tuple parameters) {
+        parameters
+                .addValue(deletes.stream().map(PendingDelete::partition).toArray(Integer[]::new))
+                .addValue(deletes.stream().map(PendingDelete::generation).toArray(Integer[]::new))
+                .addValue(deletes.stream()
+                        .map(delete -> Buffer.buffer(delete.removal.key().array()))
+                        .toArray(Buffer[]::new))
+                .addValue(deletes.stream()
+                        .map(delete -> delete.removal.stamp().ballot().bits())
+                        .toArray(Long[]::new))
+                .addValue(deletes.stream()
+                        .map(delete -> delete.removal.stamp().step())
+                        .toArray(Long[]::new));
+    }
+
+    @Override
+    public Runnable verify(RowSet<Row> found) {
+        return () -> deletes.forEach(delete -> delete.promise.complete(new CommitResult(List.of())));
+    }
+
+    @Override
+    public void fail(StoreException cause) {
+        deletes.forEach(delete -> delete.promise.fail(cause));
+    }
+
+    @Override
+    public Load load() {
+        return new Load(deletes.size(), deletes.size(), 0);
+    }
+}
