@@ -69,7 +69,9 @@ record BodyFraming(long length, boolean expectsContinue) {
 
     static ProblemException tooLarge(int limit) {
         return limit == 0
-                ? new ProblemException(ProblemType.MALFORMED_CONTENT, "This endpoint does not accept a request body.")
+                ? new ProblemException(
+                        ProblemType.MALFORMED_CONTENT,
+                        "This endpoint does not accept a request body. To store a value, use PUT.")
                 : new ProblemException(
                         ProblemType.CONTENT_TOO_LARGE,
                         "The request body exceeds the limit of " + limit + " bytes. Nothing was changed.");

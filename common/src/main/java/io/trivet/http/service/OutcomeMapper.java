@@ -81,8 +81,8 @@ final class OutcomeMapper {
             case PRECONDITION_FAILED ->
                 withCurrentVersion(
                         ProblemType.PRECONDITION_FAILED,
-                        "The If-Match or If-None-Match condition does not hold. Nothing was changed."
-                                + " Read the key again, and retry with its current ETag.",
+                        "The condition does not hold: the key has changed (If-Match) or already exists (If-None-Match)."
+                                + " Nothing was changed. Read the key before you write again.",
                         reply);
             case VERSION_CONFLICT ->
                 withCurrentVersion(

@@ -64,7 +64,7 @@ record AvailabilityResult(
     }
 
     String describeOperations() {
-        return ("%,d reads and %,d acknowledged writes on %d keys, plus %d writes with an unknown outcome."
+        return ("%,d reads and %,d acknowledged writes on %d keys, plus %d with an unknown outcome."
                                 + " Violations: %d stale, %d lost, %d wrong")
                         .formatted(
                                 reads,

@@ -155,5 +155,7 @@ final class TextReport {
                         summary.failedSeconds(),
                         millis(summary.medianGapNanos()),
                         millis(summary.worstGapNanos()))));
+        println("  A client-second is one second of one client. It has failed if no request succeeded.");
+        println("  A round is void if this machine stalled. Median and worst compare the rounds' longest gaps.");
     }
 }

@@ -200,6 +200,7 @@ public final class LocalCli {
         });
         // Wait without the lock. Other workers must confirm a worker's database, and the user may have to start them.
         starter.awaitReady(processes);
+        terminal.println("Ready.");
     }
 
     private void signal(String pastTense, Consumer<ProcessControl> action) {
