@@ -18,6 +18,7 @@
 
   <!-- Module dependencies: benchmark -> deploy -> controller-verticle, worker-verticle -> common. -->
   <modules>
+    <module>deploy/certificates</module>
     <module>common</module>
     <module>deploy/embedded-postgres</module>
     <module>worker-verticle</module>
@@ -47,6 +48,8 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <jacoco.version>0.8.14</jacoco.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <picocli.version>4.7.7</picocli.version>
     <xz.version>1.12</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
@@ -153,6 +156,21 @@
         <artifactId>common</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>certificates</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>

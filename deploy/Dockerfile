@@ -6,6 +6,7 @@ WORKDIR /build
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY pom.xml ./
 COPY common/pom.xml common/
+COPY deploy/certificates/pom.xml deploy/certificates/
 COPY deploy/embedded-postgres/pom.xml deploy/embedded-postgres/
 COPY worker-verticle/pom.xml worker-verticle/
 COPY controller-verticle/pom.xml controller-verticle/
@@ -14,6 +15,7 @@ COPY deploy/benchmark/pom.xml deploy/benchmark/
 COPY deploy/k8s-test/pom.xml deploy/k8s-test/
 RUN mvn -B -q -pl deploy -am package -DskipTests
 COPY common/src common/src
+COPY deploy/certificates/src deploy/certificates/src
 COPY deploy/embedded-postgres/src deploy/embedded-postgres/src
 COPY worker-verticle/src worker-verticle/src
 COPY controller-verticle/src controller-verticle/src
@@ -22,6 +24,7 @@ COPY deploy/src deploy/src
 RUN mvn -B -q -pl deploy -am package -DskipTests \
  && mkdir own \
  && mv deploy/target/trivet.jar deploy/target/lib/common-*.jar deploy/target/lib/*-verticle-*.jar own/ \
+ && mv deploy/target/lib/certificates-*.jar own/ \
  && rm deploy/target/lib/embedded-postgres*.jar deploy/target/lib/xz-*.jar
 
 # Make the files readable for every user, regardless of their permissions in the checkout.

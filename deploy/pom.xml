@@ -42,6 +42,12 @@
       <artifactId>vertx-launcher-legacy-cli</artifactId>
     </dependency>
 
+    <!-- Last on the class path, so that a node rarely searches the large jars of Bouncy Castle. -->
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>certificates</artifactId>
+    </dependency>
+
     <!-- End-to-end tests check client histories with the simulation's checker. -->
     <dependency>
       <groupId>io.trivet</groupId>
