@@ -1,6 +1,7 @@
 package io.trivet.settings;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,7 @@ public record SettingType<T>(String allowedValues, Function<String, T> parser) {
             new SettingType<>("a size such as 512B, 64KiB or 4MiB", SettingType::parseSize);
     public static final SettingType<HostPort> HOST_PORT = new SettingType<>("a host:port address", HostPort::parse);
     public static final SettingType<URI> URL = new SettingType<>("a URL", SettingType::parseUrl);
+    public static final SettingType<Path> PATH = new SettingType<>("a path", text -> Path.of(requireNonEmpty(text)));
 
     private static final Map<String, Long> TIME_UNITS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
     private static final Map<String, Long> SIZE_UNITS =
