@@ -1,0 +1,34 @@
+package io.trivet.certs;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The command {@code deploy/certs}. Another picocli command can add this class as a subcommand. */
+@Command(
+        name = "certs",
+        description = "Creates and renews the TLS certificates of a Trivet cluster.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {CreateCertsCommand.class, RenewCertsCommand.class, ListCertsCommand.class, ReplaceCaCommand.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ${COMMAND-FULL-NAME} create --out certs c1 w1 w2 w3",
+            "  ${COMMAND-FULL-NAME} renew --out certs",
+            "  ${COMMAND-FULL-NAME} create --help"
+        })
+public final class CertsCommand {
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Shows this help.")
+    private boolean help;
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new CertsCommand())
+                .setCommandName(System.getProperty("trivet.command", "certs"))
+                .execute(arguments));
+    }
+}
