@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
@@ -39,7 +40,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Lists every route with its endpoint, body limit and query parameters. The first matching route wins. */
+/** Lists every route with its privilege, endpoint, body limit and query parameters. The first match wins. */
 final class ApiRoutes {
     private static final int NO_BODY = 0;
     private static final int MAX_RECOVER_BYTES = 64 << 10;
@@ -89,7 +90,7 @@ final class ApiRoutes {
     private void addNativeApi() {
         KeyEndpoints keys = new KeyEndpoints(service, replication);
         String key = "/v1/kv/{key}";
-        routes.add(Route.of(GET, key, Kind.DATA, new LongPollEndpoint(keys::get, watchService, vertx))
+        routes.add(Route.of(GET, key, Kind.DATA, Privilege.KEYS, new LongPollEndpoint(keys::get, watchService, vertx))
                 .withParameters("consistency", "worker", "timeout", LongPollEndpoint.WAIT)
                 .withWaitParameter(LongPollEndpoint.WAIT));
         data(PUT, key, settings.sizes().value(), keys::put, "ttl", "acks", "timeout");
@@ -99,7 +100,8 @@ final class ApiRoutes {
         data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
-        routes.add(Route.of(GET, "/v1/watch", Kind.STATUS, watch).withParameters("prefix", "values", "since"));
+        routes.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
+                .withParameters("prefix", "values", "since"));
     }
 
     private void addJsonApi() {
@@ -113,15 +115,15 @@ final class ApiRoutes {
         data(GET, "/keys", values::listWorkerKeys, "worker", "after", "limit", "timeout");
 
         JsonApiStatusEndpoints node = new JsonApiStatusEndpoints(backend.cluster(), backend.telemetry());
-        status("/nodes", request -> node.workers());
-        status("/workers", request -> node.workers());
-        status("/status", request -> node.status());
+        status(Privilege.ROUTING, "/nodes", request -> node.workers());
+        status(Privilege.ROUTING, "/workers", request -> node.workers());
+        status(Privilege.MONITOR, "/status", request -> node.status());
         withoutToken("/health", node::health);
     }
 
     private void addTextApi() {
         TextApiEndpoints text = new TextApiEndpoints(service, replication, backend.cluster());
-        status("/api/kv/workers", request -> text.workers());
+        status(Privilege.ROUTING, "/api/kv/workers", request -> text.workers());
         data(GET, "/api/kv/worker/{id}", text::listWorkerEntries, "after", "limit", "timeout");
         data(GET, "/api/kv/{key}", text::get, "consistency", "worker", "timeout");
         data(PUT, "/api/kv/{key}", settings.sizes().value(), text::put, "timeout");
@@ -130,13 +132,19 @@ final class ApiRoutes {
 
     private void addClusterStatus() {
         ClusterEndpoints cluster = new ClusterEndpoints(backend.cluster(), rebalance);
-        status("/v1/cluster", request -> cluster.overview());
-        status("/v1/workers", request -> cluster.workers());
-        status("/v1/workers/{id}", cluster::worker);
-        status("/v1/partitions", new PartitionEndpoint(backend.cluster())::list, "state", "after", "limit");
-        status("/v1/mapping", cluster::mapping, "key");
-        status("/mapping", cluster::jsonApiMapping, "key");
-        status("/map", cluster::jsonApiMapping, "key");
+        status(Privilege.ROUTING, "/v1/cluster", request -> cluster.overview());
+        status(Privilege.ROUTING, "/v1/workers", request -> cluster.workers());
+        status(Privilege.ROUTING, "/v1/workers/{id}", cluster::worker);
+        status(
+                Privilege.ROUTING,
+                "/v1/partitions",
+                new PartitionEndpoint(backend.cluster())::list,
+                "state",
+                "after",
+                "limit");
+        status(Privilege.ROUTING, "/v1/mapping", cluster::mapping, "key");
+        status(Privilege.ROUTING, "/mapping", cluster::jsonApiMapping, "key");
+        status(Privilege.ROUTING, "/map", cluster::jsonApiMapping, "key");
     }
 
     private void addAdminCommands() {
@@ -156,7 +164,8 @@ final class ApiRoutes {
         withoutToken("/health/live", probes::live);
         withoutToken("/health/ready", probes::ready);
         withoutToken("/openapi.yaml", probes::openApi);
-        status("/metrics", request -> probes.metrics());
+        status(Privilege.MONITOR, "/metrics", request -> probes.metrics());
+        status(Privilege.ROUTING, "/v1/whoami", probes::whoAmI);
     }
 
     private void data(HttpMethod method, String path, Endpoint endpoint, String... parameters) {
@@ -164,23 +173,25 @@ final class ApiRoutes {
     }
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {
-        routes.add(Route.of(method, path, Kind.DATA, endpoint)
+        routes.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
                 .withParameters(parameters)
                 .withBodyLimit(maxBodyBytes));
     }
 
     private void admin(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint) {
-        routes.add(Route.of(method, path, Kind.ADMIN, endpoint)
+        routes.add(Route.of(method, path, Kind.ADMIN, Privilege.ADMIN, endpoint)
                 .withParameters("timeout")
                 .withBodyLimit(maxBodyBytes));
     }
 
-    private void status(String path, Function<ApiRequest, ApiResponse> handler, String... parameters) {
-        routes.add(Route.of(GET, path, Kind.STATUS, request -> Future.succeededFuture(handler.apply(request)))
-                .withParameters(parameters));
+    private void status(
+            Privilege privilege, String path, Function<ApiRequest, ApiResponse> handler, String... parameters) {
+        routes.add(
+                Route.of(GET, path, Kind.STATUS, privilege, request -> Future.succeededFuture(handler.apply(request)))
+                        .withParameters(parameters));
     }
 
     private void withoutToken(String path, Supplier<ApiResponse> handler) {
-        routes.add(Route.of(GET, path, Kind.PUBLIC, request -> Future.succeededFuture(handler.get())));
+        routes.add(Route.of(GET, path, Kind.STATUS, Privilege.NONE, request -> Future.succeededFuture(handler.get())));
     }
 }

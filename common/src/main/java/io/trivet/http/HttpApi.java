@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.auth.Authenticator;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
@@ -11,7 +12,6 @@ import io.trivet.http.backend.WatchService;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
-import io.trivet.http.server.Route;
 import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueClassifier;
@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,7 +49,7 @@ public final class HttpApi {
     private final RequestLimiter limiter;
     private final ConnectionLimiter connections;
     private final MemoryBudget headerMemory;
-    private final List<Route> routes;
+    private final RouteTable routes;
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
 
@@ -60,6 +59,7 @@ public final class HttpApi {
             Backend backend,
             WatchService watchService,
             HttpApiSettings settings,
+            Authenticator authenticator,
             MemoryBudget memory) {
         // Clients must not be able to take the memory that replication needs.
         MemoryBudget clients = memory.part(memory.limit() * 4 / 5);
@@ -74,10 +74,10 @@ public final class HttpApi {
         Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations())));
         Backend queued = LargeValueClassifier.wrap(checked, limiter, scheduler, memory);
         RebalanceEstimator rebalance = startRebalanceTracker(backend.cluster());
-        this.routes =
-                new ApiRoutes(vertx, scheduler, queued, watchService, settings, rebalance, clients).all(readOpenApi());
+        this.routes = new RouteTable(
+                new ApiRoutes(vertx, scheduler, queued, watchService, settings, rebalance, clients).all(readOpenApi()));
         this.dispatcher = new HttpDispatcher(
-                vertx, settings, new RouteTable(routes), limiter, backend.telemetry(), backend.wallClock());
+                vertx, settings, routes, authenticator, limiter, backend.telemetry(), backend.wallClock());
         registerMetrics(backend.telemetry());
     }
 
@@ -121,7 +121,8 @@ public final class HttpApi {
         return limiter;
     }
 
-    List<Route> routes() {
+    /** Add further routes before the server listens. */
+    public RouteTable routes() {
         return routes;
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.trivet.auth.NodeAuthentication;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
@@ -10,6 +11,7 @@ import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.WatchService;
+import io.trivet.http.server.RouteTable;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.PortUnavailableException;
@@ -57,6 +59,8 @@ public final class GatewayServer {
     private final WatchHub watchHub;
     private final Backend backend;
     private final Router router;
+    private final NodeAuthentication authentication;
+    private final HttpApi api;
     private final HttpServer server;
     private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
     private final Supplier<Future<Void>> handOver;
@@ -89,6 +93,9 @@ public final class GatewayServer {
         this.watchHub = createWatchHub();
         this.backend = createBackend();
         this.router = Router.router(vertx);
+        this.authentication =
+                new NodeAuthentication(vertx, settings.api().access().auth());
+        this.api = createApi();
         this.server = createHttpServer();
         membership.maps().onNewer(gateway::updateMap);
         membership.onHeartbeat((node, heartbeat) -> heartbeat
@@ -138,14 +145,18 @@ public final class GatewayServer {
                 scheduler::wallClockMillis);
     }
 
-    private HttpServer createHttpServer() {
-        HttpApi api = new HttpApi(
+    private HttpApi createApi() {
+        return new HttpApi(
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx),
                 backend,
                 new WatchService(watchHub::watch, settings.watch().backlogBytes()),
                 settings.api(),
+                authentication.authenticator(),
                 endpoint.memory());
+    }
+
+    private HttpServer createHttpServer() {
         api.mount(router);
         return api.createServer(router, settings.http().host(), settings.http().port());
     }
@@ -167,7 +178,12 @@ public final class GatewayServer {
         operationListeners.add(listener);
     }
 
-    /** Routes that are added before {@link #listen} take precedence over the HTTP API. */
+    /** Add further routes before {@link #listen}. They get the access checks of the HTTP API. */
+    public RouteTable routes() {
+        return api.routes();
+    }
+
+    /** Use the router only for public files: its routes take precedence over the HTTP API, and check no credentials. */
     public Router router() {
         return router;
     }
@@ -179,6 +195,13 @@ public final class GatewayServer {
     /** Completes when clients can connect. */
     public Future<Void> listen() {
         availability.start(membership.maps());
+        return authentication
+                .start(settings.http().host(), false)
+                .onFailure(ServerStartup::logProblems)
+                .compose(loaded -> bind());
+    }
+
+    private Future<Void> bind() {
         return server.listen()
                 .recover(cause -> Future.failedFuture(new PortUnavailableException(
                         "HTTP_PORT", settings.http().host(), settings.http().port(), cause)))

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.trivet.auth.AuthSettings;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
@@ -21,6 +22,7 @@ public record ServerSettings(
         HttpListenerSettings http,
         ClusterSettings cluster,
         HttpApiSettings api,
+
         WatchSettings watch,
         FailureDetectionSettings detection) {
     private static final Setting<String> NAME = Setting.required(
@@ -44,6 +46,7 @@ public record ServerSettings(
         List<SettingGroup> groups = new ArrayList<>(List.of(
                 GROUP,
                 HttpListenerSettings.GROUP,
+                AuthSettings.GROUP,
                 ClusterSettings.GROUP,
                 HttpApiSettings.GROUP,
                 WatchSettings.GROUP,

@@ -31,8 +31,14 @@ public final class ServerStartup {
             LOG.info("settings: {}", configuration.explicitValues(groups));
             return configuration;
         } catch (InvalidSettingsException invalid) {
-            invalid.problems().forEach(problem -> LOG.error("cannot start: {}", problem));
+            logProblems(invalid);
             throw invalid;
+        }
+    }
+
+    static void logProblems(Throwable failure) {
+        if (failure instanceof InvalidSettingsException invalid) {
+            invalid.problems().forEach(problem -> LOG.error("cannot start: {}", problem));
         }
     }
 

@@ -9,16 +9,11 @@ import java.util.Optional;
  *
  * @param advertisedHost the host at which other machines reach this node
  * @param publicUrl overrides the URL that is built from the advertised host and the port
- * @param token the bearer token that requests need, if any
  * @param allowedHosts the names allowed in the Host header, besides IP addresses and {@code localhost}
  */
 public record HttpListenerSettings(
-        String host,
-        int port,
-        String advertisedHost,
-        Optional<URI> publicUrl,
-        Optional<String> token,
-        List<String> allowedHosts) {
+        String host, int port, String advertisedHost, Optional<URI> publicUrl, List<String> allowedHosts) {
+
     private static final List<String> WILDCARD_ADDRESSES = List.of("0.0.0.0", "::", "[::]");
 
     private static final Setting<String> HTTP_HOST = Setting.of(
@@ -32,11 +27,7 @@ public record HttpListenerSettings(
             "PUBLIC_URL",
             SettingType.URL,
             "The URL at which clients reach this node, if it differs from its host and port.");
-    private static final Setting<Optional<String>> TOKEN = Setting.optional(
-                    "TOKEN",
-                    SettingType.TEXT,
-                    "If set, requests need the header `Authorization: Bearer` with this token.")
-            .asSecret();
+
     private static final Setting<List<String>> ALLOWED_HOSTS = Setting.of(
             "ALLOWED_HOSTS",
             SettingType.listOf(SettingType.TEXT),
@@ -45,7 +36,7 @@ public record HttpListenerSettings(
                     + " protects against DNS rebinding.");
 
     public static final SettingGroup GROUP =
-            new SettingGroup("HTTP", List.of(HTTP_HOST, HTTP_PORT, PUBLIC_URL, TOKEN, ALLOWED_HOSTS), List.of());
+            new SettingGroup("HTTP", List.of(HTTP_HOST, HTTP_PORT, PUBLIC_URL, ALLOWED_HOSTS), List.of());
 
     /**
      * @param clusterHost the host to advertise if HTTP listens on a wildcard address
@@ -57,7 +48,6 @@ public record HttpListenerSettings(
                 configuration.get(HTTP_PORT),
                 WILDCARD_ADDRESSES.contains(host) ? clusterHost : host,
                 configuration.get(PUBLIC_URL),
-                configuration.get(TOKEN),
                 configuration.get(ALLOWED_HOSTS));
     }
 

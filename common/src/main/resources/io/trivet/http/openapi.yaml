@@ -625,6 +625,33 @@ paths:
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchWorker' }
         '503': { $ref: '#/components/responses/NotDone' }
+  /v1/whoami:
+    get:
+      tags: [node]
+      operationId: whoAmI
+      summary: Show your user and its permissions
+      responses:
+        '200':
+          description: The user. The empty prefix covers all keys.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, role, read, write, authenticated_by]
+                properties:
+                  name: { type: string }
+                  role: { type: string, enum: [client, viewer, operator] }
+                  read: { type: array, items: { type: string } }
+                  write: { type: array, items: { type: string } }
+                  authenticated_by: { type: string }
+                  expires_at: { type: string, format: date-time }
+              example:
+                name: shop
+                role: client
+                read: [shop/, prices/]
+                write: [shop/]
+                authenticated_by: token
+                expires_at: '2030-01-31T00:00:00Z'
   /v1/cluster:
     get:
       tags: [cluster]
@@ -1040,7 +1067,9 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Required if the setting TOKEN is set. Requests without the token then get 401.
+      description: |
+        Required if the node has a token or users, unless a client certificate names the user. A request without valid
+        credentials gets 401. A request that the user's role or key prefixes do not allow gets 403.
   parameters:
     Key:
       name: key
@@ -1503,6 +1532,8 @@ components:
         - urn:trivet:problem:idempotency-key-too-old
         - urn:trivet:problem:idempotency-key-from-the-future
         - urn:trivet:problem:unauthenticated
+        - urn:trivet:problem:role-not-allowed
+        - urn:trivet:problem:key-not-allowed
         - urn:trivet:problem:host-not-allowed
         - urn:trivet:problem:origin-not-allowed
         - urn:trivet:problem:no-such-key

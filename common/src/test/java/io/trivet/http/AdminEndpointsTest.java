@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.auth.Authenticator;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.HttpApiSettings.Access;
 import io.trivet.http.backend.UnavailableException;
+import io.trivet.http.backend.WatchSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -274,8 +275,8 @@ class AdminEndpointsTest {
 
     @Test
     void requiresTheConfiguredToken() {
-        HttpApiSettings locked = HttpApiSettings.DEFAULTS.with(new Access(Optional.of("s3cret"), List.of()));
-        try (HttpTestServer server = new HttpTestServer(locked)) {
+        Authenticator locked = new Authenticator(Optional.of("s3cret"), Optional.empty(), Optional.empty(), () -> 0);
+        try (HttpTestServer server = new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, locked)) {
             server.post("/v1/rebalance").problem(401, "unauthenticated");
             server.delete("/v1/workers/w1").problem(401, "unauthenticated");
             server.post("/v1/rebalance", "Authorization: Bearer s3cret").is(202);

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.auth.Authenticator;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.watch.WatchHub;
@@ -34,6 +35,7 @@ final class HttpTestServer implements AutoCloseable {
     private final int port;
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
+    private final Authenticator authenticator;
     private HttpApi api;
     private WatchHub hub;
     private RawHttpClient client;
@@ -47,6 +49,11 @@ final class HttpTestServer implements AutoCloseable {
     }
 
     HttpTestServer(HttpApiSettings settings, WatchSettings watch) {
+        this(settings, watch, new Authenticator(Optional.empty(), Optional.empty(), Optional.empty(), () -> 0));
+    }
+
+    HttpTestServer(HttpApiSettings settings, WatchSettings watch, Authenticator authenticator) {
+        this.authenticator = authenticator;
         this.watch = watch;
         Promise<HttpServer> listening = Promise.promise();
         vertx.getOrCreateContext()
@@ -78,6 +85,7 @@ final class HttpTestServer implements AutoCloseable {
                 all,
                 new WatchService(hub::watch, watch.backlogBytes()),
                 settings,
+                authenticator,
                 memory);
         Router router = Router.router(vertx);
         api.mount(router);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.trivet.auth.Privilege;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import java.io.IOException;
@@ -72,7 +73,7 @@ class OpenApiTest {
     void everyRouteIsDescribedAndNothingElse() {
         Set<String> described = new TreeSet<>();
         eachOperation(operation -> described.add(operation.name()));
-        Set<String> served = SERVER.api().routes().stream()
+        Set<String> served = SERVER.api().routes().all().stream()
                 .map(route -> route.method() + " " + route.path())
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(served, described);
@@ -92,12 +93,12 @@ class OpenApiTest {
             assertEquals(variable ? 1 : 0, operation.parameters("path").count(), operation.name());
             assertEquals(route.maxBodyBytes() > 0, operation.node().has("requestBody"), operation.name());
             boolean open = operation.node().path("security").size() == 1;
-            assertEquals(route.kind() == Route.Kind.PUBLIC, open, operation.name());
+            assertEquals(route.privilege() == Privilege.NONE, open, operation.name());
         });
     }
 
     private static Route route(Operation operation) {
-        return SERVER.api().routes().stream()
+        return SERVER.api().routes().all().stream()
                 .filter(route -> (route.method() + " " + route.path()).equals(operation.name()))
                 .findFirst()
                 .orElseThrow();
@@ -162,6 +163,7 @@ class OpenApiTest {
         SERVER.put("/kv/b", "{\"value\":1}").is(201);
         for (String path : List.of(
                 "/v1/cluster",
+                "/v1/whoami",
                 "/v1/workers",
                 "/v1/partitions?limit=3",
                 "/v1/mapping?key=a",

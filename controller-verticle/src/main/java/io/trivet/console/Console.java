@@ -1,37 +1,28 @@
 package io.trivet.console;
 
+import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.http.backend.HttpApiSettings.Access;
-import io.trivet.http.server.AccessGuard;
+import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.QueryParameters;
-import io.trivet.http.server.RequestTarget;
-import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.server.Route;
+import io.trivet.http.server.RouteTable;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
-import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.vertx.core.http.HttpMethod;
 
 /** Serves a controller's web console, and pushes the cluster's state to open pages. Runs on the main event loop. */
 public final class Console {
-    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+
     private static final long TICK_MILLIS = 250;
 
     private final Scheduler scheduler;
-    private final AccessGuard guard;
+
     private final ClusterInfo cluster;
     private final ClusterStateJson stateJson;
     private final LiveUpdates updates = new LiveUpdates();
@@ -39,22 +30,30 @@ public final class Console {
     private final ProbeClientManager probes;
     private boolean stopped;
 
-    public Console(Vertx vertx, GatewayServer server, Access access, ConsoleSettings settings, Scheduler scheduler) {
+    public Console(Vertx vertx, GatewayServer server, ConsoleSettings settings, Scheduler scheduler) {
         this.scheduler = scheduler;
-        this.guard = new AccessGuard(access);
+
         this.cluster = server.backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
         this.eventLog = new EventLog(scheduler::wallClockMillis);
-        this.probes = new ProbeClientManager(vertx, cluster, server::localUrl, updates, scheduler, access.token());
+        this.probes = new ProbeClientManager(vertx, cluster, server::localUrl, updates, scheduler);
         server.onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =
                 new KeyReplicasEndpoint(cluster, server.backend().storage());
-        Router router = server.router();
-        router.get("/console/about").handler(guardedJson(query -> Future.succeededFuture(settings.toJson())));
-        router.get("/console/events").handler(guarded(this::subscribe));
-        router.get("/console/key").handler(guardedJson(query -> keys.describe(RequestFieldParser.keyFromQuery(query))));
-        new ConsolePage(vertx, settings.faultServer()).mount(router);
+        RouteTable routes = server.routes();
+        routes.add(route(
+                "about",
+                Route.Kind.STATUS,
+                request -> Future.succeededFuture(
+                        ApiResponse.json(200, settings.toJson(request.caller().user())))));
+        routes.add(route("events", Route.Kind.STATUS, this::subscribe));
+        routes.add(route("key", Route.Kind.DATA, keys).withParameters("key"));
+        new ConsolePage(vertx, settings.faultServer()).mount(server.router());
+    }
+
+    private static Route route(String name, Route.Kind kind, Route.Endpoint endpoint) {
+        return Route.of(HttpMethod.GET, "/console/" + name, kind, Privilege.MONITOR, endpoint);
     }
 
     public void start() {
@@ -87,13 +86,13 @@ public final class Console {
         updates.publishState("partitions", stateJson.partitions().encode());
     }
 
-    private void subscribe(RoutingContext context) {
+    private Future<ApiResponse> subscribe(ApiRequest request) {
         if (updates.isFull()) {
             throw new ProblemException(
                     ProblemType.OVERLOADED, "Too many console pages are open. Close one and try again.");
         }
         publishClusterState();
-        updates.subscribe(context.response());
+        return Future.succeededFuture(ApiResponse.stream("text/event-stream", updates.newStream(request.caller())));
     }
 
     private void recordTraffic(GatewayRequest operation, GatewayResult result) {
@@ -102,46 +101,5 @@ public final class Console {
                         cluster.self().node().name(),
                         map.partitionOf(operation.key().array()),
                         operation.isRead()));
-    }
-
-    /** Applies the access rules and the error format of the HTTP API to a handler. */
-    private Handler<RoutingContext> guarded(Handler<RoutingContext> handler) {
-        return context -> {
-            try {
-                guard.check(
-                        context.request(), RequestTarget.parse(context.request().uri()), false);
-                handler.handle(context);
-            } catch (RuntimeException failure) {
-                sendError(context, failure);
-            }
-        };
-    }
-
-    private Handler<RoutingContext> guardedJson(Function<QueryParameters, Future<JsonObject>> handler) {
-        return guarded(context -> handler.apply(QueryParameters.parse(
-                        RequestTarget.parse(context.request().uri()).query()))
-                .onSuccess(json -> send(context, ApiResponse.json(200, json)))
-                .onFailure(failure -> sendError(context, failure)));
-    }
-
-    private static void sendError(RoutingContext context, Throwable failure) {
-        if (failure instanceof ProblemException problem) {
-            send(context, problem.toResponse());
-        } else {
-            LOG.error("A console request failed with an internal error", failure);
-            send(
-                    context,
-                    new ProblemException(ProblemType.INTERNAL_ERROR, "Internal error. See the controller's log.")
-                            .toResponse());
-        }
-    }
-
-    private static void send(RoutingContext context, ApiResponse response) {
-        context.response().setStatusCode(response.status());
-        response.headers().forEach(header -> context.response().headers().add(header.name(), header.value()));
-        context.response()
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .end(Buffer.buffer(response.body()));
     }
 }

@@ -1,5 +1,7 @@
 package io.trivet.console;
 
+import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
@@ -23,7 +25,7 @@ public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultS
     private static final Setting<Optional<String>> FAULT_SERVER_KEY = Setting.optional(
                     "CONSOLE_FAULT_SERVER_KEY",
                     SettingType.TEXT,
-                    "The secret for `CONSOLE_FAULT_SERVER`. Every user of this controller's console receives it.")
+                    "The secret for `CONSOLE_FAULT_SERVER`. Every operator who opens the console receives it.")
             .asSecret();
     private static final Setting<Optional<String>> COMMAND = Setting.optional(
             "CONSOLE_COMMAND",
@@ -44,8 +46,12 @@ public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultS
                 configuration.get(FAULT_SERVER), configuration.get(FAULT_SERVER_KEY), configuration.get(COMMAND));
     }
 
-    JsonObject toJson() {
+    /** Only operators may cause faults. */
+    JsonObject toJson(User user) {
         JsonObject json = new JsonObject();
+        if (!user.role().has(Privilege.ADMIN)) {
+            return json;
+        }
         faultServer.ifPresent(url -> json.put("fault_server", url.toString()));
         faultServerKey.ifPresent(text -> json.put("fault_server_key", text));
         command.ifPresent(text -> json.put("command", text));

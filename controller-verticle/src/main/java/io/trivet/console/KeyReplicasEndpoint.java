@@ -6,8 +6,12 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
+import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -18,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Serves {@code /console/key}, which shows the row that each replica of a key stores. */
-final class KeyReplicasEndpoint {
+final class KeyReplicasEndpoint implements Route.Endpoint {
     private static final long TIMEOUT_MILLIS = 1_500;
     private static final int MAX_VALUE_BYTES = 400;
 
@@ -32,8 +36,15 @@ final class KeyReplicasEndpoint {
         this.names = new ClusterLookup(cluster);
     }
 
+    @Override
+    public Future<ApiResponse> serve(ApiRequest request) {
+        Bytes key = RequestFieldParser.keyFromQuery(request.query());
+        request.caller().requireRead(key);
+        return describe(key).map(json -> ApiResponse.json(200, json));
+    }
+
     /** Succeeds even if some workers do not answer. Their entries contain an error instead of a row. */
-    Future<JsonObject> describe(Bytes key) {
+    private Future<JsonObject> describe(Bytes key) {
         ClusterMap map = ClusterLookup.requireMap(cluster);
         int partition = map.partitionOf(key.array());
         ClusterMap.Assignment assignment = map.assignment(partition);

@@ -1,14 +1,19 @@
 package io.trivet.console;
 
-import io.vertx.core.http.HttpHeaders;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Streams updates to all open console pages as server-sent events. Each update is encoded once for all pages. */
+/**
+ * Streams updates to all open console pages as server-sent events. All users get the same updates, so an update must
+ * never contain a key or a value.
+ */
 final class LiveUpdates {
     private static final int MAX_SUBSCRIBERS = 64;
     private static final int MAX_SAMPLED_OPERATIONS = 24;
@@ -25,17 +30,14 @@ final class LiveUpdates {
         return subscribers.size() >= MAX_SUBSCRIBERS;
     }
 
-    /** Starts a stream with the current state of every topic. */
-    void subscribe(HttpServerResponse response) {
-        response.setChunked(true)
-                .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff");
-        Subscriber subscriber = new Subscriber(response);
-        response.exceptionHandler(broken -> subscribers.remove(subscriber));
-        response.closeHandler(closed -> subscribers.remove(subscriber));
-        states.forEach(subscriber::sendState);
-        subscribers.add(subscriber);
+    /** The stream starts with the current state of every topic. */
+    ApiResponse.StreamedBody newStream(Caller caller) {
+        return new Subscriber(caller);
+    }
+
+    /** The users of the open pages, starting with the oldest page. */
+    Stream<Caller> callers() {
+        return subscribers.stream().map(subscriber -> subscriber.caller);
     }
 
     /** Sends a topic's state if it has changed. */
@@ -74,13 +76,35 @@ final class LiveUpdates {
      * One open page. Updates are not queued for a slow page: it misses events, and later gets only the latest state of
      * each topic.
      */
-    private static final class Subscriber {
-        private final HttpServerResponse response;
+    private final class Subscriber implements ApiResponse.StreamedBody {
+        private final Caller caller;
         private final Map<String, String> unsentStates = new LinkedHashMap<>();
+        private HttpServerResponse response;
 
-        Subscriber(HttpServerResponse response) {
-            this.response = response;
+        Subscriber(Caller caller) {
+            this.caller = caller;
+        }
+
+        @Override
+        public void start(HttpServerResponse started, Runnable abort) {
+            response = started;
             response.drainHandler(drained -> flush());
+            response.exceptionHandler(broken -> close());
+            subscribers.add(this);
+            states.forEach(this::sendState);
+        }
+
+        @Override
+        public void close() {
+            subscribers.remove(this);
+        }
+
+        /** The page reconnects, and learns the reason from that response. */
+        @Override
+        public void revoke(String reason) {
+            close();
+            unsentStates.clear();
+            response.end();
         }
 
         void sendState(String topic, String json) {
@@ -102,7 +126,7 @@ final class LiveUpdates {
             unsentStates.clear();
         }
 
-        /** If the write fails, the handlers set in {@code subscribe} remove this subscriber. */
+        /** If the write fails, the connection closes, which removes this subscriber. */
         private void send(String topic, String json) {
             response.write("event: " + topic + "\ndata: " + json + "\n\n");
         }

@@ -1,10 +1,15 @@
 package io.trivet.console;
 
+import io.trivet.auth.Credentials;
+import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.server.Caller;
 import io.trivet.membership.NodeHealth;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -19,7 +24,10 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs one probe client per node while a console page is open, and publishes their results every second. */
+/**
+ * Runs one probe client per node while an operator has the console open, and publishes their results every second. The
+ * clients send that operator's token, so nodes need no credentials of their own and a viewer never causes a write.
+ */
 final class ProbeClientManager {
     private static final int MAX_CLIENTS = 8;
     private static final String KEY_PREFIX = "trivet-console";
@@ -30,30 +38,26 @@ final class ProbeClientManager {
     private final Supplier<String> localUrl;
     private final LiveUpdates updates;
     private final Scheduler scheduler;
-    private final Optional<String> token;
+
     private final SplittableRandom random;
     private final AvailabilityStrip strip = new AvailabilityStrip();
     private final OneSecondTimer ticker;
     private final Map<String, ProbeClient> clients = new LinkedHashMap<>();
     private Optional<ProbeHttpClient> http = Optional.empty();
+    private Optional<String> token = Optional.empty();
     private long mapVersion;
 
     /**
      * @param localUrl the URL at which this controller reaches itself; its public URL may not work locally
      */
     ProbeClientManager(
-            Vertx vertx,
-            ClusterInfo cluster,
-            Supplier<String> localUrl,
-            LiveUpdates updates,
-            Scheduler scheduler,
-            Optional<String> token) {
+            Vertx vertx, ClusterInfo cluster, Supplier<String> localUrl, LiveUpdates updates, Scheduler scheduler) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.localUrl = localUrl;
         this.updates = updates;
         this.scheduler = scheduler;
-        this.token = token;
+
         this.random = new SplittableRandom(scheduler.wallClockMillis());
         this.ticker = new OneSecondTimer(scheduler, strip::skip, this::endSecond);
     }
@@ -68,16 +72,41 @@ final class ProbeClientManager {
     }
 
     private void endSecond(boolean uninterrupted) {
-        if (updates.isEmpty()) {
+        Optional<Caller> operator =
+                updates.callers().filter(ProbeClientManager::mayProbe).findFirst();
+        Optional<String> newToken = operator.flatMap(ProbeClientManager::tokenOf);
+        if (operator.isEmpty() || !newToken.equals(token)) {
             stopClients();
+            token = newToken;
+        }
+        if (updates.isEmpty()) {
             strip.skip(1);
             return;
         }
-        cluster.map().ifPresent(this::updateClients);
+        updates.publishState("probing", String.valueOf(operator.isPresent()));
+        if (operator.isPresent()) {
+            cluster.map().ifPresent(this::updateClients);
+        }
         JsonObject cells = strip.endSecond(clients, uninterrupted);
         updates.setInitialState(
                 "strip", currentSecond().put("rows", strip.history()).encode());
         updates.publishEvent("second", currentSecond().put("clients", cells).encode());
+    }
+
+    /** The clients cannot act for an operator who has only a certificate. */
+    private static boolean mayProbe(Caller caller) {
+        User user = caller.user();
+        Bytes keys = Bytes.utf8(KEY_PREFIX + "/");
+        return user.role().has(Privilege.ADMIN)
+                && user.read().covers(keys)
+                && user.write().covers(keys)
+                && (tokenOf(caller).isPresent() || user.equals(User.ANONYMOUS));
+    }
+
+    private static Optional<String> tokenOf(Caller caller) {
+        return caller.credentials() instanceof Credentials.BearerToken bearer
+                ? Optional.of(bearer.token())
+                : Optional.empty();
     }
 
     private JsonObject currentSecond() {

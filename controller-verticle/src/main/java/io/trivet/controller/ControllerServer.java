@@ -52,7 +52,7 @@ final class ControllerServer implements LineageSource {
                 bootstrap,
                 new MapMaintenance(discovery, server.availability(), settings.plan()),
                 candidacy);
-        this.console = new Console(vertx, server, settings.server().api().access(), settings.console(), scheduler);
+        this.console = new Console(vertx, server, settings.console(), scheduler);
         membership.onHeartbeat((node, heartbeat) -> heartbeat.lineage().ifPresent(this::recordLineage));
     }
 

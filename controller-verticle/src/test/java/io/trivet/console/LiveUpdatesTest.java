@@ -3,12 +3,19 @@ package io.trivet.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.auth.Credentials;
+import io.trivet.auth.Identity;
+import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +24,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -42,8 +50,15 @@ final class LiveUpdatesTest {
     @BeforeEach
     void start() throws Exception {
         server = vertx.createHttpServer(new HttpServerOptions().setSendBufferSize(SMALL))
-                .requestHandler(request -> updates.subscribe(request.response()));
+                .requestHandler(request -> subscribe(request.response()));
         onLoop(() -> server.listen(0, "127.0.0.1"));
+    }
+
+    private void subscribe(HttpServerResponse response) {
+        Identity anonymous = new Identity(User.ANONYMOUS, "none", Optional.empty());
+        ApiResponse.StreamedBody stream =
+                updates.newStream(new Caller(new Credentials.None(), anonymous, Privilege.MONITOR));
+        stream.start(response.setChunked(true).closeHandler(closed -> stream.close()), () -> {});
     }
 
     @AfterEach

@@ -20,7 +20,6 @@ import io.trivet.transport.message.RpcResponse.ListedKey;
 import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -111,7 +110,7 @@ final class LaneKeyListing {
         leaders.values()
                 .forEach(leader -> leader.cache().dirtyKeys().stream()
                         .filter(key -> key.compareTo(request.after()) > 0 && !key.equals(PurgeWatermark.KEY))
-                        .filter(key -> startsWith(key, request.prefix()))
+                        .filter(key -> key.startsWith(request.prefix()))
                         .forEach(key -> keys.put(key, leader)));
         return keys;
     }
@@ -132,11 +131,6 @@ final class LaneKeyListing {
         Bytes last = lastKey(stored);
         covered.keySet().removeIf(key -> key.compareTo(last) > 0);
         return covered;
-    }
-
-    private static boolean startsWith(Bytes key, Bytes prefix) {
-        return key.length() >= prefix.length()
-                && Arrays.equals(key.array(), 0, prefix.length(), prefix.array(), 0, prefix.length());
     }
 
     private static Map<Bytes, Integer> sizes(PostgresStore.ListPage stored) {

@@ -38,6 +38,11 @@ public final class Bytes implements Comparable<Bytes> {
         return bytes;
     }
 
+    public boolean startsWith(Bytes prefix) {
+        int length = prefix.length();
+        return bytes.length >= length && Arrays.equals(bytes, 0, length, prefix.bytes, 0, length);
+    }
+
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);
     }

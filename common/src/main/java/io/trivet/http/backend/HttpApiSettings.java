@@ -1,5 +1,6 @@
 package io.trivet.http.backend;
 
+import io.trivet.auth.AuthSettings;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.settings.Configuration;
@@ -159,25 +160,24 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
     /**
      * Access rules.
      *
-     * @param token the bearer token that requests must carry, if any
+     * @param nodeCertificateName a certificate with this DNS name belongs to a node, and never to a user
      * @param hosts the allowed host names, in addition to {@code localhost} and IP addresses
      */
-    public record Access(Optional<String> token, List<String> hosts) {
-        public static final Access DEFAULTS = new Access(Optional.empty(), List.of());
+    public record Access(AuthSettings auth, String nodeCertificateName, List<String> hosts) {
+        public static final Access DEFAULTS = new Access(AuthSettings.DEFAULTS, "node.trivet.internal", List.of());
 
         public static final String ANY_HOST = "*";
 
         public Access {
             hosts = List.copyOf(hosts);
-            Check.that(token.filter(String::isBlank).isEmpty(), "the token must not be blank");
         }
 
         /** Also allows the names that this node advertises. */
-        static Access of(HttpListenerSettings http) {
+        static Access of(HttpListenerSettings http, AuthSettings auth) {
             List<String> hosts = new ArrayList<>(http.allowedHosts());
             hosts.add(http.advertisedHost());
             http.publicUrl().map(URI::getHost).ifPresent(hosts::add);
-            return new Access(http.token(), hosts);
+            return new Access(auth, DEFAULTS.nodeCertificateName(), hosts);
         }
     }
 
@@ -201,7 +201,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                 configuration.get(CONTENT_TIMEOUT).toMillis(),
                 Timeouts.DEFAULTS.lingerMillis(),
                 configuration.get(IDLE_TIMEOUT).toMillis());
-        return new HttpApiSettings(sizes, capacity, timeouts, Access.of(http));
+        return new HttpApiSettings(sizes, capacity, timeouts, Access.of(http, AuthSettings.read(configuration)));
     }
 
     public HttpApiSettings with(Sizes other) {

@@ -5,6 +5,7 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.http.endpoint.BatchParser.BatchItem;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestLimiter;
@@ -63,8 +64,9 @@ public final class BatchEndpoint implements Endpoint {
                 new BatchPacer(service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
         RequestLimiter.Ticket ticket = request.ticket();
+        Caller caller = request.caller();
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
-                .compose(items -> new Execution(service, items, pacer, ticket).start());
+                .compose(items -> new Execution(service, caller, items, pacer, ticket).start());
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */
@@ -73,6 +75,7 @@ public final class BatchEndpoint implements Endpoint {
         private static final int MAX_BYTES_IN_FLIGHT = 256 << 10;
 
         private final KeyValueService service;
+        private final Caller caller;
         private final List<BatchItem> items;
         private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
         private final BatchPacer pacer;
@@ -83,8 +86,14 @@ public final class BatchEndpoint implements Endpoint {
         private long bytesInFlight;
         private boolean starting;
 
-        Execution(KeyValueService service, List<BatchItem> items, BatchPacer pacer, RequestLimiter.Ticket ticket) {
+        Execution(
+                KeyValueService service,
+                Caller caller,
+                List<BatchItem> items,
+                BatchPacer pacer,
+                RequestLimiter.Ticket ticket) {
             this.service = service;
+            this.caller = caller;
             this.items = items;
             this.pacer = pacer;
             this.results =
@@ -102,6 +111,8 @@ public final class BatchEndpoint implements Endpoint {
         }
 
         Future<ApiResponse> start() {
+            // One forbidden operation rejects the whole batch before any of it runs.
+            items.forEach(item -> caller.require(item.key(), item.action()));
             startMore();
             return response.future();
         }
@@ -154,9 +165,10 @@ public final class BatchEndpoint implements Endpoint {
                                 + " Retry the operation."));
             }
             if (item.isRead()) {
-                return service.readLinearizable(item.key(), millis).map(stored -> results.ofRead(item.key(), stored));
+                return service.readLinearizable(caller, item.key(), millis)
+                        .map(stored -> results.ofRead(item.key(), stored));
             }
-            WriteOptions options = new WriteOptions(item.condition(), millis, item.id());
+            WriteOptions options = new WriteOptions(caller, item.condition(), millis, item.id());
             return service.write(item.key(), item.action(), options)
                     .map(receipt -> BatchResults.encode(item.key(), results.ofWrite(receipt)));
         }

@@ -48,7 +48,7 @@ final class EventEncoder {
         return event instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
     }
 
-    private static Buffer end(String reason, String detail) {
+    static Buffer end(String reason, String detail) {
         return event("", "end", new JsonObject().put("reason", reason).put("detail", detail));
     }
 

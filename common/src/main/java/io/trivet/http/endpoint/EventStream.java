@@ -61,6 +61,15 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         group.closed(this);
     }
 
+    @Override
+    public void revoke(String reason) {
+        if (isBlocked()) {
+            abort();
+        } else if (response.isPresent()) {
+            endEarly(EventEncoder.end("access", reason));
+        }
+    }
+
     void abort() {
         close();
         abort.run();
@@ -76,9 +85,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         if (event instanceof WatchEvent.End) {
             end(text);
         } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
-            // Finish a partly written event, so that the client can parse the end event.
-            dropBacklog(writtenOfFirst > 0 ? 1 : 0);
-            end(EventEncoder.TOO_SLOW);
+            endEarly(EventEncoder.TOO_SLOW);
         } else {
             add(text);
             group.writeSoon(this);
@@ -162,6 +169,12 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     private void removed(Buffer text) {
         group.release(text);
         backlogBytes -= text.length();
+    }
+
+    private void endEarly(Buffer last) {
+        // Finish a partly written event, so that the client can parse the end event.
+        dropBacklog(writtenOfFirst > 0 ? 1 : 0);
+        end(last);
     }
 
     private void end(Buffer last) {

@@ -7,6 +7,7 @@ import io.trivet.core.data.WriteReply;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -103,14 +104,16 @@ public final class JsonApiKeyEndpoints {
         Precondition condition = new Precondition(fromHeaders.ifMatch(), fromHeaders.ifNoneMatch(), body.version);
         Action put = new Action.Put(body.value(), body.type, Action.NO_TTL);
         return service.write(key, put, options.withCondition(condition))
-                .compose(receipt -> putResponse(key, body, receipt));
+                .compose(receipt -> putResponse(request.caller(), key, body, receipt));
     }
 
     /** A receipt has no vector clock, so the key is read back. The clock is omitted if the key has changed again. */
-    private Future<ApiResponse> putResponse(Bytes key, PutBody body, WriteReceipt receipt) {
-        Future<Optional<ReadResponse>> readBack = service.readLinearizable(key, METADATA_TIMEOUT_MILLIS)
-                .map(Optional::of)
-                .otherwise(Optional.empty());
+    private Future<ApiResponse> putResponse(Caller caller, Bytes key, PutBody body, WriteReceipt receipt) {
+        Future<Optional<ReadResponse>> readBack = caller.user().read().covers(key)
+                ? service.readLinearizable(caller, key, METADATA_TIMEOUT_MILLIS)
+                        .map(Optional::of)
+                        .otherwise(Optional.empty())
+                : Future.succeededFuture(Optional.empty());
         Future<Acks> acks = replication.awaitMajority(key, receipt, METADATA_TIMEOUT_MILLIS);
         return Future.all(readBack, acks).map(both -> {
             WriteReply reply = receipt.reply();
@@ -148,15 +151,17 @@ public final class JsonApiKeyEndpoints {
         int worker = service.storage().worker(request.query());
         ListParameters parameters = ListParameters.of(request.query(), 1_000, 1_000);
         long timeoutMillis = service.timeoutMillis(request);
-        return service.storage().page(worker, parameters, timeoutMillis).map(page -> {
-            JsonArray keys = new JsonArray();
-            page.items().forEach(item -> keys.add(item.key().text()));
-            JsonObject json = new JsonObject()
-                    .put("node_id", service.names().nameOf(worker))
-                    .put("keys", keys);
-            page.next().ifPresent(token -> json.put("next", token));
-            return ApiResponse.json(200, json);
-        });
+        return service.storage()
+                .page(request.caller(), worker, parameters, timeoutMillis)
+                .map(page -> {
+                    JsonArray keys = new JsonArray();
+                    page.items().forEach(item -> keys.add(item.key().text()));
+                    JsonObject json = new JsonObject()
+                            .put("node_id", service.names().nameOf(worker))
+                            .put("keys", keys);
+                    page.next().ifPresent(token -> json.put("next", token));
+                    return ApiResponse.json(200, json);
+                });
     }
 
     private JsonArray names(WorkerSet workers) {

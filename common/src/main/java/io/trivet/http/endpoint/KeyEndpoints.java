@@ -151,13 +151,14 @@ public final class KeyEndpoints {
     public Future<ApiResponse> list(ApiRequest request) {
         Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
         ListParameters parameters = ListParameters.of(request.query(), 100, 1_000);
-        return service.list(prefix, parameters, service.timeoutMillis(request)).map(page -> {
-            JsonArray keys = new JsonArray();
-            page.items().forEach(item -> keys.add(toJson(item)));
-            JsonObject json = new JsonObject().put("keys", keys);
-            page.next().ifPresent(token -> json.put("next", token));
-            return ApiResponse.json(200, json);
-        });
+        return service.list(request.caller(), prefix, parameters, service.timeoutMillis(request))
+                .map(page -> {
+                    JsonArray keys = new JsonArray();
+                    page.items().forEach(item -> keys.add(toJson(item)));
+                    JsonObject json = new JsonObject().put("keys", keys);
+                    page.next().ifPresent(token -> json.put("next", token));
+                    return ApiResponse.json(200, json);
+                });
     }
 
     private static JsonObject toJson(Item item) {

@@ -56,6 +56,7 @@ public final class LongPollEndpoint implements Endpoint {
                     ProblemType.MALFORMED_PARAMETER, "'wait' cannot be combined with consistency=local.");
         }
         Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
+        request.caller().requireRead(key);
         boolean absenceIsChange = request.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
         LongPoll poll = new LongPoll(
                 vertx,

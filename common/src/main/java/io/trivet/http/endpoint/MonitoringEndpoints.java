@@ -1,12 +1,15 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.auth.Identity;
+import io.trivet.auth.UsersJson;
 import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** Serves the liveness and readiness probes, the metrics and the OpenAPI document. */
+/** Serves the liveness and readiness probes, the metrics, the OpenAPI document and the caller's permissions. */
 public final class MonitoringEndpoints {
     private final TelemetrySource telemetry;
     private final String openApi;
@@ -26,6 +29,13 @@ public final class MonitoringEndpoints {
 
     public ApiResponse metrics() {
         return text("text/plain; version=0.0.4; charset=utf-8", telemetry.scrape());
+    }
+
+    public ApiResponse whoAmI(ApiRequest request) {
+        Identity identity = request.caller().identity();
+        JsonObject json = UsersJson.toJson(identity.user()).put("authenticated_by", identity.method());
+        identity.expires().ifPresent(time -> json.put("expires_at", time.toString()));
+        return ApiResponse.json(200, json);
     }
 
     public ApiResponse openApi() {

@@ -98,15 +98,17 @@ public final class TextApiEndpoints {
         ListParameters requested = ListParameters.of(request.query(), 100, 1_000);
         ListParameters withValues = new ListParameters(requested.after(), requested.limit(), true);
         long timeoutMillis = service.timeoutMillis(request);
-        return service.storage().page(worker, withValues, timeoutMillis).map(page -> {
-            JsonArray entries = new JsonArray();
-            page.items().forEach(item -> entries.add(toJson(item)));
-            JsonObject json = new JsonObject()
-                    .put("worker", service.names().nameOf(worker))
-                    .put("entries", entries);
-            page.next().ifPresent(token -> json.put("next", token));
-            return ApiResponse.json(200, json);
-        });
+        return service.storage()
+                .page(request.caller(), worker, withValues, timeoutMillis)
+                .map(page -> {
+                    JsonArray entries = new JsonArray();
+                    page.items().forEach(item -> entries.add(toJson(item)));
+                    JsonObject json = new JsonObject()
+                            .put("worker", service.names().nameOf(worker))
+                            .put("entries", entries);
+                    page.next().ifPresent(token -> json.put("next", token));
+                    return ApiResponse.json(200, json);
+                });
     }
 
     private static JsonObject toJson(KeyListing.Item item) {

@@ -39,6 +39,7 @@ public final class WatchEndpoint implements Endpoint {
                         .get("values")
                         .map(ListParameters::parseValuesFlag)
                         .orElse(false));
+        request.caller().requireList(filter.prefix());
         EventStream stream = new EventStream(encoder, streams, watchService.backlogBytes());
         stream.subscribed(
                 watchService.watchers().watch(filter, since(request), stream).orElseThrow(WatchEndpoint::cannotWatch));

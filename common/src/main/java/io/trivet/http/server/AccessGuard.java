@@ -5,8 +5,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,16 +14,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Checks the Host header, the Origin header and the token of a request. The Host check stops DNS rebinding. The Origin
- * check stops other sites from writing through a visitor's browser.
+ * Checks the Host and Origin headers of a request. The Host check stops DNS rebinding. The Origin check stops other
+ * sites from writing through a visitor's browser.
  */
-public final class AccessGuard {
+final class AccessGuard {
     private static final Set<HttpMethod> SAFE_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
     private final Set<String> hosts = new HashSet<>();
-    private final Optional<byte[]> token;
 
     /** A one-entry cache, because almost all requests name the same host. */
     private final AtomicReference<CheckedHost> lastHost =
@@ -33,19 +30,15 @@ public final class AccessGuard {
 
     private record CheckedHost(String text, Authority authority, boolean allowed) {}
 
-    public AccessGuard(Access access) {
+    AccessGuard(Access access) {
         access.hosts().forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
-        this.token = access.token().map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Throws a {@link ProblemException} if access is denied. Public routes need no token. */
-    public void check(HttpServerRequest request, RequestTarget target, boolean isPublic) {
+    /** Throws a {@link ProblemException} if access is denied. */
+    void check(HttpServerRequest request, RequestTarget target) {
         Optional<Authority> host = checkHost(request, target);
         if (!SAFE_METHODS.contains(request.method())) {
             request.headers().getAll(HttpHeaders.ORIGIN).forEach(origin -> checkOrigin(origin, host));
-        }
-        if (!isPublic) {
-            token.ifPresent(expected -> checkToken(expected, request.headers().getAll(HttpHeaders.AUTHORIZATION)));
         }
     }
 
@@ -106,19 +99,6 @@ public final class AccessGuard {
                     ProblemType.ORIGIN_NOT_ALLOWED,
                     "Cross-origin writes are not allowed. Nothing was changed."
                             + " If your client is not a browser, omit the Origin header.");
-        }
-    }
-
-    private static void checkToken(byte[] expected, List<String> headers) {
-        String scheme = "Bearer ";
-        boolean given = headers.size() == 1 && headers.get(0).regionMatches(true, 0, scheme, 0, scheme.length());
-        String token = given ? headers.get(0).substring(scheme.length()).strip() : "";
-        // ISO-8859-1 restores the raw bytes of the header. The comparison runs in constant time.
-        if (!given || !MessageDigest.isEqual(expected, token.getBytes(StandardCharsets.ISO_8859_1))) {
-            throw new ProblemException(
-                            ProblemType.UNAUTHENTICATED,
-                            "The token is missing or wrong. Send it as 'Authorization: Bearer <token>'.")
-                    .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
         }
     }
 

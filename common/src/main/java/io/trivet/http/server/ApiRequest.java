@@ -9,6 +9,7 @@ import java.util.Optional;
  * A request whose body has been read completely.
  *
  * @param pathVariable the part of the path that matched the route's variable, not yet decoded
+ * @param authenticated empty only for routes that need no credentials
  * @param ticket accounts for the memory that the request holds
  * @param disconnected completes if the client disconnects early; present only for long polls
  */
@@ -17,10 +18,15 @@ public record ApiRequest(
         String pathVariable,
         QueryParameters query,
         byte[] body,
+        Optional<Caller> authenticated,
         RequestLimiter.Ticket ticket,
         Optional<Future<Void>> disconnected) {
     public ApiRequest withPathVariable(String variable) {
-        return new ApiRequest(headers, variable, query, body, ticket, disconnected);
+        return new ApiRequest(headers, variable, query, body, authenticated, ticket, disconnected);
+    }
+
+    public Caller caller() {
+        return authenticated.orElseThrow(() -> new IllegalStateException("a public route has no caller"));
     }
 
     /** Returns a header that must not be repeated. */

@@ -93,5 +93,8 @@ public final class ApiResponse {
 
         /** Called when the client disconnects, or instead of {@link #start} for a HEAD request. */
         void close();
+
+        /** Ends the response without sending more data, because the client has lost its access. */
+        void revoke(String reason);
     }
 }

@@ -2,6 +2,7 @@ package io.trivet.http.server;
 
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.trivet.auth.Authenticator;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
 import io.vertx.core.Handler;
@@ -15,6 +16,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     final HttpApiSettings settings;
     final RouteTable routes;
     final AccessGuard guard;
+    final CallerVerifier callers;
     final RequestLimiter limiter;
     final TelemetrySource telemetry;
     final ResponseWriter writer;
@@ -23,6 +25,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
             Vertx vertx,
             HttpApiSettings settings,
             RouteTable routes,
+            Authenticator authenticator,
             RequestLimiter limiter,
             TelemetrySource telemetry,
             LongSupplier wallClock) {
@@ -30,6 +33,8 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
         this.settings = settings;
         this.routes = routes;
         this.guard = new AccessGuard(settings.access());
+        this.callers = new CallerVerifier(
+                vertx, authenticator, new CredentialsReader(settings.access().nodeCertificateName()));
         this.limiter = limiter;
         this.telemetry = telemetry;
         this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);

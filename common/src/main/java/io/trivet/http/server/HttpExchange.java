@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import io.trivet.auth.Privilege;
 import io.trivet.http.server.RequestLimiter.Ticket;
 import io.trivet.http.server.RouteTable.Match;
 import io.vertx.core.Future;
@@ -26,6 +27,7 @@ final class HttpExchange {
     private boolean accessesKeys;
     private String route = NO_ROUTE;
     private boolean isLongPoll;
+    private Optional<Caller> caller = Optional.empty();
 
     HttpExchange(HttpDispatcher server, HttpServerRequest request) {
         this.server = server;
@@ -40,9 +42,43 @@ final class HttpExchange {
             }
             RequestTarget target = RequestTarget.parse(request.uri());
             Optional<Match> match = server.routes.find(request.method(), target.path());
-            boolean isPublic = match.filter(found -> found.route().kind() == Route.Kind.PUBLIC)
-                    .isPresent();
-            server.guard.check(request, target, isPublic);
+            route = match.map(found -> found.route().path().toString()).orElse(NO_ROUTE);
+            server.guard.check(request, target);
+            // Only users learn that a path does not exist.
+            Privilege privilege = match.map(found -> found.route().privilege()).orElse(Privilege.ROUTING);
+            if (privilege == Privilege.NONE) {
+                dispatch(match, target);
+            } else {
+                authenticate(privilege, () -> dispatch(match, target));
+            }
+        } catch (RuntimeException failure) {
+            fail(failure);
+        }
+    }
+
+    private void authenticate(Privilege privilege, Runnable next) {
+        Future<Caller> identified = server.callers.identify(request, privilege);
+        boolean waits = !identified.isComplete();
+        if (waits) {
+            // Otherwise the body would be lost, because it has no handler yet.
+            request.pause();
+        }
+        identified.onComplete(result -> {
+            if (result.succeeded()) {
+                caller = Optional.of(result.result());
+                next.run();
+            } else {
+                fail(result.cause());
+            }
+            if (waits) {
+                request.resume();
+            }
+        });
+    }
+
+    private void dispatch(Optional<Match> match, RequestTarget target) {
+        try {
+            caller.ifPresent(Caller::requireRole);
             if (match.isPresent()) {
                 serve(match.get(), target);
             } else {
@@ -59,7 +95,7 @@ final class HttpExchange {
 
     private void serve(Match match, RequestTarget target) {
         Route found = match.route();
-        route = found.path().toString();
+
         QueryParameters query = QueryParameters.parse(target.query());
         query.allowOnly(found.parameters());
         BodyFraming framing = BodyFraming.of(request);
@@ -77,12 +113,29 @@ final class HttpExchange {
                     if (accessesKeys && !isLongPoll) {
                         ticket.acquireSlot();
                     }
-                    return found.endpoint()
+                    Future<ApiResponse> response = found.endpoint()
                             .serve(new ApiRequest(
-                                    request.headers(), match.variable(), query, bytes, ticket, disconnected()));
+                                    request.headers(), match.variable(), query, bytes, caller, ticket, disconnected()));
+                    return isLongPoll ? unlessRevoked(response) : response;
                 })
+                .map(response -> requireKeyCheck(found, response))
                 .map(this::reserveMemory)
                 .onComplete(result -> respond(result.succeeded() ? result.result() : errorResponse(result.cause())));
+    }
+
+    /** The caller may have lost access during the wait. Even a 404 would then reveal a change. */
+    private Future<ApiResponse> unlessRevoked(Future<ApiResponse> response) {
+        return response.transform(
+                result -> server.callers.recheck(caller.orElseThrow()).compose(allowed -> response));
+    }
+
+    /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */
+    private ApiResponse requireKeyCheck(Route found, ApiResponse response) {
+        if (found.needsKeyCheck() && caller.orElseThrow().checks().isEmpty()) {
+            response.stream().ifPresent(ApiResponse.StreamedBody::close);
+            throw new IllegalStateException("the endpoint has not checked the caller's permissions");
+        }
+        return response;
     }
 
     private Optional<Future<Void>> disconnected() {
@@ -158,9 +211,14 @@ final class HttpExchange {
             return;
         }
         int status = response.status();
-        server.writer.send(request, response).onComplete(sent -> {
+        Future<Void> ended = server.writer.send(request, response).onComplete(sent -> {
             ticket.release();
             server.telemetry.recordRequest(route, request.method().name(), status, System.nanoTime() - startNanos);
         });
+        response.stream().ifPresent(stream -> endWhenRevoked(stream, ended));
+    }
+
+    private void endWhenRevoked(ApiResponse.StreamedBody stream, Future<Void> ended) {
+        server.callers.recheckUntil(ended, caller.orElseThrow(), refusal -> stream.revoke(refusal.getMessage()));
     }
 }

@@ -18,6 +18,8 @@ public enum ProblemType {
     IDEMPOTENCY_KEY_TOO_OLD(400, "Idempotency key too old"),
     IDEMPOTENCY_KEY_FROM_THE_FUTURE(400, "Idempotency key from the future"),
     UNAUTHENTICATED(401, "Token required"),
+    ROLE_NOT_ALLOWED(403, "Role not allowed"),
+    KEY_NOT_ALLOWED(403, "Key not allowed"),
     HOST_NOT_ALLOWED(403, "Host not allowed"),
     ORIGIN_NOT_ALLOWED(403, "Origin not allowed"),
     NO_SUCH_KEY(404, "Key not found"),

@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import io.trivet.auth.Privilege;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.util.Optional;
@@ -15,37 +16,41 @@ public record Route(
         HttpMethod method,
         PathPattern path,
         Kind kind,
+        Privilege privilege,
         Set<String> parameters,
         Optional<String> waitParameter,
         int maxBodyBytes,
         Endpoint endpoint) {
 
-    /** Determines which limits and access rules apply. */
+    /** Determines which limits apply. */
     public enum Kind {
         /** Reads or writes keys. Rejected during overload. */
         DATA,
         /** An admin command. Exempt from the request limit, because it may be the cure for the overload. */
         ADMIN,
         /** Shows the state of the cluster. Exempt from the request limit. */
-        STATUS,
-        /** Like {@link #STATUS}, but needs no token. */
-        PUBLIC
+        STATUS
     }
 
-    public static Route of(HttpMethod method, String path, Kind kind, Endpoint endpoint) {
-        return new Route(method, new PathPattern(path), kind, Set.of(), Optional.empty(), 0, endpoint);
+    public static Route of(HttpMethod method, String path, Kind kind, Privilege privilege, Endpoint endpoint) {
+        return new Route(method, new PathPattern(path), kind, privilege, Set.of(), Optional.empty(), 0, endpoint);
     }
 
     public Route withParameters(String... names) {
-        return new Route(method, path, kind, Set.of(names), waitParameter, maxBodyBytes, endpoint);
+        return new Route(method, path, kind, privilege, Set.of(names), waitParameter, maxBodyBytes, endpoint);
     }
 
     public Route withBodyLimit(int limit) {
-        return new Route(method, path, kind, parameters, waitParameter, limit, endpoint);
+        return new Route(method, path, kind, privilege, parameters, waitParameter, limit, endpoint);
     }
 
     public Route withWaitParameter(String parameter) {
-        return new Route(method, path, kind, parameters, Optional.of(parameter), maxBodyBytes, endpoint);
+        return new Route(method, path, kind, privilege, parameters, Optional.of(parameter), maxBodyBytes, endpoint);
+    }
+
+    /** The endpoint of such a route must check the keys with the {@link Caller}. */
+    boolean needsKeyCheck() {
+        return kind == Kind.DATA || privilege == Privilege.KEYS;
     }
 
     /** Long polls do not count towards the request limit. */

@@ -2,6 +2,7 @@ package io.trivet.http.server;
 
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -11,7 +12,15 @@ public final class RouteTable {
     private final List<Route> routes;
 
     public RouteTable(List<Route> routes) {
-        this.routes = List.copyOf(routes);
+        this.routes = new ArrayList<>(routes);
+    }
+
+    public void add(Route route) {
+        routes.add(route);
+    }
+
+    public List<Route> all() {
+        return List.copyOf(routes);
     }
 
     record Match(Route route, String variable) {}

@@ -1,5 +1,6 @@
 package io.trivet.http.service;
 
+import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
@@ -11,6 +12,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ListParameters.ResultPage;
@@ -20,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Reads, writes and lists keys for all three APIs, so that they follow the same rules. Every outcome other than success
- * becomes a {@link ProblemException}, including a missing key.
+ * becomes a {@link ProblemException}, including a missing key. Every access first checks the {@link Caller}.
  */
 public final class KeyValueService {
     private final Backend backend;
@@ -40,9 +42,9 @@ public final class KeyValueService {
     /**
      * @param id the client's idempotency key, if it sent one
      */
-    public record WriteOptions(Precondition condition, long timeoutMillis, Optional<OperationId> id) {
+    public record WriteOptions(Caller caller, Precondition condition, long timeoutMillis, Optional<OperationId> id) {
         public WriteOptions withCondition(Precondition other) {
-            return new WriteOptions(other, timeoutMillis, id);
+            return new WriteOptions(caller, other, timeoutMillis, id);
         }
     }
 
@@ -64,6 +66,7 @@ public final class KeyValueService {
 
     public WriteOptions writeOptions(ApiRequest request) {
         return new WriteOptions(
+                request.caller(),
                 PreconditionParser.of(request),
                 timeoutMillis(request),
                 request.header(ApiHeaders.IDEMPOTENCY_KEY).map(RequestFieldParser::idempotencyKey));
@@ -79,11 +82,14 @@ public final class KeyValueService {
     }
 
     public Future<WriteReceipt> write(Bytes key, Action action, WriteOptions options) {
+        options.caller().require(key, action);
+        User user = options.caller().user();
+        int fingerprint = RequestFingerprint.of(key, action, options.condition());
         GatewayRequest operation = new GatewayRequest(
                 key,
                 action,
                 options.condition(),
-                RequestFingerprint.of(key, action, options.condition()),
+                user.read().covers(key) ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 options.timeoutMillis(),
                 options.id());
         return backend.operations()
@@ -93,6 +99,7 @@ public final class KeyValueService {
 
     /** Reads at the consistency level that the request asks for. */
     public Future<ReadResponse> read(Bytes key, ApiRequest request) {
+        request.caller().requireRead(key);
         long timeoutMillis = timeoutMillis(request);
         Consistency consistency =
                 request.query().get("consistency").map(Consistency::of).orElse(Consistency.LINEARIZABLE);
@@ -109,7 +116,8 @@ public final class KeyValueService {
                 .map(row -> requireValue(row, worker, consistency, Optional.empty()));
     }
 
-    public Future<ReadResponse> readLinearizable(Bytes key, long timeoutMillis) {
+    public Future<ReadResponse> readLinearizable(Caller caller, Bytes key, long timeoutMillis) {
+        caller.requireRead(key);
         return readFromLeader(key, Consistency.LINEARIZABLE, timeoutMillis);
     }
 
@@ -134,7 +142,8 @@ public final class KeyValueService {
                 .orElse(absent);
     }
 
-    public Future<ResultPage> list(Bytes prefix, ListParameters parameters, long timeoutMillis) {
+    public Future<ResultPage> list(Caller caller, Bytes prefix, ListParameters parameters, long timeoutMillis) {
+        caller.requireList(prefix);
         int pageBytes = settings.sizes().page();
         return backend.listing()
                 .page(parameters.query(prefix, pageBytes, timeoutMillis))

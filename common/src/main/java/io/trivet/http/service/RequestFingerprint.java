@@ -1,5 +1,6 @@
 package io.trivet.http.service;
 
+import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Operation.Action;
@@ -33,6 +34,14 @@ final class RequestFingerprint {
         }
         fingerprint.add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
         return (int) (fingerprint.hash ^ fingerprint.hash >>> 32);
+    }
+
+    /**
+     * Keeps a write-only user from testing guesses of a value by replaying another user's idempotency key. Half of the
+     * bits depend only on the name, because a client could craft a request that cancels a mere salt.
+     */
+    static int restrictTo(User user, int fingerprint) {
+        return (int) new RequestFingerprint(0).add(Bytes.utf8(user.name())).hash << 16 | fingerprint & 0xFFFF;
     }
 
     private RequestFingerprint add(Match match) {

@@ -5,6 +5,7 @@ import io.trivet.core.data.Row;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing.Page;
 import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
@@ -50,7 +51,9 @@ public final class WorkerStorageReader {
     }
 
     /** A page may be short or even empty without being the last page. */
-    public Future<ResultPage> page(int worker, ListParameters parameters, long timeoutMillis) {
+    public Future<ResultPage> page(Caller caller, int worker, ListParameters parameters, long timeoutMillis) {
+        // Filtering the page would not be enough, because its 'next' token contains a key.
+        caller.requireList(Bytes.EMPTY);
         return backend.storage()
                 .page(worker, parameters.after(), parameters.limit(), parameters.values(), timeoutMillis)
                 .map(this::toResultPage)

@@ -10,7 +10,6 @@ import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests reading and validating the settings of the HTTP API. */
@@ -26,7 +25,6 @@ class HttpApiSettingsTest {
     void usesDefaults() {
         HttpApiSettings read = read(Map.of());
         assertEquals(HttpApiSettings.DEFAULTS, read.with(HttpApiSettings.Access.DEFAULTS));
-        assertEquals(Optional.empty(), read.access().token());
     }
 
     @Test
@@ -41,12 +39,11 @@ class HttpApiSettingsTest {
                 "TRIVET_MAX_VALUE_SIZE", "64KiB",
                 "TRIVET_MAX_REQUESTS", "10",
                 "TRIVET_REQUEST_TIMEOUT", "2s",
-                "TRIVET_TOKEN", "secret",
                 "TRIVET_PUBLIC_URL", "https://kv.example:8443/"));
         assertEquals(64 << 10, read.sizes().value());
         assertEquals(10, read.capacity().requests());
         assertEquals(2_000, read.timeouts().requestMillis());
-        assertEquals(Optional.of("secret"), read.access().token());
+
         assertTrue(read.access().hosts().contains("kv.example"));
     }
 

@@ -1,0 +1,43 @@
+package io.trivet.auth;
+
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.settings.SettingGroup;
+import io.trivet.settings.SettingType;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The sources of the users that may send HTTP requests.
+ *
+ * @param token the bearer token of one operator
+ * @param off allows a node without users to listen beyond loopback
+ */
+public record AuthSettings(Optional<String> token, Optional<Path> usersFile, boolean off) {
+    public static final AuthSettings DEFAULTS = new AuthSettings(Optional.empty(), Optional.empty(), false);
+
+    private static final Setting<Optional<String>> TOKEN = Setting.optional(
+                    "TOKEN",
+                    SettingType.TEXT.where(text -> !text.isBlank(), "a string"),
+                    "The token of one operator with all keys. Requests send it in the header `Authorization: Bearer`.")
+            .asSecret();
+    private static final Setting<Optional<Path>> USERS_FILE = Setting.optional(
+            "USERS_FILE",
+            SettingType.PATH,
+            "The file of users, roles and tokens that `deploy/users` writes. Changes need no restart.");
+    private static final Setting<Optional<String>> HTTP_AUTH = Setting.optional(
+            "HTTP_AUTH",
+            SettingType.TEXT.where("off"::equalsIgnoreCase, "off"),
+            "Lets a node without any token or user serve HTTP beyond loopback. Everyone is then an operator.");
+
+    public static final SettingGroup GROUP =
+            new SettingGroup("Users", List.of(TOKEN, USERS_FILE, HTTP_AUTH), List.of());
+
+    public static AuthSettings read(Configuration configuration) {
+        return new AuthSettings(
+                configuration.get(TOKEN),
+                configuration.get(USERS_FILE),
+                configuration.get(HTTP_AUTH).isPresent());
+    }
+}

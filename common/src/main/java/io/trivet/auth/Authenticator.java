@@ -1,0 +1,89 @@
+package io.trivet.auth;
+
+import io.trivet.core.data.Bytes;
+import io.vertx.core.Future;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Finds the user that credentials belong to. The result is immediate, unless a {@link TokenVerifier} needs time. */
+public final class Authenticator {
+    private static final Identity ANONYMOUS = new Identity(User.ANONYMOUS, "none", Optional.empty());
+    private static final Identity OF_TOKEN = new Identity(User.OF_TOKEN, "token", Optional.empty());
+
+    private final Optional<Bytes> operatorTokenHash;
+    private final Supplier<UserDirectory> users;
+    private final Optional<TokenVerifier> verifier;
+    private final LongSupplier wallClock;
+    private final boolean enabled;
+
+    /**
+     * Authentication is off only if all three sources are absent. An empty users file admits nobody.
+     *
+     * @param users supplies the current content of the users file
+     * @param verifier gets the tokens that the other two sources do not know
+     */
+    public Authenticator(
+            Optional<String> operatorToken,
+            Optional<Supplier<UserDirectory>> users,
+            Optional<TokenVerifier> verifier,
+            LongSupplier wallClock) {
+        this.operatorTokenHash = operatorToken.map(StoredToken::hash);
+        this.users = users.orElse(() -> UserDirectory.EMPTY);
+        this.verifier = verifier;
+        this.wallClock = wallClock;
+        this.enabled = operatorToken.isPresent() || users.isPresent() || verifier.isPresent();
+    }
+
+    public boolean isEnabled() {
+        return enabled;
+    }
+
+    /** Fails with an {@link AuthenticationException} if the credentials are not valid now. */
+    public Future<Identity> authenticate(Credentials credentials) {
+        if (!enabled) {
+            return Future.succeededFuture(ANONYMOUS);
+        } else if (credentials instanceof Credentials.BearerToken bearer) {
+            return byToken(bearer.token());
+        } else if (credentials instanceof Credentials.VerifiedCertificate certificate) {
+            return byCertificate(certificate);
+        }
+        return reject("The request has no token. Send one header 'Authorization: Bearer <token>'.");
+    }
+
+    private Future<Identity> byToken(String token) {
+        Bytes hash = StoredToken.hash(token);
+        // TOKEN may be guessable, so timing must not even reveal its hash.
+        if (operatorTokenHash.isPresent()
+                && MessageDigest.isEqual(operatorTokenHash.get().array(), hash.array())) {
+            return Future.succeededFuture(OF_TOKEN);
+        }
+        UserDirectory directory = users.get();
+        return directory
+                .byTokenHash(hash)
+                .map(this::unlessExpired)
+                .or(() -> verifier.map(other -> other.verify(token, directory)))
+                .orElseGet(() -> Future.failedFuture(AuthenticationException.unknownToken()));
+    }
+
+    private Future<Identity> byCertificate(Credentials.VerifiedCertificate certificate) {
+        return users.get()
+                .byCommonName(certificate.commonName())
+                .map(user -> unlessExpired(new Identity(user, "certificate", Optional.of(certificate.expires()))))
+                .orElseGet(() -> reject("No user has the common name '" + certificate.commonName()
+                        + "' of your client certificate. Send a token, or ask an operator to add this name."));
+    }
+
+    private Future<Identity> unlessExpired(Identity identity) {
+        Instant expires = identity.expires().orElseThrow();
+        return Instant.ofEpochMilli(wallClock.getAsLong()).isBefore(expires)
+                ? Future.succeededFuture(identity)
+                : reject("The " + identity.method() + " expired at " + expires + ". Ask an operator for a new one.");
+    }
+
+    private static Future<Identity> reject(String message) {
+        return Future.failedFuture(new AuthenticationException(message));
+    }
+}

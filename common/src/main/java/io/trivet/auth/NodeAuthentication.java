@@ -1,0 +1,87 @@
+package io.trivet.auth;
+
+import io.trivet.settings.InvalidSettingsException;
+import io.trivet.settings.ReloadingFiles;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds a node's {@link Authenticator} from its settings, and stops the node from serving strangers by accident. */
+public final class NodeAuthentication {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAuthentication.class);
+
+    private final Vertx vertx;
+    private final AuthSettings settings;
+    private final Authenticator authenticator;
+    private volatile Supplier<UserDirectory> users = () -> UserDirectory.EMPTY;
+
+    public NodeAuthentication(Vertx vertx, AuthSettings settings) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.authenticator = new Authenticator(
+                settings.token(),
+                settings.usersFile().map(file -> () -> users.get()),
+                Optional.empty(),
+                System::currentTimeMillis);
+    }
+
+    public Authenticator authenticator() {
+        return authenticator;
+    }
+
+    /**
+     * Loads the users file and follows its changes. Fails with an {@link InvalidSettingsException} if the node must not
+     * listen.
+     */
+    public Future<Void> start(String httpHost, boolean https) {
+        return vertx.executeBlocking(() -> {
+                    checkExposure(httpHost, https);
+                    return settings.usersFile().map(NodeAuthentication::load);
+                })
+                .map(loaded -> {
+                    loaded.ifPresent(file -> users = file.watch(vertx));
+                    return null;
+                });
+    }
+
+    private static ReloadingFiles<UserDirectory> load(Path file) {
+        return ReloadingFiles.load("USERS_FILE", List.of(file), texts -> UsersJson.parse(file, texts.get(file)));
+    }
+
+    private void checkExposure(String host, boolean https) {
+        if (authenticator.isEnabled() && settings.off()) {
+            LOG.info("HTTP_AUTH=off is ignored, because a token or users are configured");
+        }
+        if (isLoopback(host)) {
+            return;
+        }
+        if (!authenticator.isEnabled()) {
+            if (!settings.off()) {
+                throw new InvalidSettingsException(List.of("HTTP_HOST is " + host
+                        + ", so other machines could read and change all keys without a token."
+                        + " Set TOKEN, or set USERS_FILE to a file from 'deploy/users add'."
+                        + " To serve everyone, set HTTP_AUTH=off."));
+            }
+            LOG.warn("HTTP_AUTH is off: everyone who reaches the HTTP port can read and change all keys");
+        } else if (!https) {
+            LOG.warn("tokens cross the network unencrypted; set HTTP_CERTS, unless a proxy encrypts the traffic");
+        }
+    }
+
+    private static boolean isLoopback(String host) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host)).allMatch(InetAddress::isLoopbackAddress);
+        } catch (UnknownHostException unknown) {
+            throw new InvalidSettingsException(
+                    List.of("HTTP_HOST is " + host + ", which is not a known host. Use an address of this machine."));
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package io.trivet.auth;
+
+/** The right to use a group of routes. Every route requires one privilege. */
+public enum Privilege {
+    /** The route needs no credentials. */
+    NONE,
+    /** Reads the nodes and partitions, which a client library needs to route its requests. */
+    ROUTING,
+    /** Reads or writes keys. The user's prefixes then decide about each key. */
+    KEYS,
+    /** Reads the status, the metrics and the console. */
+    MONITOR,
+    /** Gives admin commands. */
+    ADMIN
+}

@@ -1,0 +1,31 @@
+package io.trivet.auth;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A name with its role, and the keys that it may read and write. */
+public record User(String name, UserRole role, KeyPrefixes read, KeyPrefixes write) {
+    /** The user of every request while authentication is off. Names in the users file cannot have parentheses. */
+    public static final User ANONYMOUS = new User("(anonymous)", UserRole.OPERATOR, KeyPrefixes.ALL, KeyPrefixes.ALL);
+
+    /** The user of the setting {@code TOKEN}. */
+    public static final User OF_TOKEN = new User("(token)", UserRole.OPERATOR, KeyPrefixes.ALL, KeyPrefixes.ALL);
+
+    public User {
+        if (role == UserRole.VIEWER && !write.equals(KeyPrefixes.NONE)) {
+            throw new IllegalArgumentException(
+                    "a viewer cannot write; remove the write prefixes or choose another role");
+        }
+    }
+
+    /** An omitted list grants nothing. Only an operator without either list gets all keys. */
+    public static User of(String name, UserRole role, Optional<List<String>> read, Optional<List<String>> write) {
+        boolean unrestricted = role == UserRole.OPERATOR && read.isEmpty() && write.isEmpty();
+        KeyPrefixes omitted = unrestricted ? KeyPrefixes.ALL : KeyPrefixes.NONE;
+        return new User(
+                name,
+                role,
+                read.map(KeyPrefixes::of).orElse(omitted),
+                write.map(KeyPrefixes::of).orElse(omitted));
+    }
+}

@@ -1,0 +1,124 @@
+package io.trivet.http.server;
+
+import io.trivet.auth.Credentials;
+import io.trivet.auth.Identity;
+import io.trivet.auth.KeyPrefixes;
+import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
+import io.trivet.auth.UserRole;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The authenticated user of one request. This class makes every decision about permissions. It remembers its checks, so
+ * that they can be repeated while a stream is open.
+ */
+public final class Caller {
+    private final Credentials credentials;
+    private final Privilege privilege;
+    private final Set<KeyCheck> checks = new LinkedHashSet<>(2);
+    private Identity identity;
+
+    /** @param privilege the privilege that the request's route requires */
+    public Caller(Credentials credentials, Identity identity, Privilege privilege) {
+        this.credentials = credentials;
+        this.identity = identity;
+        this.privilege = privilege;
+    }
+
+    /** A permission that the request needs. For lists and watches, the key is a prefix. */
+    public record KeyCheck(Kind kind, Bytes key) {
+        public enum Kind {
+            READ,
+            LIST,
+            WRITE
+        }
+    }
+
+    public Credentials credentials() {
+        return credentials;
+    }
+
+    public Identity identity() {
+        return identity;
+    }
+
+    public User user() {
+        return identity.user();
+    }
+
+    /** The distinct checks in their order, including a check that has failed. */
+    public Collection<KeyCheck> checks() {
+        return Collections.unmodifiableSet(checks);
+    }
+
+    /** An increment also needs the permission to read, because its response contains the value. */
+    public void require(Bytes key, Action action) {
+        if (!(action instanceof Action.Get)) {
+            require(new KeyCheck(KeyCheck.Kind.WRITE, key));
+        }
+        if (action instanceof Action.Get || action instanceof Action.Increment) {
+            requireRead(key);
+        }
+    }
+
+    public void requireRead(Bytes key) {
+        require(new KeyCheck(KeyCheck.Kind.READ, key));
+    }
+
+    /** Requires the permission to read all keys with this prefix. Results are never filtered silently. */
+    public void requireList(Bytes prefix) {
+        require(new KeyCheck(KeyCheck.Kind.LIST, prefix));
+    }
+
+    private void require(KeyCheck check) {
+        checks.add(check);
+        verify(check);
+    }
+
+    void requireRole() {
+        if (!user().role().has(privilege)) {
+            String roles = Stream.of(UserRole.values())
+                    .filter(role -> role.has(privilege))
+                    .map(UserRole::text)
+                    .collect(Collectors.joining(" or "));
+            throw new ProblemException(
+                    ProblemType.ROLE_NOT_ALLOWED,
+                    "The user '" + user().name() + "' has the role "
+                            + user().role().text() + ", but this request needs the role " + roles
+                            + ". Nothing was changed.");
+        }
+    }
+
+    /** Repeats all checks with the user's current permissions. */
+    void recheck(Identity current) {
+        identity = current;
+        requireRole();
+        checks.forEach(this::verify);
+    }
+
+    private void verify(KeyCheck check) {
+        KeyPrefixes allowed = check.kind() == KeyCheck.Kind.WRITE ? user().write() : user().read();
+        if (!allowed.covers(check.key())) {
+            throw new ProblemException(
+                    ProblemType.KEY_NOT_ALLOWED,
+                    "The user '" + user().name() + "' may not " + describe(check)
+                            + ". Nothing was changed. GET /v1/whoami shows the prefixes that you may use.");
+        }
+    }
+
+    private static String describe(KeyCheck check) {
+        return switch (check.kind()) {
+            case READ -> "read the key '" + check.key() + "'";
+            case WRITE -> "write the key '" + check.key() + "'";
+            case LIST ->
+                check.key().isEmpty() ? "read all keys" : "read all keys that start with '" + check.key() + "'";
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package io.trivet.http.server;
+
+import io.trivet.auth.AuthenticationException;
+import io.trivet.auth.Authenticator;
+import io.trivet.auth.Credentials;
+import io.trivet.auth.Identity;
+import io.trivet.auth.Privilege;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Authenticates the caller of a request, and again while the request stays open. Runs on the server's event loop. */
+final class CallerVerifier {
+    private static final Logger LOG = LoggerFactory.getLogger(CallerVerifier.class);
+    private static final long TIMEOUT_SECONDS = 10;
+    private static final long RECHECK_MILLIS = 1_000;
+
+    private final Vertx vertx;
+    private final Authenticator authenticator;
+    private final CredentialsReader reader;
+
+    CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReader reader) {
+        this.vertx = vertx;
+        this.authenticator = authenticator;
+        this.reader = reader;
+    }
+
+    /** Fails with a {@link ProblemException}. The future is already complete, unless a token verifier needs time. */
+    Future<Caller> identify(HttpServerRequest request, Privilege privilege) {
+        Credentials credentials = reader.read(request);
+        return authenticate(credentials).map(identity -> new Caller(credentials, identity, privilege));
+    }
+
+    /** Fails with a {@link ProblemException} if the same request would be refused now. */
+    Future<Void> recheck(Caller caller) {
+        return Future.succeededFuture(caller.credentials())
+                .compose(this::authenticate)
+                .map(identity -> {
+                    caller.recheck(identity);
+                    return null;
+                });
+    }
+
+    /** Repeats {@link #recheck} until the response has ended, or until a check fails. */
+    void recheckUntil(Future<Void> ended, Caller caller, Consumer<Throwable> onRefusal) {
+        if (!authenticator.isEnabled() || ended.isComplete()) {
+            return;
+        }
+        vertx.setTimer(
+                RECHECK_MILLIS,
+                timer -> recheck(caller).onComplete(result -> {
+                    if (result.succeeded()) {
+                        recheckUntil(ended, caller, onRefusal);
+                    } else if (!ended.isComplete()) {
+                        onRefusal.accept(result.cause());
+                    }
+                }));
+    }
+
+    private Future<Identity> authenticate(Credentials credentials) {
+        Future<Identity> identity = authenticator.authenticate(credentials);
+        if (identity.succeeded()) {
+            // A verifier's own future may be bound to another thread.
+            return Future.succeededFuture(identity.result());
+        }
+        if (identity.failed()) {
+            return refuse(identity.cause());
+        }
+        return Future.fromCompletionStage(identity.toCompletionStage(), vertx.getOrCreateContext())
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .recover(CallerVerifier::refuse);
+    }
+
+    private static Future<Identity> refuse(Throwable cause) {
+        if (cause instanceof AuthenticationException) {
+            return Future.failedFuture(new ProblemException(ProblemType.UNAUTHENTICATED, cause.getMessage())
+                    .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\""));
+        }
+        LOG.debug("cannot verify a token", cause);
+        return Future.failedFuture(new ProblemException(
+                ProblemType.UNAVAILABLE,
+                "This node cannot verify the token at the moment. Nothing was changed. Retry later."));
+    }
+}

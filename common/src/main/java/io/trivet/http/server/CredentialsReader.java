@@ -1,0 +1,65 @@
+package io.trivet.http.server;
+
+import io.trivet.auth.Credentials;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** Takes the credentials from a request. The client certificate counts only if there is no Authorization header. */
+final class CredentialsReader {
+    private static final String SCHEME = "Bearer ";
+    private static final Credentials NONE = new Credentials.None();
+
+    private final String nodeCertificateName;
+
+    CredentialsReader(String nodeCertificateName) {
+        this.nodeCertificateName = nodeCertificateName;
+    }
+
+    Credentials read(HttpServerRequest request) {
+        List<String> headers = request.headers().getAll(HttpHeaders.AUTHORIZATION);
+        if (headers.isEmpty()) {
+            return request.isSSL() ? readCertificate(request) : NONE;
+        }
+        if (headers.size() > 1 || !headers.get(0).regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+            return NONE;
+        }
+        // ISO-8859-1 restores the raw bytes of the header.
+        byte[] token = headers.get(0).substring(SCHEME.length()).strip().getBytes(StandardCharsets.ISO_8859_1);
+        return new Credentials.BearerToken(new String(token, StandardCharsets.UTF_8));
+    }
+
+    private Credentials readCertificate(HttpServerRequest request) {
+        try {
+            X509Certificate certificate = (X509Certificate) request.sslSession().getPeerCertificates()[0];
+            List<Object> commonNames = new LdapName(
+                            certificate.getSubjectX500Principal().getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                            .map(Rdn::getValue)
+                            .toList();
+            return commonNames.size() == 1 && commonNames.get(0) instanceof String name && !isOfNode(certificate)
+                    ? new Credentials.VerifiedCertificate(
+                            name, certificate.getNotAfter().toInstant())
+                    : NONE;
+        } catch (SSLPeerUnverifiedException | InvalidNameException | CertificateParsingException unusable) {
+            return NONE;
+        }
+    }
+
+    /** A node may happen to have the same common name as a user. */
+    private boolean isOfNode(X509Certificate certificate) throws CertificateParsingException {
+        return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                .flatMap(Collection::stream)
+                .anyMatch(entry -> entry.get(1) instanceof String name && name.equalsIgnoreCase(nodeCertificateName));
+    }
+}
