@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Verifies each handshake against the newest authorities. Netty also calls it when a session is resumed. */
-final class CurrentTrustManager extends X509ExtendedTrustManager implements ResumableX509ExtendedTrustManager {
+class CurrentTrustManager extends X509ExtendedTrustManager implements ResumableX509ExtendedTrustManager {
     /** A resumed session has no key exchange to name. Java passes this value in every TLS 1.3 handshake. */
     private static final String ANY_AUTH_TYPE = "UNKNOWN";
 

@@ -96,6 +96,12 @@ public final class ReloadingTls implements AutoCloseable {
         return new CurrentTrustManager(() -> current().trustManager(), check);
     }
 
+    /** Verifies the HTTPS ports of nodes. Without a file of authorities, it blocks to load Java's default ones. */
+    public X509ExtendedTrustManager otherNodeTrustManager() {
+        return new OtherNodeTrustManager(
+                credentials, files.authorities().isPresent() ? trustManager() : TlsCredentials.defaultTrustManager());
+    }
+
     public KeyCertOptions keyCertOptions() {
         return KeyCertOptions.wrap(keyManager());
     }

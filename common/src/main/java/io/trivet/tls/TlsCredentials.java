@@ -73,17 +73,30 @@ public final class TlsCredentials {
         }
     }
 
-    static X509ExtendedTrustManager trusting(List<X509Certificate> certificates) {
+    /** Trusts the public authorities that this Java runtime knows. This method blocks. */
+    static X509ExtendedTrustManager defaultTrustManager() {
+        return trustManagerOf(null);
+    }
+
+    private static X509ExtendedTrustManager trusting(List<X509Certificate> certificates) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (X509Certificate certificate : certificates) {
                 store.setCertificateEntry(String.valueOf(store.size()), certificate);
             }
+            return trustManagerOf(store);
+        } catch (GeneralSecurityException | IOException unsupported) {
+            throw new IllegalStateException("this Java runtime cannot store certificates", unsupported);
+        }
+    }
+
+    private static X509ExtendedTrustManager trustManagerOf(KeyStore store) {
+        try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(store);
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-        } catch (GeneralSecurityException | IOException unsupported) {
+        } catch (GeneralSecurityException unsupported) {
             throw new IllegalStateException("this Java runtime cannot verify certificates", unsupported);
         }
     }

@@ -1,0 +1,131 @@
+package io.trivet.http.secure;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shares processor time and memory among the unfinished TLS handshakes of one event loop.
+ *
+ * <p>Their cryptography takes milliseconds and runs on separate threads. On the event loop, a flood of handshakes would
+ * delay requests and heartbeats.
+ */
+final class PendingHandshakes {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingHandshakes.class);
+    private static final int MAX_REASON_LENGTH = 200;
+    private static final int THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    /** More than one step for each thread, so that the threads have work while the event loop is busy. */
+    private static final int MAX_RUNNING = 4 * THREADS;
+
+    private final long maxBytes;
+    private final Duration timeout;
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(MAX_RUNNING),
+            new DefaultThreadFactory("https-handshake", true));
+
+    /** Holds at most one step of each open connection. */
+    private final Deque<Step> waiting = new ArrayDeque<>();
+
+    private final Map<HttpsHandshake, Usage> usages = new HashMap<>();
+    private final AtomicLong failures = new AtomicLong();
+    private long usedBytes;
+    private int running;
+
+    private record Step(HttpsHandshake handshake, Runnable task) {}
+
+    private record Usage(long bytes, long sinceNanos) {
+        double weight(long nowNanos) {
+            return (double) bytes * (nowNanos - sinceNanos);
+        }
+    }
+
+    PendingHandshakes(long maxBytes, Duration timeout) {
+        this.maxBytes = maxBytes;
+        this.timeout = timeout;
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    long failures() {
+        return failures.get();
+    }
+
+    /** Later steps go before first steps, so that a burst of clients leaves few handshakes half done. */
+    void submit(HttpsHandshake handshake, Runnable task) {
+        if (handshake.hasStarted()) {
+            waiting.addFirst(new Step(handshake, task));
+        } else {
+            waiting.addLast(new Step(handshake, task));
+        }
+        runWaiting();
+    }
+
+    private void runWaiting() {
+        while (running < MAX_RUNNING && !waiting.isEmpty()) {
+            Step step = waiting.remove();
+            running++;
+            // The task reports its own failure to the connection.
+            CompletableFuture.runAsync(step.task, threads)
+                    .whenCompleteAsync(
+                            (done, reported) -> {
+                                running--;
+                                runWaiting();
+                                step.handshake.onStepDone();
+                            },
+                            step.handshake.eventLoop());
+        }
+    }
+
+    /**
+     * Records the memory of a handshake. Above the limit, it ends the handshakes that have held the most for longest.
+     * Rejecting new handshakes instead would let stalled clients lock out all others.
+     */
+    void resize(HttpsHandshake handshake, long bytes) {
+        long now = System.nanoTime();
+        Usage before = usages.getOrDefault(handshake, new Usage(0, now));
+        usages.put(handshake, new Usage(bytes, before.sinceNanos));
+        usedBytes += bytes - before.bytes;
+        while (usedBytes > maxBytes) {
+            HttpsHandshake heaviest = Collections.max(
+                            usages.entrySet(),
+                            Comparator.comparingDouble(entry -> entry.getValue().weight(now)))
+                    .getKey();
+            remove(heaviest);
+            heaviest.abort("too many handshakes are unfinished");
+        }
+    }
+
+    void remove(HttpsHandshake handshake) {
+        waiting.removeIf(step -> step.handshake == handshake);
+        Optional.ofNullable(usages.remove(handshake)).ifPresent(usage -> usedBytes -= usage.bytes);
+    }
+
+    void recordFailure(String client, String reason) {
+        failures.incrementAndGet();
+        // The reason can quote the client's input.
+        String printable = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))
+                .replaceAll("\\P{Print}", "?");
+        LOG.warn("the TLS handshake of HTTP client {} failed: {}", client, printable);
+    }
+}
