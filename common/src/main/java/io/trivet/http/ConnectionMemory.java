@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +50,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
 
     private final MemoryBudget memory;
     private final HttpObjectDecoder decoder;
+    private final LongSupplier tlsBytes;
 
     /** The sizes of the unanswered requests, oldest first. */
     private final ArrayDeque<Long> unanswered = new ArrayDeque<>(2);
@@ -58,19 +60,21 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     private long decoderBytes;
     private long reserved;
 
-    private ConnectionMemory(MemoryBudget memory, HttpObjectDecoder decoder) {
+    private ConnectionMemory(MemoryBudget memory, HttpObjectDecoder decoder, LongSupplier tlsBytes) {
         this.memory = memory;
         this.decoder = decoder;
+        this.tlsBytes = tlsBytes;
     }
 
-    static void install(HttpConnection connection, MemoryBudget memory) {
+    /** @param tlsBytes the size of unfinished TLS records, which count like unfinished headers */
+    static void install(HttpConnection connection, MemoryBudget memory, LongSupplier tlsBytes) {
         ChannelHandlerContext vertx = ((ConnectionBase) connection).channelHandlerContext();
         if (!vertx.isRemoved()) {
             vertx.pipeline()
                     .addBefore(
                             vertx.name(),
                             null,
-                            new ConnectionMemory(memory, vertx.pipeline().get(HttpObjectDecoder.class)));
+                            new ConnectionMemory(memory, vertx.pipeline().get(HttpObjectDecoder.class), tlsBytes));
         }
     }
 
@@ -100,7 +104,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws IllegalAccessException {
-        decoderBytes = 0;
+        decoderBytes = tlsBytes.getAsLong();
         for (Field field : DECODER_STATE) {
             decoderBytes += size(field.get(decoder));
         }

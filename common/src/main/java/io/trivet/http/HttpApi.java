@@ -10,6 +10,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.endpoint.RebalanceEstimator;
+import io.trivet.http.secure.Https;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.RouteTable;
@@ -22,12 +23,15 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Assembles the HTTP API of one node. Call {@link #mount} on a router, then pass that router to {@link #createServer}.
@@ -138,7 +142,7 @@ public final class HttpApi {
     }
 
     /** Creates a server that is not listening yet. */
-    public HttpServer createServer(Router router, String host, int port) {
+    public HttpServer createServer(Router router, String host, int port, Optional<Https> https) {
         // With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
         // once, when the JVM's first server is created.
         if (System.getProperty(DISABLE_WEBSOCKETS) == null) {
@@ -148,7 +152,9 @@ public final class HttpApi {
                 .requestHandler(request -> handle(withResourcePolicy(request), router))
                 .invalidRequestHandler(request -> dispatcher.handleMalformed(withResourcePolicy(request)))
                 .connectionHandler(connection -> {
-                    ConnectionMemory.install(connection, headerMemory);
+                    LongSupplier tlsBytes = https.map(tls -> tls.secure(((ConnectionBase) connection).channel()))
+                            .orElse(() -> 0);
+                    ConnectionMemory.install(connection, headerMemory, tlsBytes);
                     connections.handle(connection);
                 });
     }

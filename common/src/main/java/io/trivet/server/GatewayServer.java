@@ -11,6 +11,7 @@ import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.WatchService;
+import io.trivet.http.secure.Https;
 import io.trivet.http.server.RouteTable;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.LostWorkerDetector;
@@ -22,6 +23,7 @@ import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import java.security.SecureRandom;
@@ -61,9 +63,11 @@ public final class GatewayServer {
     private final Router router;
     private final NodeAuthentication authentication;
     private final HttpApi api;
-    private final HttpServer server;
+
     private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
     private final Supplier<Future<Void>> handOver;
+    private Optional<Https> https = Optional.empty();
+    private Optional<HttpServer> server = Optional.empty();
     private volatile boolean leaving;
 
     /**
@@ -96,7 +100,7 @@ public final class GatewayServer {
         this.authentication =
                 new NodeAuthentication(vertx, settings.api().access().auth());
         this.api = createApi();
-        this.server = createHttpServer();
+        api.mount(router);
         membership.maps().onNewer(gateway::updateMap);
         membership.onHeartbeat((node, heartbeat) -> heartbeat
                 .node()
@@ -156,11 +160,6 @@ public final class GatewayServer {
                 endpoint.memory());
     }
 
-    private HttpServer createHttpServer() {
-        api.mount(router);
-        return api.createServer(router, settings.http().host(), settings.http().port());
-    }
-
     /** Fails the readiness check as soon as the handover starts, so that load balancers stop sending requests. */
     private Future<Void> leave() {
         Future<Void> handedOver = handOver.get();
@@ -196,13 +195,24 @@ public final class GatewayServer {
     public Future<Void> listen() {
         availability.start(membership.maps());
         return authentication
-                .start(settings.http().host(), false)
+                .start(settings.http().host(), settings.http().https().isPresent())
+                .compose(started -> loadCertificates())
                 .onFailure(ServerStartup::logProblems)
                 .compose(loaded -> bind());
     }
 
+    private Future<?> loadCertificates() {
+        return settings.http()
+                .https()
+                .map(enabled -> Https.start(vertx, enabled, metrics).onSuccess(loaded -> https = Optional.of(loaded)))
+                .orElseGet(Future::succeededFuture);
+    }
+
     private Future<Void> bind() {
-        return server.listen()
+        server = Optional.of(
+                api.createServer(router, settings.http().host(), settings.http().port(), https));
+        return server.get()
+                .listen()
                 .recover(cause -> Future.failedFuture(new PortUnavailableException(
                         "HTTP_PORT", settings.http().host(), settings.http().port(), cause)))
                 .mapEmpty();
@@ -232,12 +242,22 @@ public final class GatewayServer {
     /** Stops accepting requests, and gives running requests a short time to finish. */
     public Future<Void> close() {
         watchHub.close();
-        return server.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS);
+        return server.map(open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS))
+                .orElseGet(Future::succeededFuture);
     }
 
     /** The URL at which this node reaches its own HTTP port. */
     public String localUrl() {
-        return settings.http().localUrl(server.actualPort());
+        return settings.http().localUrl(actualPort());
+    }
+
+    private int actualPort() {
+        return server.map(HttpServer::actualPort).orElse(0);
+    }
+
+    /** The options for a client that connects to the HTTP ports of this node and of other nodes. */
+    public HttpClientOptions clientOptions() {
+        return https.map(Https::clientOptions).orElseGet(HttpClientOptions::new);
     }
 
     public void runOnMainLoop(Runnable task) {
@@ -268,7 +288,7 @@ public final class GatewayServer {
                 session,
                 number,
                 lanes,
-                settings.http().url(server.actualPort()),
+                settings.http().url(actualPort()),
                 settings.zone(),
                 VERSION);
     }

@@ -6,6 +6,7 @@ import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HttpListenerSettings;
+import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
@@ -46,6 +47,7 @@ public record ServerSettings(
         List<SettingGroup> groups = new ArrayList<>(List.of(
                 GROUP,
                 HttpListenerSettings.GROUP,
+                HttpsSettings.GROUP,
                 AuthSettings.GROUP,
                 ClusterSettings.GROUP,
                 HttpApiSettings.GROUP,

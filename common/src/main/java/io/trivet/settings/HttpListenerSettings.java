@@ -12,7 +12,12 @@ import java.util.Optional;
  * @param allowedHosts the names allowed in the Host header, besides IP addresses and {@code localhost}
  */
 public record HttpListenerSettings(
-        String host, int port, String advertisedHost, Optional<URI> publicUrl, List<String> allowedHosts) {
+        String host,
+        int port,
+        String advertisedHost,
+        Optional<URI> publicUrl,
+        List<String> allowedHosts,
+        Optional<HttpsSettings> https) {
 
     private static final List<String> WILDCARD_ADDRESSES = List.of("0.0.0.0", "::", "[::]");
 
@@ -48,7 +53,8 @@ public record HttpListenerSettings(
                 configuration.get(HTTP_PORT),
                 WILDCARD_ADDRESSES.contains(host) ? clusterHost : host,
                 configuration.get(PUBLIC_URL),
-                configuration.get(ALLOWED_HOSTS));
+                configuration.get(ALLOWED_HOSTS),
+                HttpsSettings.read(configuration));
     }
 
     /** The URL that this node advertises to clients. */
@@ -61,8 +67,8 @@ public record HttpListenerSettings(
         return url(WILDCARD_ADDRESSES.contains(host) ? "127.0.0.1" : host, actualPort);
     }
 
-    private static String url(String host, int port) {
+    private String url(String host, int port) {
         boolean needsBrackets = host.contains(":") && !host.startsWith("[");
-        return "http://" + (needsBrackets ? "[" + host + "]" : host) + ":" + port;
+        return (https.isPresent() ? "https://" : "http://") + (needsBrackets ? "[" + host + "]" : host) + ":" + port;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,16 @@ class ConnectionMemoryTest {
     private static final String HEAD = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
     private static final String MANY_FIELDS = "a:b\r\n".repeat(3_000);
 
-    private final HttpTestServer server = new HttpTestServer();
+    private HttpTestServer server;
+
+    HttpTestServer start() {
+        return new HttpTestServer();
+    }
+
+    @BeforeEach
+    void open() {
+        server = start();
+    }
 
     @AfterEach
     void close() {

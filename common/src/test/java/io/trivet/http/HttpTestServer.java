@@ -8,6 +8,7 @@ import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
+import io.trivet.http.secure.Https;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.server.VertxScheduler;
 import io.vertx.core.Context;
@@ -36,6 +37,7 @@ final class HttpTestServer implements AutoCloseable {
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
     private final Authenticator authenticator;
+    private final Optional<Https> https;
     private HttpApi api;
     private WatchHub hub;
     private RawHttpClient client;
@@ -53,7 +55,12 @@ final class HttpTestServer implements AutoCloseable {
     }
 
     HttpTestServer(HttpApiSettings settings, WatchSettings watch, Authenticator authenticator) {
+        this(settings, watch, authenticator, Optional.empty());
+    }
+
+    HttpTestServer(HttpApiSettings settings, WatchSettings watch, Authenticator authenticator, Optional<Https> https) {
         this.authenticator = authenticator;
+        this.https = https;
         this.watch = watch;
         Promise<HttpServer> listening = Promise.promise();
         vertx.getOrCreateContext()
@@ -89,7 +96,7 @@ final class HttpTestServer implements AutoCloseable {
                 memory);
         Router router = Router.router(vertx);
         api.mount(router);
-        return api.createServer(router, "127.0.0.1", 0).listen();
+        return api.createServer(router, "127.0.0.1", 0, https).listen();
     }
 
     static void awaitThat(BooleanSupplier holds) {
@@ -133,7 +140,13 @@ final class HttpTestServer implements AutoCloseable {
     }
 
     RawHttpClient connect() {
-        return new RawHttpClient(port);
+        return https.map(tls -> new RawHttpClient(
+                        port, tls.certificates().current().sslContext().getSocketFactory()))
+                .orElseGet(() -> new RawHttpClient(port));
+    }
+
+    int port() {
+        return port;
     }
 
     /** Clears the state that an earlier test left. */

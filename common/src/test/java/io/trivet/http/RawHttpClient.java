@@ -13,17 +13,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import javax.net.SocketFactory;
 
 /** An HTTP client that sends arbitrary bytes and parses responses strictly. */
 final class RawHttpClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
 
-    private final Socket socket;
+    final Socket socket;
     private final InputStream in;
 
     RawHttpClient(int port) {
+        this(port, SocketFactory.getDefault());
+    }
+
+    RawHttpClient(int port, SocketFactory sockets) {
         try {
-            socket = new Socket(InetAddress.getLoopbackAddress(), port);
+            socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
             in = new BufferedInputStream(socket.getInputStream());

@@ -15,13 +15,17 @@ class SlowReaderTest {
     /** Takes 6 MiB as JSON, which exceeds the socket buffers. */
     private static final String VALUE = "\1".repeat(MIB);
 
+    HttpTestServer start(HttpApiSettings settings) {
+        return new HttpTestServer(settings);
+    }
+
     private static RawHttpClient askWithoutReading(HttpTestServer server) {
         return server.connect().send(HttpTestServer.request("GET", "/kv/large", new byte[0]));
     }
 
     @Test
     void largeAnswersAreRefusedAboveTheBudgetWhileSmallOnesAreServed() {
-        try (HttpTestServer server = new HttpTestServer()) {
+        try (HttpTestServer server = start(HttpApiSettings.DEFAULTS)) {
             server.put("/v1/kv/large", VALUE).is(201);
             List<RawHttpClient> slow = IntStream.range(0, 12)
                     .mapToObj(i -> askWithoutReading(server))
@@ -36,8 +40,8 @@ class SlowReaderTest {
 
     @Test
     void aClientThatDoesNotReadLosesItsAnswerAfterTheContentTimeout() {
-        try (HttpTestServer server = new HttpTestServer(
-                HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
+        try (HttpTestServer server =
+                start(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
             server.put("/v1/kv/large", VALUE).is(201);
             try (RawHttpClient slow = askWithoutReading(server)) {
                 HttpTestServer.awaitThat(() -> server.memory.used() > 5 * MIB);
@@ -49,7 +53,7 @@ class SlowReaderTest {
 
     @Test
     void aBatchGivesWayToSingleValues() {
-        try (HttpTestServer server = new HttpTestServer();
+        try (HttpTestServer server = start(HttpApiSettings.DEFAULTS);
                 RawHttpClient batch = server.connect()) {
             server.memory.reserve(20 * MIB);
             batch.send("POST /v1/batch HTTP/1.1\r\nHost: localhost\r\nContent-Length: 8000000\r\n\r\n")

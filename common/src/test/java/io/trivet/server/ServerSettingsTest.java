@@ -28,7 +28,8 @@ final class ServerSettingsTest {
         assertEquals("default", settings.zone());
         assertEquals(Logging.Format.TEXT, settings.logFormat());
         assertEquals(
-                new HttpListenerSettings("127.0.0.1", 8000, "127.0.0.1", Optional.empty(), List.of("localhost")),
+                new HttpListenerSettings(
+                        "127.0.0.1", 8000, "127.0.0.1", Optional.empty(), List.of("localhost"), Optional.empty()),
                 settings.http());
         assertEquals(
                 new ClusterSettings(

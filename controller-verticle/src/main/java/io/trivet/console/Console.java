@@ -36,7 +36,8 @@ public final class Console {
         this.cluster = server.backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
         this.eventLog = new EventLog(scheduler::wallClockMillis);
-        this.probes = new ProbeClientManager(vertx, cluster, server::localUrl, updates, scheduler);
+        this.probes =
+                new ProbeClientManager(vertx, cluster, server::localUrl, server::clientOptions, updates, scheduler);
         server.onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =

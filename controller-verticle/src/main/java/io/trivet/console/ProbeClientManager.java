@@ -12,6 +12,7 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.Caller;
 import io.trivet.membership.NodeHealth;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,7 @@ final class ProbeClientManager {
     private final Vertx vertx;
     private final ClusterInfo cluster;
     private final Supplier<String> localUrl;
+    private final Supplier<HttpClientOptions> clientOptions;
     private final LiveUpdates updates;
     private final Scheduler scheduler;
 
@@ -51,10 +53,16 @@ final class ProbeClientManager {
      * @param localUrl the URL at which this controller reaches itself; its public URL may not work locally
      */
     ProbeClientManager(
-            Vertx vertx, ClusterInfo cluster, Supplier<String> localUrl, LiveUpdates updates, Scheduler scheduler) {
+            Vertx vertx,
+            ClusterInfo cluster,
+            Supplier<String> localUrl,
+            Supplier<HttpClientOptions> clientOptions,
+            LiveUpdates updates,
+            Scheduler scheduler) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.localUrl = localUrl;
+        this.clientOptions = clientOptions;
         this.updates = updates;
         this.scheduler = scheduler;
 
@@ -136,7 +144,7 @@ final class ProbeClientManager {
     }
 
     private ProbeClient newClient(String preferredNode, ClusterMap map) {
-        ProbeHttpClient sharedHttp = http.orElseGet(() -> new ProbeHttpClient(vertx, token));
+        ProbeHttpClient sharedHttp = http.orElseGet(() -> new ProbeHttpClient(vertx, clientOptions.get(), token));
         http = Optional.of(sharedHttp);
         String self = cluster.self().node().name();
         return new ProbeClient(

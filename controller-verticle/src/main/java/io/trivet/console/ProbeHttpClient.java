@@ -1,5 +1,6 @@
 package io.trivet.console;
 
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.trivet.core.data.OperationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,9 +14,13 @@ import io.vertx.core.http.RequestOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends the HTTP requests of all probe clients. */
 final class ProbeHttpClient {
+    private static final Logger LOG = LoggerFactory.getLogger(ProbeHttpClient.class);
     private static final long CLIENT_TIMEOUT_MILLIS = 2_500;
     private static final long SERVER_TIMEOUT_MILLIS = 2_000;
     private static final int MAX_CONNECTIONS = 16;
@@ -23,11 +28,11 @@ final class ProbeHttpClient {
 
     private final HttpClient client;
     private final Optional<String> token;
+    private boolean warnedOfTls;
 
-    ProbeHttpClient(Vertx vertx, Optional<String> token) {
+    ProbeHttpClient(Vertx vertx, HttpClientOptions options, Optional<String> token) {
         this.client = vertx.createHttpClient(
-                new HttpClientOptions()
-                        .setConnectTimeout((int) CLIENT_TIMEOUT_MILLIS)
+                options.setConnectTimeout((int) CLIENT_TIMEOUT_MILLIS)
                         .setIdleTimeout(10)
                         .setIdleTimeoutUnit(TimeUnit.SECONDS),
                 new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS));
@@ -72,7 +77,22 @@ final class ProbeHttpClient {
         return Future.succeededFuture(options)
                 .compose(client::request)
                 .compose(request -> request.send(Buffer.buffer(content)))
-                .compose(response -> readReply(method, response));
+                .compose(response -> readReply(method, response))
+                .onFailure(failure -> warnOnceOfTls(target, failure));
+    }
+
+    /** Without this warning, a wrong certificate would look like a node that is down. */
+    private void warnOnceOfTls(ProbeNodeOrder.Target target, Throwable failure) {
+        Throwable cause = failure.getCause();
+        if (!warnedOfTls
+                && cause instanceof SSLHandshakeException
+                && !(cause instanceof SslHandshakeTimeoutException)) {
+            warnedOfTls = true;
+            LOG.warn(
+                    "the console's clients cannot connect to {}: {}. Check HTTP_CERTS of both nodes.",
+                    target.url(),
+                    cause.getMessage());
+        }
     }
 
     /** Headers are sent with one byte per character, and the server decodes those bytes as UTF-8. */

@@ -5,6 +5,7 @@ import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HttpListenerSettings;
+import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
@@ -163,7 +164,8 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param nodeCertificateName a certificate with this DNS name belongs to a node, and never to a user
      * @param hosts the allowed host names, in addition to {@code localhost} and IP addresses
      */
-    public record Access(AuthSettings auth, String nodeCertificateName, List<String> hosts) {
+    public record Access(
+            AuthSettings auth, String nodeCertificateName, List<String> hosts, boolean certificateRequired) {
         public static final Access DEFAULTS = new Access(AuthSettings.DEFAULTS, "node.trivet.internal", List.of());
 
         public static final String ANY_HOST = "*";
@@ -172,12 +174,22 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             hosts = List.copyOf(hosts);
         }
 
+        public Access(AuthSettings auth, String nodeCertificateName, List<String> hosts) {
+            this(auth, nodeCertificateName, hosts, false);
+        }
+
         /** Also allows the names that this node advertises. */
         static Access of(HttpListenerSettings http, AuthSettings auth) {
             List<String> hosts = new ArrayList<>(http.allowedHosts());
             hosts.add(http.advertisedHost());
             http.publicUrl().map(URI::getHost).ifPresent(hosts::add);
-            return new Access(auth, DEFAULTS.nodeCertificateName(), hosts);
+            return new Access(
+                    auth,
+                    DEFAULTS.nodeCertificateName(),
+                    hosts,
+                    http.https()
+                            .filter(HttpsSettings::requiresClientCertificates)
+                            .isPresent());
         }
     }
 

@@ -6,8 +6,8 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the TLS handshake of one connection within the limits of {@link PendingHandshakes}. It stops reading while a step
- * waits or runs, because the input would pile up.
+ * Runs the TLS handshake of one connection within the limits of {@link PendingHandshakes}. It stops reading while a
+ * step waits or runs, because the input would pile up.
  */
 final class HttpsHandshake extends ChannelOutboundHandlerAdapter implements Executor {
     /** An estimate for the keys, hashes and negotiation state of Java's TLS. */

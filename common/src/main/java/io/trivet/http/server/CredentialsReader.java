@@ -1,6 +1,7 @@
 package io.trivet.http.server;
 
 import io.trivet.auth.Credentials;
+import io.trivet.http.backend.HttpApiSettings;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -20,12 +21,22 @@ final class CredentialsReader {
     private static final Credentials NONE = new Credentials.None();
 
     private final String nodeCertificateName;
+    private final boolean certificateRequired;
 
-    CredentialsReader(String nodeCertificateName) {
-        this.nodeCertificateName = nodeCertificateName;
+    CredentialsReader(HttpApiSettings.Access access) {
+        this.nodeCertificateName = access.nodeCertificateName();
+        this.certificateRequired = access.certificateRequired();
     }
 
+    /** Throws a {@link ProblemException} if the request lacks a certificate that this node requires. */
     Credentials read(HttpServerRequest request) {
+        if (certificateRequired && !hasValidCertificate(request)) {
+            throw new ProblemException(
+                            ProblemType.UNAUTHENTICATED,
+                            "This node requires a valid client certificate. Nothing was changed."
+                                    + " Connect again with one, such as: curl --cert tls.crt --key tls.key")
+                    .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
+        }
         List<String> headers = request.headers().getAll(HttpHeaders.AUTHORIZATION);
         if (headers.isEmpty()) {
             return request.isSSL() ? readCertificate(request) : NONE;
@@ -36,6 +47,17 @@ final class CredentialsReader {
         // ISO-8859-1 restores the raw bytes of the header.
         byte[] token = headers.get(0).substring(SCHEME.length()).strip().getBytes(StandardCharsets.ISO_8859_1);
         return new Credentials.BearerToken(new String(token, StandardCharsets.UTF_8));
+    }
+
+    /** The handshake has verified the certificate, but a connection or a resumed session can outlive it. */
+    private static boolean hasValidCertificate(HttpServerRequest request) {
+        try {
+            return request.isSSL()
+                    && request.sslSession().getPeerCertificates()[0] instanceof X509Certificate certificate
+                    && certificate.getNotAfter().getTime() >= System.currentTimeMillis();
+        } catch (SSLPeerUnverifiedException missing) {
+            return false;
+        }
     }
 
     private Credentials readCertificate(HttpServerRequest request) {

@@ -33,8 +33,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
         this.settings = settings;
         this.routes = routes;
         this.guard = new AccessGuard(settings.access());
-        this.callers = new CallerVerifier(
-                vertx, authenticator, new CredentialsReader(settings.access().nodeCertificateName()));
+        this.callers = new CallerVerifier(vertx, authenticator, new CredentialsReader(settings.access()));
         this.limiter = limiter;
         this.telemetry = telemetry;
         this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);
