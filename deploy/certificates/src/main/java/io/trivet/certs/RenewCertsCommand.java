@@ -58,7 +58,7 @@ final class RenewCertsCommand extends CertsSubcommand {
         }
         print(
                 changed
-                        ? "%nCopy the renewed directories to their machines. Nodes need no restart; PostgreSQL needs a reload."
+                        ? "%nCopy the directories to their machines. Nodes need no restart; PostgreSQL needs a reload."
                         : "Nothing to renew.");
         warnIfExpiring(authority, lifetime.get());
     }
