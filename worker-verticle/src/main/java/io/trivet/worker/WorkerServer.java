@@ -12,6 +12,7 @@ import io.trivet.server.LineageSource;
 import io.trivet.server.VertxScheduler;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.StoreContext;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.WorkerDatabase;
@@ -56,6 +57,7 @@ final class WorkerServer implements LineageSource {
     private final ClusterMembership membership;
     private final GatewayServer gateway;
     private final LaneGroup lanes;
+    private Optional<PostgresLogin> login = Optional.empty();
     private Optional<WorkerDatabase> database = Optional.empty();
     private Optional<WorkerState> workerState = Optional.empty();
     private Optional<LeadershipManager> leadership = Optional.empty();
@@ -87,7 +89,20 @@ final class WorkerServer implements LineageSource {
 
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
     Future<Void> start() {
-        return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> openDatabase());
+        return loadLogin()
+                .compose(loaded -> membership.checkPorts())
+                .compose(free -> gateway.listen())
+                .onSuccess(listening -> openDatabase());
+    }
+
+    private Future<PostgresLogin> loadLogin() {
+        return vertx.executeBlocking(() -> new PostgresLogin(settings.postgres()))
+                .map(loaded -> {
+                    loaded.watch(vertx);
+                    loaded.registerMetrics(gateway.metrics());
+                    login = Optional.of(loaded);
+                    return loaded;
+                });
     }
 
     private void openDatabase() {
@@ -103,7 +118,7 @@ final class WorkerServer implements LineageSource {
     }
 
     private StoreContext storeContext(Scheduler loopScheduler) {
-        return new StoreContext(vertx, settings.postgres(), settings.store(), loopScheduler);
+        return new StoreContext(vertx, login.orElseThrow(), settings.store(), loopScheduler);
     }
 
     private void onOpenFailed(Throwable cause) {

@@ -7,12 +7,13 @@ import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
+import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
-import io.vertx.pgclient.PgConnectOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Defines and reads the settings of a worker.
@@ -23,7 +24,7 @@ import java.util.UUID;
  */
 record WorkerSettings(
         ServerSettings server,
-        PgConnectOptions postgres,
+        PostgresSettings postgres,
         StoreSettings store,
         int lanes,
         LaneEnvironment.Tuning tuning,
@@ -38,21 +39,6 @@ record WorkerSettings(
 
     private static final int WORKER_CACHE_HEAP_DIVISOR = 4;
 
-    private static final Setting<String> POSTGRES_HOST =
-            Setting.of("POSTGRES_HOST", SettingType.TEXT, "127.0.0.1", "The host of this worker's PostgreSQL server.");
-    private static final Setting<Integer> POSTGRES_PORT =
-            Setting.of("POSTGRES_PORT", SettingType.PORT, "5432", "The port of PostgreSQL.");
-    private static final Setting<String> POSTGRES_DATABASE = Setting.of(
-            "POSTGRES_DATABASE",
-            SettingType.TEXT,
-            "trivet",
-            "The database of this worker. Never share it with another worker, copy it, or restore"
-                    + " it from a backup.");
-    private static final Setting<String> POSTGRES_USER = Setting.of(
-            "POSTGRES_USER", SettingType.TEXT, "trivet", "The PostgreSQL user, which must own the database.");
-    private static final Setting<String> POSTGRES_PASSWORD = Setting.of(
-                    "POSTGRES_PASSWORD", SettingType.TEXT, "trivet", "The password of the PostgreSQL user.")
-            .asSecret();
     private static final Setting<Boolean> POSTGRES_ALLOW_DATA_LOSS = Setting.of(
             "POSTGRES_ALLOW_DATA_LOSS",
             SettingType.BOOLEAN,
@@ -113,26 +99,23 @@ record WorkerSettings(
             "Deletes all data of this worker and joins as a new worker, for example after a"
                     + " restore. To confirm, set it to the database's current identity.");
 
+    private static final List<Setting<?>> STORAGE = List.of(
+            POSTGRES_ALLOW_DATA_LOSS,
+            STORAGE_THREADS,
+            STALL_LIMIT,
+            PARTITION_CACHE_KEYS,
+            PARTITION_CACHE_SIZE,
+            WORKER_CACHE_SIZE,
+            PURGE_AFTER,
+            WATCH_HISTORY_KEYS,
+            WATCH_HISTORY_SIZE,
+            WATCH_VALUE_SIZE,
+            NEW_IDENTITY);
+
     static final SettingGroup GROUP = new SettingGroup(
             "Worker",
-            List.of(
-                    POSTGRES_HOST,
-                    POSTGRES_PORT,
-                    POSTGRES_DATABASE,
-                    POSTGRES_USER,
-                    POSTGRES_PASSWORD,
-                    POSTGRES_ALLOW_DATA_LOSS,
-                    STORAGE_THREADS,
-                    STALL_LIMIT,
-                    PARTITION_CACHE_KEYS,
-                    PARTITION_CACHE_SIZE,
-                    WORKER_CACHE_SIZE,
-                    PURGE_AFTER,
-                    WATCH_HISTORY_KEYS,
-                    WATCH_HISTORY_SIZE,
-                    WATCH_VALUE_SIZE,
-                    NEW_IDENTITY),
-            List.of());
+            Stream.concat(PostgresSettings.ALL.stream(), STORAGE.stream()).toList(),
+            PostgresSettings.RULES);
 
     static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP);
 
@@ -140,7 +123,7 @@ record WorkerSettings(
         StoreSettings store = StoreSettings.DEFAULT;
         return new WorkerSettings(
                 ServerSettings.read(configuration),
-                postgres(configuration),
+                new PostgresSettings(configuration),
                 configuration.get(POSTGRES_ALLOW_DATA_LOSS) ? store.allowingDataLoss() : store,
                 configuration.get(STORAGE_THREADS),
                 new LaneEnvironment.Tuning(
@@ -153,15 +136,6 @@ record WorkerSettings(
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
                 configuration.get(NEW_IDENTITY));
-    }
-
-    private static PgConnectOptions postgres(Configuration configuration) {
-        return new PgConnectOptions()
-                .setHost(configuration.get(POSTGRES_HOST))
-                .setPort(configuration.get(POSTGRES_PORT))
-                .setDatabase(configuration.get(POSTGRES_DATABASE))
-                .setUser(configuration.get(POSTGRES_USER))
-                .setPassword(configuration.get(POSTGRES_PASSWORD));
     }
 
     private static ConsensusSettings consensus(Configuration configuration) {

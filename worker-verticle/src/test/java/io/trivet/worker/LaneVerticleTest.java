@@ -9,6 +9,7 @@ import io.trivet.membership.ClusterMembership;
 import io.trivet.server.VertxScheduler;
 import io.trivet.settings.Configuration;
 import io.trivet.telemetry.Metrics;
+import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.StoreContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -51,7 +52,8 @@ class LaneVerticleTest {
                             0,
                             1,
                             1,
-                            new StoreContext(vertx, settings.postgres(), settings.store(), scheduler),
+                            new StoreContext(
+                                    vertx, new PostgresLogin(settings.postgres()), settings.store(), scheduler),
                             new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 1, 0), List.of(0L)),
                             membership.directory(),
                             settings.tuning(),

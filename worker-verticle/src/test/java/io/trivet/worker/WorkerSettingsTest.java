@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
+import io.trivet.worker.store.PostgresLogin;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
 import java.util.List;
@@ -49,17 +50,28 @@ final class WorkerSettingsTest {
 
     @Test
     void readsThePostgresConnection() {
-        PgConnectOptions postgres = read(json().put("POSTGRES_HOST", "db1")
-                        .put("POSTGRES_PORT", 5433)
-                        .put("POSTGRES_DATABASE", "one")
-                        .put("POSTGRES_USER", "me")
-                        .put("POSTGRES_PASSWORD", "secret"))
-                .postgres();
+        WorkerSettings settings = read(json().put("POSTGRES_HOST", "db1")
+                .put("POSTGRES_PORT", 5433)
+                .put("POSTGRES_DATABASE", "one")
+                .put("POSTGRES_USER", "me")
+                .put("POSTGRES_PASSWORD", "secret"));
+        PgConnectOptions postgres = new PostgresLogin(settings.postgres()).get();
         assertEquals("db1", postgres.getHost());
         assertEquals(5433, postgres.getPort());
         assertEquals("one", postgres.getDatabase());
         assertEquals("me", postgres.getUser());
         assertEquals("secret", postgres.getPassword());
+    }
+
+    @Test
+    void rejectsContradictoryLoginSettings() {
+        assertTrue(refused(json().put("POSTGRES_PASSWORD", "a").put("POSTGRES_PASSWORD_FILE", "b"))
+                .contains("only one"));
+        assertTrue(refused(json().put("POSTGRES_KEY", "a")).contains("together"));
+        assertTrue(refused(json().put("POSTGRES_KEY", "a").put("POSTGRES_CERT", "b"))
+                .contains("needs POSTGRES_CA"));
+        assertTrue(refused(json().put("POSTGRES_CA", "a").put("POSTGRES_HOST", "/run"))
+                .contains("Unix socket"));
     }
 
     @Test

@@ -41,22 +41,24 @@ final class PostgresConnections {
      * @param pipelined the maximum number of statements in flight
      */
     static Future<PgConnection> open(StoreContext context, String label, int pipelined) {
-        Map<String, String> session = new HashMap<>(context.server().getProperties());
+        PgConnectOptions server = context.server().get();
+        Map<String, String> session = new HashMap<>(server.getProperties());
         session.putAll(SESSION_SETTINGS);
         session.put("application_name", label);
-        PgConnectOptions options = new PgConnectOptions(context.server())
+        PgConnectOptions options = new PgConnectOptions(server)
                 .setProperties(session)
                 .setCachePreparedStatements(false)
                 // One extra slot, so that closing does not wait for responses that may never arrive.
                 .setPipeliningLimit(pipelined + 1);
-        Future<PgConnection> opening =
-                PgConnection.connect(context.vertx(), options).compose(connection -> disableTimeouts(connection));
+        PostgresLoginAttempt attempt = new PostgresLoginAttempt(options);
+        Future<PgConnection> opening = attempt.connect(context.vertx()).compose(PostgresConnections::disableTimeouts);
         long limit = context.settings().connectTimeoutMillis();
         return opening.timeout(limit, TimeUnit.MILLISECONDS)
                 // Close a connection that opens after the timeout.
                 .onFailure(cause -> opening.onSuccess(PostgresConnections::close))
                 .map(PostgresConnections::ignoreIdleErrors)
-                .recover(cause -> Future.failedFuture(StoreException.unreachable(context.server(), cause)));
+                .recover(cause ->
+                        Future.failedFuture(StoreException.unreachable(server, cause, attempt.explain(cause))));
     }
 
     private static Future<PgConnection> disableTimeouts(PgConnection connection) {

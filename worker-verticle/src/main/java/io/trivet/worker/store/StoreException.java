@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
@@ -97,14 +98,14 @@ public final class StoreException extends RuntimeException {
         return cause instanceof TimeoutException ? "timed out" : String.valueOf(cause.getMessage());
     }
 
-    static StoreException unreachable(PgConnectOptions server, Throwable cause) {
+    static StoreException unreachable(PgConnectOptions server, Throwable cause, Optional<String> explanation) {
         StoreException failure = from(cause);
         String reason = cause instanceof PgException ? failure.getMessage() : describe(cause);
         String where = server.getHost() + ":" + server.getPort() + "/" + server.getDatabase();
         // A file that is missing at connect time may be a library, which returns when its package is reinstalled.
         boolean mayComeBack = cause instanceof PgException error && FILE_MISSING.equals(error.getSqlState());
         Kind kind = mayComeBack ? Kind.UNAVAILABLE : failure.kind();
-        return new StoreException(kind, "cannot connect to " + where + ": " + reason, cause);
+        return new StoreException(kind, "cannot connect to " + where + ": " + explanation.orElse(reason), cause);
     }
 
     static StoreException timedOut(long seconds) {

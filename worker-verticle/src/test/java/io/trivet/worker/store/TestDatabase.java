@@ -169,7 +169,7 @@ final class TestDatabase implements AutoCloseable {
         WorkerRun(StoreTestLoop loop, PgConnectOptions options, StoreSettings settings, int lanes) {
             this.loop = loop;
             this.lanes = lanes;
-            this.context = new StoreContext(loop.vertx(), options, settings, loop.scheduler());
+            this.context = new StoreContext(loop.vertx(), () -> options, settings, loop.scheduler());
         }
 
         private Future<WorkerRun> start(Optional<UUID> identityToReset) {
