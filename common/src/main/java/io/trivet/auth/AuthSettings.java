@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param token the bearer token of one operator
  * @param off allows a node without users to listen beyond loopback
  */
-public record AuthSettings(Optional<String> token, Optional<Path> usersFile, boolean off) {
-    public static final AuthSettings DEFAULTS = new AuthSettings(Optional.empty(), Optional.empty(), false);
+public record AuthSettings(Optional<String> token, Optional<Path> usersFile, Optional<OidcSettings> oidc, boolean off) {
+    public static final AuthSettings DEFAULTS =
+            new AuthSettings(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     private static final Setting<Optional<String>> TOKEN = Setting.optional(
                     "TOKEN",
@@ -31,13 +32,20 @@ public record AuthSettings(Optional<String> token, Optional<Path> usersFile, boo
             SettingType.TEXT.where("off"::equalsIgnoreCase, "off"),
             "Lets a node without any token or user serve HTTP beyond loopback. Everyone is then an operator.");
 
+    private static final SettingGroup.Rule OIDC_HAS_USERS = new SettingGroup.Rule(
+            List.of(OidcSettings.OIDC_ISSUER, USERS_FILE),
+            settings -> settings.get(OidcSettings.OIDC_ISSUER).isEmpty()
+                    || settings.get(USERS_FILE).isPresent(),
+            "OIDC_ISSUER needs USERS_FILE, which gives the provider's subjects and groups their roles.");
+
     public static final SettingGroup GROUP =
-            new SettingGroup("Users", List.of(TOKEN, USERS_FILE, HTTP_AUTH), List.of());
+            new SettingGroup("Users", List.of(TOKEN, USERS_FILE, HTTP_AUTH), List.of(OIDC_HAS_USERS));
 
     public static AuthSettings read(Configuration configuration) {
         return new AuthSettings(
                 configuration.get(TOKEN),
                 configuration.get(USERS_FILE),
+                OidcSettings.read(configuration),
                 configuration.get(HTTP_AUTH).isPresent());
     }
 }

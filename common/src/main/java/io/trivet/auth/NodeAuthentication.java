@@ -23,13 +23,13 @@ public final class NodeAuthentication {
     private final Authenticator authenticator;
     private volatile Supplier<UserDirectory> users = () -> UserDirectory.EMPTY;
 
-    public NodeAuthentication(Vertx vertx, AuthSettings settings) {
+    public NodeAuthentication(Vertx vertx, AuthSettings settings, Optional<TokenVerifier> verifier) {
         this.vertx = vertx;
         this.settings = settings;
         this.authenticator = new Authenticator(
                 settings.token(),
                 settings.usersFile().map(file -> () -> users.get()),
-                Optional.empty(),
+                verifier,
                 System::currentTimeMillis);
     }
 

@@ -15,7 +15,7 @@ public record StoredToken(Bytes sha256, Instant expires) {
         return new StoredToken(hash(token), expires);
     }
 
-    static Bytes hash(String token) {
+    public static Bytes hash(String token) {
         try {
             return Bytes.of(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException impossible) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The content of a users file, indexed by name and by credentials. Immutable. */
 public final class UserDirectory {
@@ -14,13 +15,17 @@ public final class UserDirectory {
     private final Map<String, UserEntry> byName = new LinkedHashMap<>();
     private final Map<Bytes, Identity> byTokenHash = new HashMap<>();
     private final Map<String, User> byCommonName = new HashMap<>();
+    private final Map<String, User> bySubject = new HashMap<>();
+    private final Map<String, User> byGroup = new LinkedHashMap<>();
 
-    /** @throws IllegalArgumentException if a name, a token or a common name is not unique */
+    /** @throws IllegalArgumentException if a name, token, common name, subject or group is not unique */
     public UserDirectory(List<UserEntry> entries) {
         for (UserEntry entry : entries) {
             User user = entry.user();
             putOnce(byName, user.name(), entry, "the user '" + user.name() + "'");
             entry.commonName().ifPresent(name -> putOnce(byCommonName, name, user, "the common name '" + name + "'"));
+            entry.oidc().subjects().forEach(name -> putOnce(bySubject, name, user, "the subject '" + name + "'"));
+            entry.oidc().groups().forEach(name -> putOnce(byGroup, name, user, "the group '" + name + "'"));
             for (StoredToken token : entry.tokens()) {
                 Identity identity = new Identity(user, "token", Optional.of(token.expires()));
                 putOnce(byTokenHash, token.sha256(), identity, "the token " + token.id());
@@ -40,6 +45,15 @@ public final class UserDirectory {
 
     public Optional<User> byName(String name) {
         return Optional.ofNullable(byName.get(name)).map(UserEntry::user);
+    }
+
+    /** Returns the user with this subject, or else the first user in the file with one of these groups. */
+    public Optional<User> byOidcNames(String subject, Set<String> groups) {
+        return Optional.ofNullable(bySubject.get(subject))
+                .or(() -> byGroup.keySet().stream()
+                        .filter(groups::contains)
+                        .findFirst()
+                        .map(byGroup::get));
     }
 
     Optional<Identity> byTokenHash(Bytes sha256) {

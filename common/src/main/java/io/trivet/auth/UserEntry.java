@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param commonName the common name of the user's client certificates
  */
-public record UserEntry(User user, List<StoredToken> tokens, Optional<String> commonName) {
+public record UserEntry(User user, List<StoredToken> tokens, Optional<String> commonName, OidcNames oidc) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@+-]{0,127}");
 
     public UserEntry {
@@ -24,6 +24,6 @@ public record UserEntry(User user, List<StoredToken> tokens, Optional<String> co
     }
 
     public UserEntry withTokens(List<StoredToken> others) {
-        return new UserEntry(user, others, commonName);
+        return new UserEntry(user, others, commonName, oidc);
     }
 }

@@ -53,14 +53,21 @@ public final class UsersJson {
     }
 
     private static UserEntry readEntry(JsonNode json) {
-        allowOnly(json, "name", "role", "read", "write", "common_name", "tokens");
+        allowOnly(json, "name", "role", "read", "write", "common_name", "oidc_subjects", "oidc_groups", "tokens");
         User user = User.of(
                 requiredText(json, "name"),
                 UserRole.parse(requiredText(json, "role")),
                 list(json, "read", prefix -> asText(prefix, "a prefix")),
                 list(json, "write", prefix -> asText(prefix, "a prefix")));
         return new UserEntry(
-                user, list(json, "tokens", UsersJson::readToken).orElse(List.of()), text(json, "common_name"));
+                user,
+                list(json, "tokens", UsersJson::readToken).orElse(List.of()),
+                text(json, "common_name"),
+                new OidcNames(
+                        list(json, "oidc_subjects", name -> asText(name, "a subject"))
+                                .orElse(List.of()),
+                        list(json, "oidc_groups", name -> asText(name, "a group"))
+                                .orElse(List.of())));
     }
 
     private static StoredToken readToken(JsonNode json) {
@@ -147,6 +154,10 @@ public final class UsersJson {
     private static JsonObject toJson(UserEntry entry) {
         JsonObject json = toJson(entry.user());
         entry.commonName().ifPresent(name -> json.put("common_name", name));
+        if (!entry.oidc().equals(OidcNames.NONE)) {
+            json.put("oidc_subjects", entry.oidc().subjects())
+                    .put("oidc_groups", entry.oidc().groups());
+        }
         return json.put("tokens", entry.tokens().stream().map(UsersJson::toJson).toList());
     }
 

@@ -11,6 +11,7 @@ import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.secure.Https;
+import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.RouteTable;
@@ -64,6 +65,7 @@ public final class HttpApi {
             WatchService watchService,
             HttpApiSettings settings,
             Authenticator authenticator,
+            Optional<HttpAuditor> auditor,
             MemoryBudget memory) {
         // Clients must not be able to take the memory that replication needs.
         MemoryBudget clients = memory.part(memory.limit() * 4 / 5);
@@ -81,7 +83,7 @@ public final class HttpApi {
         this.routes = new RouteTable(
                 new ApiRoutes(vertx, scheduler, queued, watchService, settings, rebalance, clients).all(readOpenApi()));
         this.dispatcher = new HttpDispatcher(
-                vertx, settings, routes, authenticator, limiter, backend.telemetry(), backend.wallClock());
+                vertx, settings, routes, authenticator, auditor, limiter, backend.telemetry(), backend.wallClock());
         registerMetrics(backend.telemetry());
     }
 

@@ -1,6 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.auth.NodeAuthentication;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
@@ -61,7 +60,7 @@ public final class GatewayServer {
     private final WatchHub watchHub;
     private final Backend backend;
     private final Router router;
-    private final NodeAuthentication authentication;
+    private final HttpSecurity security;
     private final HttpApi api;
 
     private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
@@ -97,8 +96,7 @@ public final class GatewayServer {
         this.watchHub = createWatchHub();
         this.backend = createBackend();
         this.router = Router.router(vertx);
-        this.authentication =
-                new NodeAuthentication(vertx, settings.api().access().auth());
+        this.security = new HttpSecurity(vertx, membership.scheduler(), settings, metrics);
         this.api = createApi();
         api.mount(router);
         membership.maps().onNewer(gateway::updateMap);
@@ -156,7 +154,8 @@ public final class GatewayServer {
                 backend,
                 new WatchService(watchHub::watch, settings.watch().backlogBytes()),
                 settings.api(),
-                authentication.authenticator(),
+                security.authenticator(),
+                security.auditor(),
                 endpoint.memory());
     }
 
@@ -194,8 +193,7 @@ public final class GatewayServer {
     /** Completes when clients can connect. */
     public Future<Void> listen() {
         availability.start(membership.maps());
-        return authentication
-                .start(settings.http().host(), settings.http().https().isPresent())
+        return security.start(settings.http().host(), settings.http().https().isPresent())
                 .compose(started -> loadCertificates())
                 .onFailure(ServerStartup::logProblems)
                 .compose(loaded -> bind());
@@ -243,7 +241,8 @@ public final class GatewayServer {
     public Future<Void> close() {
         watchHub.close();
         return server.map(open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS))
-                .orElseGet(Future::succeededFuture);
+                .orElseGet(Future::succeededFuture)
+                .eventually(security::stop);
     }
 
     /** The URL at which this node reaches its own HTTP port. */

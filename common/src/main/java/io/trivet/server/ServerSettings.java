@@ -1,6 +1,8 @@
 package io.trivet.server;
 
+import io.trivet.audit.AuditSettings;
 import io.trivet.auth.AuthSettings;
+import io.trivet.auth.OidcSettings;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
@@ -14,12 +16,13 @@ import io.trivet.telemetry.Logging;
 import io.trivet.transport.cluster.ClusterSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The settings that workers and controllers have in common. */
 public record ServerSettings(
         String name,
         String zone,
-        Logging.Format logFormat,
+        Logs logs,
         HttpListenerSettings http,
         ClusterSettings cluster,
         HttpApiSettings api,
@@ -42,6 +45,9 @@ public record ServerSettings(
     private static final SettingGroup GROUP =
             new SettingGroup("Every node", List.of(NAME, ZONE, LOG_FORMAT), List.of());
 
+    /** The format of the node's own log, and its audit log if that is on. */
+    public record Logs(Logging.Format format, Optional<AuditSettings> audit) {}
+
     /** The common setting groups, followed by the groups of a worker or a controller. */
     public static List<SettingGroup> groupsWith(SettingGroup... roleGroups) {
         List<SettingGroup> groups = new ArrayList<>(List.of(
@@ -49,6 +55,8 @@ public record ServerSettings(
                 HttpListenerSettings.GROUP,
                 HttpsSettings.GROUP,
                 AuthSettings.GROUP,
+                OidcSettings.GROUP,
+                AuditSettings.GROUP,
                 ClusterSettings.GROUP,
                 HttpApiSettings.GROUP,
                 WatchSettings.GROUP,
@@ -63,7 +71,7 @@ public record ServerSettings(
         return new ServerSettings(
                 configuration.get(NAME),
                 configuration.get(ZONE),
-                configuration.get(LOG_FORMAT),
+                new Logs(configuration.get(LOG_FORMAT), AuditSettings.read(configuration)),
                 http,
                 cluster,
                 HttpApiSettings.read(configuration, http),

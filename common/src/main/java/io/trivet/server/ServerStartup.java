@@ -27,7 +27,7 @@ public final class ServerStartup {
         try {
             rejectClusteredVertx(vertx);
             Configuration configuration = Configuration.read(json, environment, groups);
-            Logging.setFormat(ServerSettings.read(configuration).logFormat());
+            Logging.setFormat(ServerSettings.read(configuration).logs().format());
             LOG.info("settings: {}", configuration.explicitValues(groups));
             return configuration;
         } catch (InvalidSettingsException invalid) {

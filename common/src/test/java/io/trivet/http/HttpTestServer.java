@@ -9,6 +9,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
+import io.trivet.http.server.HttpAuditor;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.server.VertxScheduler;
 import io.vertx.core.Context;
@@ -31,12 +32,13 @@ final class HttpTestServer implements AutoCloseable {
     final FakeAdminCluster cluster = new FakeAdminCluster();
     final InMemoryChangeSource leaders = new InMemoryChangeSource();
     final FakeBackend backend = new FakeBackend(workers);
-    private final Vertx vertx = Vertx.vertx();
+    final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);
     private final int port;
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
     private final Authenticator authenticator;
+    private final Optional<HttpAuditor> auditor;
     private final Optional<Https> https;
     private HttpApi api;
     private WatchHub hub;
@@ -59,7 +61,17 @@ final class HttpTestServer implements AutoCloseable {
     }
 
     HttpTestServer(HttpApiSettings settings, WatchSettings watch, Authenticator authenticator, Optional<Https> https) {
+        this(settings, watch, authenticator, https, Optional.empty());
+    }
+
+    HttpTestServer(
+            HttpApiSettings settings,
+            WatchSettings watch,
+            Authenticator authenticator,
+            Optional<Https> https,
+            Optional<HttpAuditor> auditor) {
         this.authenticator = authenticator;
+        this.auditor = auditor;
         this.https = https;
         this.watch = watch;
         Promise<HttpServer> listening = Promise.promise();
@@ -93,6 +105,7 @@ final class HttpTestServer implements AutoCloseable {
                 new WatchService(hub::watch, watch.backlogBytes()),
                 settings,
                 authenticator,
+                auditor,
                 memory);
         Router router = Router.router(vertx);
         api.mount(router);

@@ -26,7 +26,7 @@ final class ServerSettingsTest {
         ServerSettings settings = read(Map.of("TRIVET_NAME", "w1"));
         assertEquals("w1", settings.name());
         assertEquals("default", settings.zone());
-        assertEquals(Logging.Format.TEXT, settings.logFormat());
+        assertEquals(Logging.Format.TEXT, settings.logs().format());
         assertEquals(
                 new HttpListenerSettings(
                         "127.0.0.1", 8000, "127.0.0.1", Optional.empty(), List.of("localhost"), Optional.empty()),

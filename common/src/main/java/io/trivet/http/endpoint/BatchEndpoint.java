@@ -8,6 +8,7 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.RequestAudit;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
@@ -25,6 +26,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -65,8 +67,9 @@ public final class BatchEndpoint implements Endpoint {
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
         RequestLimiter.Ticket ticket = request.ticket();
         Caller caller = request.caller();
+        Optional<RequestAudit> audit = request.audit();
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
-                .compose(items -> new Execution(service, caller, items, pacer, ticket).start());
+                .compose(items -> new Execution(service, caller, audit, items, pacer, ticket).start());
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */
@@ -76,6 +79,7 @@ public final class BatchEndpoint implements Endpoint {
 
         private final KeyValueService service;
         private final Caller caller;
+        private final Optional<RequestAudit> batchAudit;
         private final List<BatchItem> items;
         private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
         private final BatchPacer pacer;
@@ -89,11 +93,13 @@ public final class BatchEndpoint implements Endpoint {
         Execution(
                 KeyValueService service,
                 Caller caller,
+                Optional<RequestAudit> batchAudit,
                 List<BatchItem> items,
                 BatchPacer pacer,
                 RequestLimiter.Ticket ticket) {
             this.service = service;
             this.caller = caller;
+            this.batchAudit = batchAudit;
             this.items = items;
             this.pacer = pacer;
             this.results =
@@ -137,15 +143,20 @@ public final class BatchEndpoint implements Endpoint {
             BatchItem item = items.get(index);
             int bytes = item.action() instanceof Action.Put put ? put.value().length() : 0;
             long millis = pacer.millisLeft();
+            Optional<RequestAudit> audit = batchAudit
+                    .filter(batch -> !item.isRead())
+                    .map(batch -> batch.forOperation(index).describeWrite(item.key(), item.action(), item.id()));
             inFlight++;
             bytesInFlight += bytes;
             Future.succeededFuture()
-                    .compose(now -> keysInDoubt.contains(item.key()) ? skipAfterUnknownOutcome() : run(item, millis))
+                    .compose(now ->
+                            keysInDoubt.contains(item.key()) ? skipAfterUnknownOutcome() : run(item, millis, audit))
                     .onComplete(result -> {
                         inFlight--;
                         bytesInFlight -= bytes;
                         pacer.recordLatency(millis - pacer.millisLeft());
                         if (result.failed()) {
+                            audit.ifPresent(write -> write.fail(result.cause()));
                             recordFailure(index, result.cause());
                         } else {
                             results.set(index, result.result());
@@ -157,7 +168,7 @@ public final class BatchEndpoint implements Endpoint {
                     });
         }
 
-        private Future<byte[]> run(BatchItem item, long millis) {
+        private Future<byte[]> run(BatchItem item, long millis, Optional<RequestAudit> audit) {
             if (pacer.isTooLate()) {
                 return Future.failedFuture(new ProblemException(
                         ProblemType.UNAVAILABLE,
@@ -168,9 +179,11 @@ public final class BatchEndpoint implements Endpoint {
                 return service.readLinearizable(caller, item.key(), millis)
                         .map(stored -> results.ofRead(item.key(), stored));
             }
-            WriteOptions options = new WriteOptions(caller, item.condition(), millis, item.id());
-            return service.write(item.key(), item.action(), options)
-                    .map(receipt -> BatchResults.encode(item.key(), results.ofWrite(receipt)));
+            WriteOptions options = new WriteOptions(caller, audit, item.condition(), millis, item.id());
+            return service.write(item.key(), item.action(), options).map(receipt -> {
+                audit.ifPresent(write -> write.succeed(BatchResults.statusOf(receipt)));
+                return BatchResults.encode(item.key(), results.ofWrite(receipt));
+            });
         }
 
         /** A write with an unknown outcome may still take effect, and would then be applied out of order. */

@@ -58,11 +58,14 @@ final class BatchResults {
         return ApiResponse.of(200).body(ApiResponse.JSON, json.put((byte) '}').array());
     }
 
+    static int statusOf(WriteReceipt receipt) {
+        return receipt.reply().kind() == WriteReply.Kind.DELETED ? 204 : receipt.created() ? 201 : 200;
+    }
+
     JsonObject ofWrite(WriteReceipt receipt) {
         WriteReply reply = receipt.reply();
-        int status = reply.kind() == WriteReply.Kind.DELETED ? 204 : receipt.created() ? 201 : 200;
         JsonObject result = new JsonObject()
-                .put(STATUS, status)
+                .put(STATUS, statusOf(receipt))
                 .put("operation", receipt.id().toString())
                 .put("replica", receipt.replica());
         return reply.version() == 0

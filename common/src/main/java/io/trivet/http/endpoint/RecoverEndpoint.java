@@ -42,6 +42,7 @@ public final class RecoverEndpoint implements Endpoint {
         ClusterMap map = ClusterLookup.requireMap(cluster);
         WorkerSet lost = WorkerSet.of(
                 body.lost.stream().mapToInt(name -> findLostWorker(name, map)).toArray());
+        request.audit().ifPresent(audit -> audit.setWorkers(names.namesOf(lost)));
         String clusterId = map.clusterId().toString();
         if (!clusterId.equalsIgnoreCase(body.confirm)) {
             // deploy/local prints this text up to "Nothing was changed."

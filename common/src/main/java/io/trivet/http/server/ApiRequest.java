@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param pathVariable the part of the path that matched the route's variable, not yet decoded
  * @param authenticated empty only for routes that need no credentials
+ * @param audit empty if the audit log is off
  * @param ticket accounts for the memory that the request holds
  * @param disconnected completes if the client disconnects early; present only for long polls
  */
@@ -19,10 +20,11 @@ public record ApiRequest(
         QueryParameters query,
         byte[] body,
         Optional<Caller> authenticated,
+        Optional<RequestAudit> audit,
         RequestLimiter.Ticket ticket,
         Optional<Future<Void>> disconnected) {
     public ApiRequest withPathVariable(String variable) {
-        return new ApiRequest(headers, variable, query, body, authenticated, ticket, disconnected);
+        return new ApiRequest(headers, variable, query, body, authenticated, audit, ticket, disconnected);
     }
 
     public Caller caller() {

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 
 /** Authenticates the caller of a request, and again while the request stays open. Runs on the server's event loop. */
 final class CallerVerifier {
+    /** The field of a refusal that names the owner of a valid token without a user. */
+    static final String SUBJECT = "subject";
+
     private static final Logger LOG = LoggerFactory.getLogger(CallerVerifier.class);
     private static final long TIMEOUT_SECONDS = 10;
     private static final long RECHECK_MILLIS = 1_000;
@@ -76,9 +79,12 @@ final class CallerVerifier {
     }
 
     private static Future<Identity> refuse(Throwable cause) {
-        if (cause instanceof AuthenticationException) {
-            return Future.failedFuture(new ProblemException(ProblemType.UNAUTHENTICATED, cause.getMessage())
-                    .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\""));
+        if (cause instanceof AuthenticationException invalid) {
+            ProblemException problem = new ProblemException(ProblemType.UNAUTHENTICATED, cause.getMessage())
+                    .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
+            return Future.failedFuture(invalid.subject()
+                    .map(subject -> problem.withField(SUBJECT, subject))
+                    .orElse(problem));
         }
         LOG.debug("cannot verify a token", cause);
         return Future.failedFuture(new ProblemException(

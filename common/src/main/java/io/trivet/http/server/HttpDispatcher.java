@@ -8,6 +8,7 @@ import io.trivet.http.backend.TelemetrySource;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Starts an {@link HttpExchange} for each request, and holds the objects that all exchanges share. */
@@ -17,6 +18,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     final RouteTable routes;
     final AccessGuard guard;
     final CallerVerifier callers;
+    final Optional<HttpAuditor> auditor;
     final RequestLimiter limiter;
     final TelemetrySource telemetry;
     final ResponseWriter writer;
@@ -26,6 +28,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
             HttpApiSettings settings,
             RouteTable routes,
             Authenticator authenticator,
+            Optional<HttpAuditor> auditor,
             RequestLimiter limiter,
             TelemetrySource telemetry,
             LongSupplier wallClock) {
@@ -34,6 +37,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
         this.routes = routes;
         this.guard = new AccessGuard(settings.access());
         this.callers = new CallerVerifier(vertx, authenticator, new CredentialsReader(settings.access()));
+        this.auditor = auditor;
         this.limiter = limiter;
         this.telemetry = telemetry;
         this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);

@@ -24,6 +24,7 @@ final class HttpExchange {
     private final HttpServerRequest request;
     private final long startNanos = System.nanoTime();
     private final Ticket ticket;
+    private final Optional<RequestAudit> audit;
     private boolean accessesKeys;
     private String route = NO_ROUTE;
     private boolean isLongPoll;
@@ -33,6 +34,7 @@ final class HttpExchange {
         this.server = server;
         this.request = request;
         this.ticket = server.limiter.newTicket();
+        this.audit = server.auditor.map(auditor -> auditor.begin(request));
     }
 
     void start() {
@@ -43,6 +45,7 @@ final class HttpExchange {
             RequestTarget target = RequestTarget.parse(request.uri());
             Optional<Match> match = server.routes.find(request.method(), target.path());
             route = match.map(found -> found.route().path().toString()).orElse(NO_ROUTE);
+            audit.ifPresent(entry -> entry.setRoute(match, target));
             server.guard.check(request, target);
             // Only users learn that a path does not exist.
             Privilege privilege = match.map(found -> found.route().privilege()).orElse(Privilege.ROUTING);
@@ -66,6 +69,7 @@ final class HttpExchange {
         identified.onComplete(result -> {
             if (result.succeeded()) {
                 caller = Optional.of(result.result());
+                audit.ifPresent(entry -> entry.setCaller(result.result()));
                 next.run();
             } else {
                 fail(result.cause());
@@ -89,7 +93,13 @@ final class HttpExchange {
         }
     }
 
+    private void succeed(ApiResponse response) {
+        audit.ifPresent(entry -> entry.succeed(response.status()));
+        respond(response);
+    }
+
     void fail(Throwable failure) {
+        audit.ifPresent(entry -> entry.fail(failure));
         respond(errorResponse(failure));
     }
 
@@ -113,14 +123,24 @@ final class HttpExchange {
                     if (accessesKeys && !isLongPoll) {
                         ticket.acquireSlot();
                     }
+                    if (found.kind() == Route.Kind.ADMIN) {
+                        audit.ifPresent(RequestAudit::beginChange);
+                    }
                     Future<ApiResponse> response = found.endpoint()
                             .serve(new ApiRequest(
-                                    request.headers(), match.variable(), query, bytes, caller, ticket, disconnected()));
+                                    request.headers(),
+                                    match.variable(),
+                                    query,
+                                    bytes,
+                                    caller,
+                                    audit,
+                                    ticket,
+                                    disconnected()));
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
                 .map(response -> requireKeyCheck(found, response))
                 .map(this::reserveMemory)
-                .onComplete(result -> respond(result.succeeded() ? result.result() : errorResponse(result.cause())));
+                .onComplete(this::succeed, this::fail);
     }
 
     /** The caller may have lost access during the wait. Even a 404 would then reveal a change. */
@@ -219,6 +239,9 @@ final class HttpExchange {
     }
 
     private void endWhenRevoked(ApiResponse.StreamedBody stream, Future<Void> ended) {
-        server.callers.recheckUntil(ended, caller.orElseThrow(), refusal -> stream.revoke(refusal.getMessage()));
+        server.callers.recheckUntil(ended, caller.orElseThrow(), refusal -> {
+            audit.ifPresent(entry -> entry.fail(refusal));
+            stream.revoke(refusal.getMessage());
+        });
     }
 }

@@ -15,6 +15,7 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.RequestAudit;
 import io.trivet.http.service.ListParameters.ResultPage;
 import io.trivet.http.service.ReadResponse.Consistency;
 import io.vertx.core.Future;
@@ -42,9 +43,14 @@ public final class KeyValueService {
     /**
      * @param id the client's idempotency key, if it sent one
      */
-    public record WriteOptions(Caller caller, Precondition condition, long timeoutMillis, Optional<OperationId> id) {
+    public record WriteOptions(
+            Caller caller,
+            Optional<RequestAudit> audit,
+            Precondition condition,
+            long timeoutMillis,
+            Optional<OperationId> id) {
         public WriteOptions withCondition(Precondition other) {
-            return new WriteOptions(caller, other, timeoutMillis, id);
+            return new WriteOptions(caller, audit, other, timeoutMillis, id);
         }
     }
 
@@ -67,6 +73,7 @@ public final class KeyValueService {
     public WriteOptions writeOptions(ApiRequest request) {
         return new WriteOptions(
                 request.caller(),
+                request.audit(),
                 PreconditionParser.of(request),
                 timeoutMillis(request),
                 request.header(ApiHeaders.IDEMPOTENCY_KEY).map(RequestFieldParser::idempotencyKey));
@@ -82,6 +89,9 @@ public final class KeyValueService {
     }
 
     public Future<WriteReceipt> write(Bytes key, Action action, WriteOptions options) {
+        options.audit()
+                .ifPresent(
+                        audit -> audit.describeWrite(key, action, options.id()).beginChange());
         options.caller().require(key, action);
         User user = options.caller().user();
         int fingerprint = RequestFingerprint.of(key, action, options.condition());
@@ -92,9 +102,10 @@ public final class KeyValueService {
                 user.read().covers(key) ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 options.timeoutMillis(),
                 options.id());
-        return backend.operations()
-                .submit(operation)
-                .map(result -> outcomes.requireWritten(result, options.id().isPresent()));
+        return backend.operations().submit(operation).map(result -> {
+            options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
+            return outcomes.requireWritten(result, options.id().isPresent());
+        });
     }
 
     /** Reads at the consistency level that the request asks for. */

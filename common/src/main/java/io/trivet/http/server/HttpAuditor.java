@@ -1,0 +1,47 @@
+package io.trivet.http.server;
+
+import io.trivet.audit.AuditLog;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Starts a {@link RequestAudit} for each request, and tracks unfinished changes. Runs on the server's event loop. */
+public final class HttpAuditor {
+    private final AuditLog log;
+    private final Set<RequestAudit> unfinished = new LinkedHashSet<>();
+    private boolean stopped;
+
+    public HttpAuditor(AuditLog log) {
+        this.log = log;
+    }
+
+    public AuditLog log() {
+        return log;
+    }
+
+    RequestAudit begin(HttpServerRequest request) {
+        String address =
+                request.remoteAddress() == null ? "" : request.remoteAddress().hostAddress();
+        return new RequestAudit(this, address, request.method());
+    }
+
+    void track(RequestAudit change) {
+        if (stopped) {
+            throw new ProblemException(
+                    ProblemType.UNAVAILABLE, "This node is shutting down. Nothing was changed. Use another node.");
+        }
+        unfinished.add(change);
+    }
+
+    void forget(RequestAudit change) {
+        unfinished.remove(change);
+    }
+
+    /** Records the unfinished changes, because they may still take effect. Later changes are rejected. */
+    public void stop() {
+        stopped = true;
+        ProblemException unknown = new ProblemException(ProblemType.OUTCOME_UNKNOWN, "This node has stopped.");
+        List.copyOf(unfinished).forEach(change -> change.fail(unknown));
+    }
+}

@@ -1,0 +1,166 @@
+package io.trivet.http.server;
+
+import io.trivet.audit.AuditLine;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.OperationId;
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Collects the facts about one request, or one write of a batch, and makes at most one line of the audit log. It copies
+ * no URL, header or error message, because these may contain values or tokens.
+ */
+public final class RequestAudit {
+    private final HttpAuditor auditor;
+    private final String address;
+    private final HttpMethod method;
+    private Optional<RouteTable.Match> match = Optional.empty();
+    private String query = "";
+    private Optional<Caller> caller = Optional.empty();
+    private Optional<Bytes> key = Optional.empty();
+    private String action = "";
+    private Optional<OperationId> id = Optional.empty();
+    private String workers = "";
+    private OptionalInt index = OptionalInt.empty();
+    private boolean recorded;
+
+    RequestAudit(HttpAuditor auditor, String address, HttpMethod method) {
+        this.auditor = auditor;
+        this.address = address;
+        this.method = method;
+    }
+
+    void setRoute(Optional<RouteTable.Match> found, RequestTarget target) {
+        match = found;
+        query = target.query();
+    }
+
+    void setCaller(Caller authenticated) {
+        caller = Optional.of(authenticated);
+    }
+
+    /** Starts the audit of one operation of this batch. */
+    public RequestAudit forOperation(int position) {
+        RequestAudit operation = new RequestAudit(auditor, address, method);
+        operation.match = match;
+        operation.caller = caller;
+        operation.index = OptionalInt.of(position);
+        return operation;
+    }
+
+    public RequestAudit describeWrite(Bytes writtenKey, Action write, Optional<OperationId> clientId) {
+        key = Optional.of(writtenKey);
+        action = write.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        id = clientId;
+        return this;
+    }
+
+    public void setIdempotencyKey(OperationId used) {
+        id = Optional.of(used);
+    }
+
+    public void setWorkers(List<String> names) {
+        workers = String.join(",", names);
+    }
+
+    /** Call this before a change can take effect. Throws a {@link ProblemException} if the audit log has stopped. */
+    public void beginChange() {
+        auditor.track(this);
+    }
+
+    /** A successful batch has no key and gets no line, because each of its writes has one. */
+    public void succeed(int status) {
+        if (key.isPresent() || hasKind(Route.Kind.ADMIN)) {
+            record(changeEvent(), status, Optional.empty());
+        }
+    }
+
+    public void fail(Throwable failure) {
+        ProblemException problem = failure instanceof ProblemException known
+                ? known
+                : new ProblemException(ProblemType.INTERNAL_ERROR, "");
+        int status = problem.type().status();
+        boolean unverifiable = caller.isEmpty() && problem.type() == ProblemType.UNAVAILABLE;
+        boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+        if (status == 401 || status == 403 || unverifiable) {
+            record("refusal", status, Optional.of(problem));
+        } else if (match.isPresent() && !reads) {
+            record(changeEvent(), status, Optional.of(problem));
+        }
+    }
+
+    private String changeEvent() {
+        return hasKind(Route.Kind.DATA) ? "write" : "admin";
+    }
+
+    private boolean hasKind(Route.Kind kind) {
+        return match.isPresent() && match.get().route().kind() == kind;
+    }
+
+    private void record(String event, int status, Optional<ProblemException> problem) {
+        if (recorded) {
+            return;
+        }
+        recorded = true;
+        auditor.forget(this);
+        String route = match.map(found -> found.route().path().toString()).orElse("");
+        Optional<String> subject = caller.flatMap(known -> known.identity().subject())
+                .or(() -> problem.map(refusal -> refusal.toJson().getString(CallerVerifier.SUBJECT)));
+        AuditLine line = auditor.log()
+                .newLine(event)
+                .with("user", caller.map(known -> known.user().name()).orElse(""))
+                .with("auth", caller.map(known -> known.identity().method()).orElse(""))
+                .with("subject", subject.orElse(""))
+                .with("address", address)
+                .with("method", method.name())
+                .with("route", route)
+                .with("action", action)
+                .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(() -> requestedKey(route)))
+                .with("worker", route.contains("{id}") ? pathVariable() : workers)
+                .with("status", status)
+                .with("problem", problem.map(known -> known.type().urn()).orElse(""))
+                .with("idempotency_key", id.map(OperationId::toString).orElse(""));
+        index.ifPresent(position -> line.with("index", position));
+        if (caller.isPresent()) {
+            auditor.log().add(line);
+        } else {
+            auditor.log().addAnonymous(line);
+        }
+    }
+
+    /** Checks stop at the first forbidden key or prefix. */
+    private Optional<Bytes> lastCheckedKey() {
+        return caller.flatMap(known -> known.checks().stream().reduce((first, second) -> second))
+                .map(Caller.KeyCheck::key);
+    }
+
+    /** Finds the key of a request that did not reach its endpoint. */
+    private String requestedKey(String route) {
+        if (route.contains("{key}")) {
+            return pathVariable();
+        }
+        try {
+            QueryParameters parameters = QueryParameters.parse(query);
+            return Stream.of("key", "prefix")
+                    .filter(match.map(found -> found.route().parameters()).orElse(Set.of())::contains)
+                    .flatMap(name -> parameters.get(name).stream())
+                    .findFirst()
+                    .orElse("");
+        } catch (ProblemException malformed) {
+            return "";
+        }
+    }
+
+    private String pathVariable() {
+        String raw = match.orElseThrow().variable();
+        return StrictDecoding.percentDecode(raw)
+                .flatMap(StrictDecoding::decodeUtf8)
+                .orElse(raw);
+    }
+}

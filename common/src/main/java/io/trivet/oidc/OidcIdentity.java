@@ -1,0 +1,14 @@
+package io.trivet.oidc;
+
+import java.util.Set;
+
+/**
+ * The owner of a verified token.
+ *
+ * @param validUntil the end of the token's life in epoch milliseconds, including the allowed clock skew
+ */
+record OidcIdentity(String subject, Set<String> groups, long validUntil) {
+    OidcIdentity {
+        groups = Set.copyOf(groups);
+    }
+}

@@ -1,0 +1,53 @@
+package io.trivet.oidc;
+
+import com.nimbusds.jose.jwk.JWKSet;
+import io.trivet.core.data.Bytes;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Remembers valid tokens by their hash, and drops the least recently used. Forged tokens never get in. */
+final class VerifiedTokens {
+    static final int MAX_TOKENS = 8_192;
+
+    private static final int BYTES_PER_TOKEN = 1_024;
+    private static final int BYTES_PER_GROUP = 64;
+
+    private final Map<Bytes, OidcIdentity> identities = new LinkedHashMap<>(16, 0.75f, true);
+    private JWKSet verifiedWith = new JWKSet();
+    private long bytes;
+
+    Optional<OidcIdentity> find(Bytes hash, JWKSet keys, long wallClockMillis) {
+        forgetUnlessVerifiedWith(keys);
+        return Optional.ofNullable(identities.get(hash)).filter(identity -> wallClockMillis < identity.validUntil());
+    }
+
+    void add(Bytes hash, JWKSet keys, OidcIdentity identity) {
+        forgetUnlessVerifiedWith(keys);
+        if (identities.putIfAbsent(hash, identity) == null) {
+            bytes += sizeOf(identity);
+        }
+        Iterator<OidcIdentity> oldest = identities.values().iterator();
+        while (bytes > MAX_TOKENS * BYTES_PER_TOKEN) {
+            bytes -= sizeOf(oldest.next());
+            oldest.remove();
+        }
+    }
+
+    /** A token must stop working when the provider withdraws its key. */
+    private void forgetUnlessVerifiedWith(JWKSet keys) {
+        if (keys != verifiedWith) {
+            verifiedWith = keys;
+            identities.clear();
+            bytes = 0;
+        }
+    }
+
+    private static int sizeOf(OidcIdentity identity) {
+        return BYTES_PER_TOKEN
+                + identity.groups().stream()
+                        .mapToInt(group -> BYTES_PER_GROUP + 2 * group.length())
+                        .sum();
+    }
+}

@@ -1,0 +1,96 @@
+package io.trivet.server;
+
+import io.trivet.audit.AuditLog;
+import io.trivet.auth.AuthSettings;
+import io.trivet.auth.Authenticator;
+import io.trivet.auth.NodeAuthentication;
+import io.trivet.auth.OidcSettings;
+import io.trivet.auth.TokenVerifier;
+import io.trivet.core.Scheduler;
+import io.trivet.http.server.HttpAuditor;
+import io.trivet.oidc.OidcVerifier;
+import io.trivet.telemetry.Metrics;
+import io.trivet.tls.ReloadingTls;
+import io.trivet.tls.TlsFiles;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Starts and stops the services that guard a node's HTTP API: users, OpenID Connect and the audit log. */
+final class HttpSecurity {
+    private final Vertx vertx;
+    private final AuthSettings auth;
+    private final Optional<OidcVerifier> oidc;
+    private final NodeAuthentication authentication;
+    private final Optional<HttpAuditor> auditor;
+
+    HttpSecurity(Vertx vertx, Scheduler scheduler, ServerSettings settings, Metrics metrics) {
+        this.vertx = vertx;
+        this.auth = settings.api().access().auth();
+        this.oidc = auth.oidc().map(provider -> new OidcVerifier(vertx, scheduler, provider));
+        this.authentication = new NodeAuthentication(vertx, auth, oidc.map(TokenVerifier.class::cast));
+        this.auditor = settings.logs()
+                .audit()
+                .map(audit -> new HttpAuditor(new AuditLog(audit, settings.name(), System::currentTimeMillis)));
+        registerMetrics(metrics);
+    }
+
+    private void registerMetrics(Metrics metrics) {
+        metrics.gauge(
+                "oidc.provider.down",
+                "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0",
+                oidc,
+                verifier -> verifier.map(OidcVerifier::isProviderUp).orElse(true) ? 0 : 1);
+        for (AuditLog.Loss reason : AuditLog.Loss.values()) {
+            metrics.functionCounter(
+                    "audit.lost",
+                    "Lines that are missing from the audit log",
+                    auditor,
+                    source -> source.map(active -> active.log().lost(reason)).orElse(0L),
+                    "reason",
+                    reason.label());
+        }
+    }
+
+    Authenticator authenticator() {
+        return authentication.authenticator();
+    }
+
+    Optional<HttpAuditor> auditor() {
+        return auditor;
+    }
+
+    /** Fails with an {@link InvalidSettingsException} if the node must not listen. */
+    Future<Void> start(String httpHost, boolean https) {
+        return authentication
+                .start(httpHost, https)
+                .compose(loaded -> vertx.<Void>executeBlocking(() -> {
+                    auth.oidc().flatMap(OidcSettings::authorities).ifPresent(HttpSecurity::checkAuthorities);
+                    auditor.ifPresent(active -> active.log().start());
+                    return null;
+                }))
+                .onSuccess(opened -> oidc.ifPresent(OidcVerifier::start));
+    }
+
+    /** Otherwise a wrong file would look like an outage of the provider. */
+    private static void checkAuthorities(Path file) {
+        ReloadingTls.load(new TlsFiles("OIDC_CA", Optional.of(file), Optional.empty(), Optional.empty()))
+                .close();
+    }
+
+    /** Call this after the HTTP server has stopped. Completes when the audit log is written. */
+    Future<Void> stop() {
+        oidc.ifPresent(OidcVerifier::stop);
+        if (auditor.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        auditor.get().stop();
+        return vertx.executeBlocking(
+                () -> {
+                    auditor.get().log().close();
+                    return null;
+                },
+                false);
+    }
+}

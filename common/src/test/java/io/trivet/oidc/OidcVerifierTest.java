@@ -1,0 +1,269 @@
+package io.trivet.oidc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.OctetSequenceKey;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.util.Base64URL;
+import io.trivet.auth.AuthenticationException;
+import io.trivet.auth.Identity;
+import io.trivet.auth.UserDirectory;
+import io.trivet.auth.UsersJson;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.simulation.world.VirtualTime;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+final class OidcVerifierTest {
+    private static final UserDirectory USERS = UsersJson.parse(Path.of("users.json"), """
+            {"users": [{"name": "admins", "role": "operator", "oidc_groups": ["ops"]},
+                       {"name": "staff", "role": "viewer", "oidc_groups": ["all"]},
+                       {"name": "shop", "role": "client", "oidc_subjects": ["ada"]}]}
+            """);
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Context loop = vertx.getOrCreateContext();
+    private final ManualClock clock = new ManualClock();
+    private final TestOidcProvider provider = new TestOidcProvider(vertx, new HttpServerOptions());
+    private final String token = provider.sign(ada());
+    private OidcVerifier verifier = verifierWith(provider.settings());
+
+    @BeforeEach
+    void warmUp() {
+        provider.warmUp(vertx);
+    }
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    @Test
+    void onlyExplicitSubjectsAndGroupsSelectAUser() {
+        assertEquals("shop", userOf(provider.sign(provider.claims("ada", "ops"))));
+        assertEquals("admins", userOf(provider.sign(provider.claims("bob", "all", "ops"))));
+        assertEquals("staff", userOf(provider.sign(provider.claims("bob").put("groups", "all"))));
+        assertRejected("no user has", provider.sign(provider.claims("admins", "admins")));
+        assertRejected("no user has", provider.sign(provider.claims("ops", "ada")));
+        assertEquals(
+                USERS.entries(),
+                UsersJson.parse(Path.of("users.json"), UsersJson.format(USERS)).entries());
+    }
+
+    @Test
+    void claimsAreChecked() {
+        long now = clock.wallClockMillis() / 1_000;
+        assertRejected("'iss'", provider.sign(ada().put("iss", "https://other.example")));
+        assertRejected("'aud'", provider.sign(ada().put("aud", "trivet2")));
+        for (String claim : List.of("iss", "aud", "exp", "sub")) {
+            assertRejected("'" + claim + "'", provider.sign(ada().putNull(claim)));
+        }
+        assertRejected("has expired", provider.sign(ada().put("exp", now - 61)));
+        assertRejected("not valid yet", provider.sign(ada().put("nbf", now + 62)));
+        assertEquals("shop", userOf(provider.sign(ada().put("exp", now - 58).put("nbf", now + 58))));
+        assertEquals("shop", userOf(provider.sign(ada().put("aud", List.of("other", "trivet")))));
+        JWSHeader.Builder logout = new JWSHeader.Builder(JWSAlgorithm.ES256).type(new JOSEObjectType("logout+jwt"));
+        assertRejected("not an access token", TestOidcProvider.sign(ada(), provider.key, logout));
+    }
+
+    @Test
+    void otherClaimsCanNameTheOwner() {
+        verifier = verifierWith(
+                provider.settings().put("OIDC_SUBJECT_CLAIM", "email").put("OIDC_GROUPS_CLAIM", "realm.roles"));
+        JsonObject claims = ada().put("email", "bob@example.com").put("realm", Map.of("roles", List.of("ops")));
+
+        assertRejected("email_verified", provider.sign(claims));
+        assertEquals("admins", userOf(provider.sign(claims.put("email_verified", true))));
+    }
+
+    @Test
+    void forgedTokensAreRejected() throws Exception {
+        RSAKey rsa = new RSAKeyGenerator(2_048).keyID("rsa").generate();
+        provider.published.add(rsa);
+        assertEquals("shop", userOf(TestOidcProvider.sign(ada(), rsa, new JWSHeader.Builder(JWSAlgorithm.RS256))));
+        assertEquals("shop", userOf(token));
+
+        JWK publicKeyAsSecret = new OctetSequenceKey.Builder(rsa.toPublicKey().getEncoded())
+                .keyID("rsa")
+                .build();
+        assertRejected(
+                "algorithm",
+                TestOidcProvider.sign(ada(), publicKeyAsSecret, new JWSHeader.Builder(JWSAlgorithm.HS256)));
+        JWK foreign = TestOidcProvider.newKey("first");
+        assertRejected(
+                "signature",
+                TestOidcProvider.sign(
+                        ada(), foreign, new JWSHeader.Builder(JWSAlgorithm.ES256).jwk(foreign.toPublicJWK())));
+        String[] parts = token.split("\\.");
+        assertRejected(
+                "signature",
+                parts[0] + "." + Base64URL.encode(provider.claims("eve", "ops").encode()) + "." + parts[2]);
+        assertRejected("signature", parts[0] + "." + parts[1] + "." + Base64URL.encode(new byte[64]));
+        for (String header : List.of("{\"alg\":\"none\"}", "null", "", "{\"a\":".repeat(2_000))) {
+            assertRejected("well-formed", Base64URL.encode(header) + "." + parts[1] + ".");
+            assertRejected("well-formed", Base64URL.encode(header) + "." + parts[1] + "." + parts[2]);
+        }
+    }
+
+    @Test
+    void aCachedTokenExpiresAndFollowsTheUsersFile() {
+        userOf(token);
+
+        assertTrue(onLoop(() -> verifier.verify(token, UserDirectory.EMPTY).failed()));
+        advance(7_200_000);
+        assertRejected("has expired", token);
+    }
+
+    @Test
+    void anUnknownKeyCausesADownloadOnlyAfterAPause() {
+        userOf(token);
+        JWK next = TestOidcProvider.newKey("next");
+        provider.published.add(next);
+
+        assertRejected("does not publish", TestOidcProvider.sign(ada(), next));
+        assertEquals(1, provider.downloads.get());
+        advance(ProviderKeys.MIN_PAUSE_MILLIS);
+        assertEquals("shop", userOf(TestOidcProvider.sign(ada(), next)));
+    }
+
+    @Test
+    void aWithdrawnKeyEndsItsCachedTokens() {
+        loop.runOnContext(turn -> verifier.start());
+        userOf(token);
+        provider.published.clear();
+
+        advance(ProviderKeys.REFRESH_MILLIS);
+        while (onLoop(() -> verifier.verify(token, USERS).succeeded())) {
+            Thread.yield();
+        }
+        assertRejected("does not publish", token);
+    }
+
+    @Test
+    void anOutageAffectsOnlyUnknownKeys() {
+        provider.behavior = request -> request.connection().close();
+        assertUndecided(token);
+
+        provider.behavior = provider::serve;
+        advance(ProviderKeys.MIN_PAUSE_MILLIS);
+        assertEquals("shop", userOf(token));
+
+        provider.behavior = request -> request.response().end("<html>Maintenance</html>");
+        advance(ProviderKeys.MIN_PAUSE_MILLIS);
+        assertUndecided(TestOidcProvider.sign(ada(), TestOidcProvider.newKey("next")));
+        assertFalse(verifier.isProviderUp());
+        assertEquals("staff", userOf(provider.sign(provider.claims("bob", "all"))));
+    }
+
+    @Test
+    void aFloodIsBoundedAndDoesNotDelayKnownTokens() {
+        userOf(token);
+        CountDownLatch floodSent = new CountDownLatch(1);
+        vertx.createSharedWorkerExecutor("trivet-oidc")
+                .executeBlocking(() -> floodSent.await(1, TimeUnit.MINUTES), false);
+
+        List<Future<Identity>> flood = onLoop(() -> IntStream.range(0, OidcVerifier.MAX_WAITING_REQUESTS)
+                .mapToObj(i -> verifier.verify("a.b." + i, USERS))
+                .toList());
+        assertUndecided("one.too.many");
+        assertTrue(onLoop(() -> verifier.verify(token, USERS).succeeded()));
+
+        floodSent.countDown();
+        Future.join(flood).otherwiseEmpty().await();
+        assertEquals("staff", userOf(provider.sign(provider.claims("bob", "all"))));
+    }
+
+    @Test
+    void theCacheDropsTheOldestToken() {
+        VerifiedTokens cache = new VerifiedTokens();
+        JWKSet keys = new JWKSet();
+        for (int i = 0; i <= VerifiedTokens.MAX_TOKENS; i++) {
+            cache.add(Bytes.utf8("hash" + i), keys, new OidcIdentity("ada", Set.of(), 1));
+        }
+
+        assertTrue(cache.find(Bytes.utf8("hash0"), keys, 0).isEmpty());
+        assertTrue(cache.find(Bytes.utf8("hash1"), keys, 0).isPresent());
+    }
+
+    private JsonObject ada() {
+        return provider.claims("ada");
+    }
+
+    private OidcVerifier verifierWith(JsonObject settings) {
+        return new OidcVerifier(vertx, clock, TestOidcProvider.read(settings));
+    }
+
+    private String userOf(String jwt) {
+        return onLoop(() -> verifier.verify(jwt, USERS)).await().user().name();
+    }
+
+    private void assertRejected(String reason, String jwt) {
+        String message =
+                assertThrows(AuthenticationException.class, () -> userOf(jwt)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    private void assertUndecided(String jwt) {
+        assertFalse(assertThrows(Throwable.class, () -> userOf(jwt)) instanceof AuthenticationException);
+    }
+
+    private void advance(long millis) {
+        loop.runOnContext(turn -> clock.time.runUntil(clock.time.now() + millis));
+    }
+
+    private <T> T onLoop(Supplier<T> task) {
+        return Future.<T>future(result -> loop.runOnContext(turn -> result.complete(task.get())))
+                .await();
+    }
+
+    private static final class ManualClock implements Scheduler {
+        private final VirtualTime time = new VirtualTime();
+        private final long start = System.currentTimeMillis();
+
+        @Override
+        public long nowMillis() {
+            return time.now();
+        }
+
+        @Override
+        public long wallClockMillis() {
+            return start + time.now();
+        }
+
+        @Override
+        public Cancellable schedule(long millis, Runnable task) {
+            return time.schedule(millis, task);
+        }
+
+        @Override
+        public void runAtEndOfTurn(Runnable task) {
+            schedule(0, task);
+        }
+    }
+}
