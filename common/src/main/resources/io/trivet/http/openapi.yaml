@@ -1070,6 +1070,7 @@ components:
       description: |
         Required if the node has a token or users, unless a client certificate names the user. A request without valid
         credentials gets 401. A request that the user's role or key prefixes do not allow gets 403.
+        With `OIDC_ISSUER`, the token may be a JSON Web Token. A token that cannot be verified at the moment gets 503.
   parameters:
     Key:
       name: key
@@ -1517,6 +1518,7 @@ components:
         etag: { type: string, description: The current ETag of the key }
         version: { type: integer, description: The current version of the key; 0 if it does not exist }
         confirm: { type: string, description: The value to send as `confirm` }
+        subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
         index: { type: integer, description: The position of the malformed operation in a batch }
     ProblemType:
       description: Stable identifiers that programs can rely on

@@ -62,6 +62,7 @@ class VertxRunTest {
             process.destroy();
             assertTrue(process.waitFor(30, TimeUnit.SECONDS), "exits on SIGTERM");
         }
+        assertTrue(log("w1").matches("(?s).*\"key\":\"plum\",\"status\":201.*\"audit\":\"stop\".*"), this::logs);
     }
 
     /** After a pause, a node could not rejoin a cluster that the launcher has created. */
@@ -79,7 +80,7 @@ class VertxRunTest {
     private void startBoth(String... options) throws IOException {
         // A list with one element may be written without brackets.
         run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"), options);
-        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()), options);
+        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()).put("AUDIT_FILE", "stdout"), options);
     }
 
     private void run(String verticle, JsonObject settings, String... options) throws IOException {
