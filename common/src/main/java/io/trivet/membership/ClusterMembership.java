@@ -104,15 +104,18 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     }
 
     /**
-     * Fails if a cluster port is in use. Call this before anything that other nodes can notice. Otherwise a node that
-     * is started twice by mistake would make its first instance exit.
+     * Fails if a cluster port is in use, or lacks the certificates that it needs. Call this before anything that other
+     * nodes can notice. Otherwise a node that is started twice by mistake would make its first instance exit.
      */
     public Future<Void> checkPorts() {
-        return vertx.executeBlocking(() -> {
-            checkPort("CLUSTER_PORT", cluster.port());
-            checkPort("BUS_PORT", cluster.busPort());
-            return null;
-        });
+        return connection
+                .loadCertificates(vertx)
+                .onFailure(problem -> LOG.error("cannot start: {}", problem.getMessage()))
+                .compose(loaded -> vertx.executeBlocking(() -> {
+                    checkPort("CLUSTER_PORT", cluster.port());
+                    checkPort("BUS_PORT", cluster.busPort());
+                    return null;
+                }));
     }
 
     private void checkPort(String name, int port) {

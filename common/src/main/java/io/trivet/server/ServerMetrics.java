@@ -44,6 +44,7 @@ public final class ServerMetrics {
     }
 
     private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
+        connection.withCertificates(certificates -> certificates.registerMetrics(metrics));
         ClusterConnection.Counters counters = connection.counters();
         metrics.functionCounter(
                 "cluster.joins",

@@ -23,6 +23,9 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "io.vertx.",
             "io.trivet.transport.cluster.SessionFactory",
             "io.trivet.transport.cluster.PortLimits",
+            "io.trivet.transport.cluster.NodeDiscovery",
+            "io.trivet.transport.cluster.TlsHandshake",
+            "io.trivet.transport.cluster.TlsPort",
             "io.trivet.http.");
     private static final int ENTRIES_PER_WINDOW = 10;
     private static final long WINDOW_MILLIS = 60_000;

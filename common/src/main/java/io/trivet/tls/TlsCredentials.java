@@ -48,7 +48,7 @@ public final class TlsCredentials {
         return chain;
     }
 
-    Optional<PrivateKey> key() {
+    public Optional<PrivateKey> key() {
         return key;
     }
 

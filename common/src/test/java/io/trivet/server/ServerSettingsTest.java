@@ -9,6 +9,7 @@ import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.telemetry.Logging;
 import io.trivet.transport.cluster.ClusterSettings;
+import io.trivet.transport.cluster.ClusterTlsSettings;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,8 @@ final class ServerSettingsTest {
                         5701,
                         List.of(new HostPort("127.0.0.1", 5701)),
                         0,
-                        Duration.ofSeconds(5)),
+                        Duration.ofSeconds(5),
+                        ClusterTlsSettings.DEFAULT),
                 settings.cluster());
     }
 

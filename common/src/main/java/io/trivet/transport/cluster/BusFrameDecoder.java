@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.vertx.core.impl.buffer.VertxByteBufAllocator;
 import java.net.SocketAddress;
+import java.util.Optional;
 
 /**
  * Reads one connection of the event bus port, and passes only complete, valid frames to Vert.x. All connections of the
@@ -33,14 +34,15 @@ final class BusFrameDecoder extends SimpleChannelInboundHandler<ByteBuf> impleme
         this.limits = limits;
     }
 
-    /** A handler for the listening socket that adds a decoder to each accepted connection. */
-    static ChannelHandler installer() {
+    /** A handler for the listening socket that adds a decoder to each accepted connection, behind TLS. */
+    static ChannelHandler installer(Optional<TlsPort> tls) {
         PortLimits limits = new PortLimits("BUS_PORT", MAX_INCOMPLETE_BYTES);
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 Channel connection = (Channel) accepted;
                 connection.pipeline().addFirst(new BusFrameDecoder(connection, limits));
+                tls.ifPresent(port -> connection.pipeline().addFirst(new BusTlsHandler(port)));
                 context.fireChannelRead(connection);
             }
         };

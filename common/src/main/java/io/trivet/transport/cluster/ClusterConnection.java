@@ -1,6 +1,7 @@
 package io.trivet.transport.cluster;
 
 import io.trivet.memory.MemoryBudget;
+import io.trivet.tls.ReloadingTls;
 import io.trivet.transport.rpc.ClusterTransport;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -10,6 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /**
  * Keeps this node connected to the cluster. When a freeze or a fault ends the session, a new session starts with the
@@ -22,6 +24,8 @@ public final class ClusterConnection implements ClusterTransport {
     private final MemoryBudget memory = MemoryBudget.ofHeap();
     private final ClusterSession.Environment environment;
     private final SessionSupervisor supervisor;
+    private final Promise<Optional<ClusterTls>> tls = Promise.promise();
+    private boolean loadStarted;
     private boolean started;
 
     public ClusterConnection(String node, ClusterSettings settings, Listener listener) {
@@ -58,6 +62,25 @@ public final class ClusterConnection implements ClusterTransport {
     }
 
     /**
+     * Loads the certificates once, and then follows their files. Call it before {@link #start} to find mistakes early.
+     * It fails with an {@link InvalidSettingsException} if certificates are unfit or missing.
+     */
+    public synchronized Future<Void> loadCertificates(Vertx local) {
+        if (!loadStarted) {
+            loadStarted = true;
+            local.executeBlocking(() -> ClusterTls.load(environment.settings()), false)
+                    .onComplete(tls);
+            withCertificates(files -> files.watch(local));
+        }
+        return completeOn(local.getOrCreateContext(), tls.future().mapEmpty());
+    }
+
+    /** Calls the action when the certificates are loaded, or never if TLS is off. */
+    public void withCertificates(Consumer<ReloadingTls> action) {
+        tls.future().onSuccess(loaded -> loaded.map(ClusterTls::files).ifPresent(action));
+    }
+
+    /**
      * Joins the cluster. The future completes when the first session has started.
      *
      * @param local the node's unclustered Vert.x; it completes the future and lends one event loop to all sessions
@@ -65,12 +88,22 @@ public final class ClusterConnection implements ClusterTransport {
     public synchronized Future<Void> start(Vertx local) {
         checkNotStarted();
         started = true;
-        return completeOn(local.getOrCreateContext(), supervisor.start(new SessionFactory(environment, local)));
+        Context context = local.getOrCreateContext();
+        loadCertificates(local);
+        return completeOn(
+                context,
+                tls.future().compose(loaded -> supervisor.start(new SessionFactory(environment, context, loaded))));
     }
 
     /** Leaves the cluster permanently. */
     public synchronized Future<Void> stop(Vertx local) {
-        return started ? completeOn(local.getOrCreateContext(), supervisor.stop()) : Future.succeededFuture();
+        withCertificates(ReloadingTls::close);
+        if (!started) {
+            return Future.succeededFuture();
+        }
+        return completeOn(
+                local.getOrCreateContext(),
+                tls.future().compose(loaded -> supervisor.stop(), neverJoined -> Future.succeededFuture()));
     }
 
     /** A session registers all its addresses while it joins, because a later registration takes seconds. */

@@ -10,7 +10,13 @@ import java.util.List;
 
 /** The settings with which a node finds other nodes and is found by them. */
 public record ClusterSettings(
-        String name, String host, int port, List<HostPort> seedNodes, int busPort, Duration evictAfter) {
+        String name,
+        String host,
+        int port,
+        List<HostPort> seedNodes,
+        int busPort,
+        Duration evictAfter,
+        ClusterTlsSettings tls) {
     private static final SettingType<Duration> EVICTION = SettingType.DURATION.where(
             time -> time.toSeconds() >= 5 && time.toSeconds() <= 60 && time.toMillisPart() == 0,
             "a duration from 5s to 60s, in whole seconds");
@@ -53,8 +59,17 @@ public record ClusterSettings(
 
     public static final SettingGroup GROUP = new SettingGroup(
             "Cluster",
-            List.of(CLUSTER_NAME, CLUSTER_HOST, CLUSTER_PORT, SEED_NODES, BUS_PORT, EVICT_AFTER),
-            List.of(HOST_IS_NOT_WILDCARD, PORTS_DIFFER));
+            List.of(
+                    CLUSTER_NAME,
+                    CLUSTER_HOST,
+                    CLUSTER_PORT,
+                    SEED_NODES,
+                    BUS_PORT,
+                    EVICT_AFTER,
+                    ClusterTlsSettings.CLUSTER_CERTS,
+                    ClusterTlsSettings.CLUSTER_CERT_NAME,
+                    ClusterTlsSettings.CLUSTER_TLS),
+            List.of(HOST_IS_NOT_WILDCARD, PORTS_DIFFER, ClusterTlsSettings.ON_OR_OFF));
 
     public ClusterSettings {
         seedNodes = List.copyOf(seedNodes);
@@ -67,6 +82,7 @@ public record ClusterSettings(
                 configuration.get(CLUSTER_PORT),
                 configuration.get(SEED_NODES),
                 configuration.get(BUS_PORT),
-                configuration.get(EVICT_AFTER));
+                configuration.get(EVICT_AFTER),
+                ClusterTlsSettings.read(configuration));
     }
 }

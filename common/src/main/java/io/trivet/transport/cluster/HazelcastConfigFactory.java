@@ -118,9 +118,10 @@ final class HazelcastConfigFactory {
         JoinConfig join = new JoinConfig();
         join.getMulticastConfig().setEnabled(false);
         join.getAutoDetectionConfig().setEnabled(false);
-        join.setTcpIpConfig(new NodeDiscovery(settings.seedNodes(), attempt)
-                .setEnabled(true)
-                .setConnectionTimeoutSeconds(DISCOVERY_SECONDS));
+        join.setTcpIpConfig(
+                new NodeDiscovery(settings.seedNodes(), settings.tls().isEnabled(), attempt)
+                        .setEnabled(true)
+                        .setConnectionTimeoutSeconds(DISCOVERY_SECONDS));
         return join;
     }
 }

@@ -9,29 +9,46 @@ import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.networking.Channel;
+import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.networking.InboundHandler;
 import com.hazelcast.internal.networking.OutboundHandler;
+import com.hazelcast.internal.networking.nio.NioChannel;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.server.tcp.PacketEncoder;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** Applies {@link PortLimits} to Hazelcast's connections. Hazelcast has no settings for such limits. */
+/** Applies TLS and {@link PortLimits} to Hazelcast's connections. Hazelcast has no settings for them. */
 final class HazelcastPortGuard extends DefaultNodeExtension {
     private final PortLimits limits = new PortLimits("CLUSTER_PORT", BoundedPacketDecoder.MAX_INCOMPLETE_BYTES);
 
-    private HazelcastPortGuard(Node node) {
+    private final Optional<TlsPort> tls;
+
+    private HazelcastPortGuard(Node node, Optional<TlsPort> tls) {
         super(node);
+        this.tls = tls;
     }
 
-    static HazelcastInstance startHazelcast(Config config) {
+    static HazelcastInstance startHazelcast(Config config, Optional<TlsPort> tls) {
         return HazelcastInstanceFactory.newHazelcastInstance(
                 config, config.getInstanceName(), new DefaultNodeContext() {
                     @Override
                     public NodeExtension createNodeExtension(Node node) {
-                        return new HazelcastPortGuard(node);
+                        return new HazelcastPortGuard(node, tls);
                     }
                 });
+    }
+
+    @Override
+    public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(ServerContext server) {
+        Function<EndpointQualifier, ChannelInitializer> plain = super.createChannelInitializerFn(server);
+        if (tls.isEmpty()) {
+            return plain;
+        }
+        return qualifier -> channel ->
+                new HazelcastTlsHandlers((NioChannel) channel, server, tls.get()).install(plain.apply(qualifier));
     }
 
     @Override

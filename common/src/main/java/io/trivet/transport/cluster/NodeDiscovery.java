@@ -57,13 +57,15 @@ final class NodeDiscovery extends TcpIpConfig {
     private static final long RECENT_MILLIS = 60_000;
 
     private final List<HostPort> seedNodes;
+    private final boolean usesTls;
     private final JoinAttempt attempt;
     private final long createdAtNanos = System.nanoTime();
     private final Set<String> unresolvedHosts = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean waited = new AtomicBoolean();
 
-    NodeDiscovery(List<HostPort> seedNodes, JoinAttempt attempt) {
+    NodeDiscovery(List<HostPort> seedNodes, boolean usesTls, JoinAttempt attempt) {
         this.seedNodes = seedNodes;
+        this.usesTls = usesTls;
         this.attempt = attempt;
     }
 
@@ -77,7 +79,7 @@ final class NodeDiscovery extends TcpIpConfig {
                 .distinct()
                 .toList();
         awaitStartingNodes(all);
-        List<HostPort> candidates = attempt.isRetry() ? withoutFrozen(all, PROBE_TIMEOUT_MILLIS) : all;
+        List<HostPort> candidates = attempt.isRetry() ? withoutFrozen(all, usesTls, PROBE_TIMEOUT_MILLIS) : all;
         return candidates.stream().map(HostPort::toString).toList();
     }
 
@@ -88,7 +90,7 @@ final class NodeDiscovery extends TcpIpConfig {
      */
     private void awaitStartingNodes(List<HostPort> seeds) {
         if (attempt.startupWaitMillis() > 0 && !waited.getAndSet(true)) {
-            probe(seeds, CONNECT_TIMEOUT_MILLIS, attempt.startupWaitMillis());
+            probe(seeds, usesTls, CONNECT_TIMEOUT_MILLIS, attempt.startupWaitMillis());
         }
     }
 
@@ -117,14 +119,16 @@ final class NodeDiscovery extends TcpIpConfig {
      *
      * @param timeoutMillis the limit for connecting, and again for the answer
      */
-    static List<HostPort> withoutFrozen(List<HostPort> nodes, int timeoutMillis) {
-        return probe(nodes, timeoutMillis, timeoutMillis);
+    static List<HostPort> withoutFrozen(List<HostPort> nodes, boolean usesTls, int timeoutMillis) {
+        return probe(nodes, usesTls, timeoutMillis, timeoutMillis);
     }
 
-    private static List<HostPort> probe(List<HostPort> nodes, int connectTimeoutMillis, int timeoutMillis) {
+    private static List<HostPort> probe(
+            List<HostPort> nodes, boolean usesTls, int connectTimeoutMillis, int timeoutMillis) {
         List<CompletableFuture<Optional<HostPort>>> probes = nodes.stream()
                 .map(node -> CompletableFuture.supplyAsync(
-                        () -> Optional.of(node).filter(each -> !timesOut(each, connectTimeoutMillis, timeoutMillis)),
+                        () -> Optional.of(node)
+                                .filter(each -> !blocksJoin(each, usesTls, connectTimeoutMillis, timeoutMillis)),
                         NodeDiscovery::runOnNewThread))
                 .toList();
         // Start all probes before waiting for the first one.
@@ -137,14 +141,18 @@ final class NodeDiscovery extends TcpIpConfig {
         thread.start();
     }
 
-    /** A running node echoes the protocol name. A frozen one accepts the connection but is silent. */
-    private static boolean timesOut(HostPort node, int connectTimeoutMillis, int timeoutMillis) {
+    /** A running node echoes the probe. A frozen one accepts the connection but is silent. */
+    private static boolean blocksJoin(HostPort node, boolean usesTls, int connectTimeoutMillis, int timeoutMillis) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(node.host(), node.port()), connectTimeoutMillis);
             socket.setSoTimeout(timeoutMillis);
-            socket.getOutputStream().write(HANDSHAKE);
-            socket.getInputStream().readNBytes(HANDSHAKE.length);
-            return false;
+            socket.getOutputStream().write(usesTls ? TlsHandshake.probe() : HANDSHAKE);
+            byte[] answer = socket.getInputStream().readNBytes(HANDSHAKE.length);
+            boolean needsTls = !usesTls && answer.length > 0 && answer[0] == TlsHandshake.ALERT_RECORD;
+            if (needsTls) {
+                LOG.warn("Cannot join {}, because it uses TLS. Set CLUSTER_CERTS on this node and restart it.", node);
+            }
+            return needsTls;
         } catch (SocketTimeoutException silent) {
             return true;
         } catch (IOException refused) {

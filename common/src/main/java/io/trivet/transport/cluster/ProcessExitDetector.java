@@ -8,10 +8,9 @@ import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.nio.ConnectionListener;
 import com.hazelcast.internal.server.Server;
 import com.hazelcast.internal.server.ServerConnection;
-import io.vertx.core.Vertx;
+import io.vertx.core.Context;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -27,23 +26,23 @@ final class ProcessExitDetector implements ConnectionListener<ServerConnection> 
     private static final int CONNECT_TIMEOUT_MILLIS = 200;
 
     private final HazelcastInstance hazelcast;
-    private final NetClient client;
+    private final Context local;
     private final Consumer<String> onExit;
 
-    private ProcessExitDetector(HazelcastInstance hazelcast, NetClient client, Consumer<String> onExit) {
+    private ProcessExitDetector(HazelcastInstance hazelcast, Context local, Consumer<String> onExit) {
         this.hazelcast = hazelcast;
-        this.client = client;
+        this.local = local;
         this.onExit = onExit;
     }
 
     /**
-     * Watches the other nodes until the given Vert.x closes.
+     * Watches the other nodes until Hazelcast stops.
      *
+     * @param local a context of the unclustered Vert.x; the session's Vert.x would wait for a TLS handshake
      * @param onExit receives the session id of a node that has exited, on any thread
      */
-    static void watch(HazelcastInstance hazelcast, Vertx vertx, Consumer<String> onExit) {
-        NetClient client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS));
-        server(hazelcast).addConnectionListener(new ProcessExitDetector(hazelcast, client, onExit));
+    static void watch(HazelcastInstance hazelcast, Context local, Consumer<String> onExit) {
+        server(hazelcast).addConnectionListener(new ProcessExitDetector(hazelcast, local, onExit));
     }
 
     /** Hazelcast has no public API for its connections. */
@@ -58,7 +57,9 @@ final class ProcessExitDetector implements ConnectionListener<ServerConnection> 
 
     @Override
     public void connectionRemoved(ServerConnection connection) {
-        Optional.ofNullable(connection.getRemoteUuid()).flatMap(this::member).ifPresent(this::probe);
+        Optional.ofNullable(connection.getRemoteUuid())
+                .flatMap(this::member)
+                .ifPresent(member -> local.runOnContext(turn -> probe(member)));
     }
 
     private Optional<Member> member(UUID id) {
@@ -73,8 +74,10 @@ final class ProcessExitDetector implements ConnectionListener<ServerConnection> 
 
     private void probe(Member member) {
         Address address = member.getAddress();
+        NetClient client =
+                local.owner().createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS));
         client.connect(address.getPort(), address.getHost())
-                .onSuccess(NetSocket::close)
-                .onFailure(refused -> HazelcastConfigFactory.sessionOf(member).ifPresent(onExit));
+                .onFailure(refused -> HazelcastConfigFactory.sessionOf(member).ifPresent(onExit))
+                .eventually(client::close);
     }
 }

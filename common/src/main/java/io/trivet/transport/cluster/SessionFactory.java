@@ -4,8 +4,11 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.trivet.settings.HostPort;
+import io.trivet.settings.InvalidSettingsException;
+import io.trivet.tls.TlsPolicy;
 import io.trivet.transport.cluster.NodeDiscovery.JoinAttempt;
 import io.vertx.core.Completable;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -15,6 +18,7 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +51,8 @@ final class SessionFactory {
     private static final int BLOCKING_THREADS = 8;
 
     private final ClusterSession.Environment environment;
+    private final Context local;
+    private final Optional<TlsPort> hazelcastTls;
     private final SharedEventLoopTransport transport;
 
     private List<HostPort> knownNodes = List.of();
@@ -54,9 +60,12 @@ final class SessionFactory {
     /** Only the first attempt waits. A frozen node looks like a starting node, and must not delay every rejoin. */
     private int startupWaitMillis = STARTUP_WAIT_MILLIS;
 
-    SessionFactory(ClusterSession.Environment environment, Vertx local) {
+    SessionFactory(ClusterSession.Environment environment, Context local, Optional<ClusterTls> tls) {
         this.environment = environment;
-        this.transport = SharedEventLoopTransport.of(local);
+        this.local = local;
+        this.hazelcastTls = tls.map(on -> on.newPort("CLUSTER_PORT", TlsPolicy.HANDSHAKE_TIMEOUT));
+        this.transport = SharedEventLoopTransport.of(
+                local.owner(), tls.map(on -> on.newPort("BUS_PORT", TlsPolicy.HANDSHAKE_TIMEOUT)));
     }
 
     /**
@@ -72,7 +81,7 @@ final class SessionFactory {
                     new ClusterSession(environment, lifetime, address, hazelcast, startVertx(hazelcast, address));
             try {
                 await(environment.timeouts().joinStepMillis(), session.registerAddresses());
-                ProcessExitDetector.watch(hazelcast, session.vertx(), environment.onNodeExited());
+                ProcessExitDetector.watch(hazelcast, local, environment.onNodeExited());
                 return session;
             } catch (JoinFailedException e) {
                 leave(session);
@@ -88,6 +97,7 @@ final class SessionFactory {
         try {
             AdvertisedAddress address =
                     AdvertisedAddress.resolve(environment.settings().host());
+            environment.settings().tls().checkProtects(address);
             if (address.isLoopback()
                     && environment.settings().seedNodes().stream().anyMatch(SessionFactory::isRemote)) {
                 LOG.warn(
@@ -96,7 +106,7 @@ final class SessionFactory {
                         address.text());
             }
             return address;
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException | InvalidSettingsException e) {
             throw JoinFailedException.causedBy(e);
         }
     }
@@ -112,12 +122,16 @@ final class SessionFactory {
     private HazelcastInstance startHazelcast(
             ClusterSession.Lifetime lifetime, AdvertisedAddress address, boolean isRetry) throws JoinFailedException {
         JoinAttempt attempt = new JoinAttempt(
-                isRetry, NodeDiscovery.withoutFrozen(knownNodes, PROBE_TIMEOUT_MILLIS), startupWaitMillis);
+                isRetry,
+                NodeDiscovery.withoutFrozen(knownNodes, hazelcastTls.isPresent(), PROBE_TIMEOUT_MILLIS),
+                startupWaitMillis);
         startupWaitMillis = 0;
         ClusterSettings settings = environment.settings();
         try {
-            return HazelcastPortGuard.startHazelcast(HazelcastConfigFactory.create(
-                    settings, address, lifetime.session(), attempt, event -> onLifecycleEvent(event, lifetime)));
+            return HazelcastPortGuard.startHazelcast(
+                    HazelcastConfigFactory.create(
+                            settings, address, lifetime.session(), attempt, event -> onLifecycleEvent(event, lifetime)),
+                    hazelcastTls);
         } catch (RuntimeException e) {
             throw JOIN_TIMEOUT_MESSAGE.equals(e.getMessage())
                     ? JoinFailedException.unanswered(e)

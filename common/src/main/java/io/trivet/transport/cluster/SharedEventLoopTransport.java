@@ -22,6 +22,7 @@ import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
 import java.net.SocketAddress;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -33,16 +34,18 @@ import java.util.concurrent.TimeUnit;
 final class SharedEventLoopTransport implements Transport, io.vertx.core.transport.Transport {
     private final Transport delegate;
     private final EventLoop loop;
+    private final Optional<TlsPort> tls;
 
-    private SharedEventLoopTransport(Transport delegate, EventLoop loop) {
+    private SharedEventLoopTransport(Transport delegate, EventLoop loop, Optional<TlsPort> tls) {
+        this.tls = tls;
         this.delegate = delegate;
         this.loop = loop;
     }
 
-    static SharedEventLoopTransport of(Vertx delegate) {
+    static SharedEventLoopTransport of(Vertx delegate, Optional<TlsPort> tls) {
         VertxInternal internal = (VertxInternal) delegate;
         return new SharedEventLoopTransport(
-                internal.transport(), internal.nettyEventLoopGroup().next());
+                internal.transport(), internal.nettyEventLoopGroup().next(), tls);
     }
 
     /** Only the I/O loop is shared. The session still accepts connections on its own thread. */
@@ -115,7 +118,12 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
 
     @Override
     public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
-        return delegate.channelFactory(domainSocket);
+        // The event bus is the only client of a session.
+        return () -> {
+            Channel channel = delegate.channelFactory(domainSocket).newChannel();
+            tls.ifPresent(port -> channel.pipeline().addFirst(new BusTlsHandler(port)));
+            return channel;
+        };
     }
 
     @Override
@@ -136,7 +144,7 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
     @Override
     public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap bootstrap) {
         // The event bus is the only server of a session, and Vert.x offers no other access to its connections.
-        bootstrap.handler(BusFrameDecoder.installer());
+        bootstrap.handler(BusFrameDecoder.installer(tls));
         delegate.configure(options, domainSocket, bootstrap);
     }
 

@@ -99,7 +99,13 @@ final class ClusterConnectionTest {
 
     private ClusterConnection connection(int number, ClusterTimeouts timeouts, ClusterConnection.Listener listener) {
         ClusterSettings settings = new ClusterSettings(
-                "test", "127.0.0.1", seedNodes.get(number).port(), seedNodes, 0, Duration.ofSeconds(5));
+                "test",
+                "127.0.0.1",
+                seedNodes.get(number).port(),
+                seedNodes,
+                0,
+                Duration.ofSeconds(5),
+                ClusterTlsSettings.DEFAULT);
         ClusterConnection connection = new ClusterConnection("n" + number, settings, timeouts, listener);
         connections.add(connection);
         return connection;

@@ -34,7 +34,7 @@ class ClusterPortsTest {
 
     private final List<Socket> sockets = new ArrayList<>();
 
-    private static final class NoListener implements ClusterConnection.Listener {
+    static final class NoListener implements ClusterConnection.Listener {
         @Override
         public void onSessionStarted(String session) {}
 
@@ -52,13 +52,18 @@ class ClusterPortsTest {
     static void start() throws IOException {
         vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         clusterPort = ClusterTestPorts.choose();
-        do {
-            busPort = ClusterTestPorts.choose();
-        } while (busPort == clusterPort);
+        busPort = ClusterTestPorts.chooseOtherThan(clusterPort);
         List<HostPort> seeds = List.of(new HostPort("127.0.0.1", clusterPort));
         connection = new ClusterConnection(
                 "n",
-                new ClusterSettings("ports", "127.0.0.1", clusterPort, seeds, busPort, Duration.ofSeconds(5)),
+                new ClusterSettings(
+                        "ports",
+                        "127.0.0.1",
+                        clusterPort,
+                        seeds,
+                        busPort,
+                        Duration.ofSeconds(5),
+                        ClusterTlsSettings.DEFAULT),
                 new NoListener());
         connection.start(vertx).await();
     }

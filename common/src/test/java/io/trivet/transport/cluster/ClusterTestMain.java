@@ -9,9 +9,11 @@ import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a {@link ClusterTestNode} in its own process. It prints events and reads commands until its input ends. */
@@ -26,14 +28,25 @@ public final class ClusterTestMain {
         List<HostPort> seedNodes = Arrays.stream(args[2].split(","))
                 .map(ClusterTestMain::parseHostPort)
                 .toList();
-        ClusterSettings settings =
-                new ClusterSettings("test", self.host(), self.port(), seedNodes, 0, Duration.ofSeconds(5));
+        ClusterSettings settings = new ClusterSettings(
+                "test",
+                self.host(),
+                self.port(),
+                seedNodes,
+                0,
+                Duration.ofSeconds(5),
+                tlsSettings(
+                        Optional.ofNullable(System.getProperty("certificates")).map(Path::of)));
         Vertx local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         ClusterTestNode node =
                 new ClusterTestNode(args[0], settings, local, line -> System.out.println(EVENT_PREFIX + line));
         node.start().onFailure(cause -> System.out.println(EVENT_PREFIX + "failed " + cause.getMessage()));
         runCommands(node);
         Runtime.getRuntime().halt(0);
+    }
+
+    static ClusterTlsSettings tlsSettings(Optional<Path> certificates) {
+        return new ClusterTlsSettings(certificates, ClusterTlsSettings.DEFAULT.certificateName(), false);
     }
 
     private static HostPort parseHostPort(String text) {

@@ -8,6 +8,11 @@ import java.net.ServerSocket;
 final class ClusterTestPorts {
     private ClusterTestPorts() {}
 
+    static int chooseOtherThan(int taken) throws IOException {
+        int port = choose();
+        return port == taken ? chooseOtherThan(taken) : port;
+    }
+
     static int choose() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();

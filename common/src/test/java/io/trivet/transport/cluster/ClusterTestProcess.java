@@ -31,10 +31,10 @@ final class ClusterTestProcess implements AutoCloseable {
     }
 
     /** Starts a node on the loopback address, with seed nodes at the comma-separated ports. */
-    static ClusterTestProcess start(String name, int port, String ports) throws IOException {
+    static ClusterTestProcess start(String name, int port, String ports, String... options) throws IOException {
         String seedNodes =
                 Arrays.stream(ports.split(",")).map(each -> "127.0.0.1:" + each).collect(joining(","));
-        return start(name, "127.0.0.1:" + port, seedNodes, List.of());
+        return start(name, "127.0.0.1:" + port, seedNodes, List.of(options));
     }
 
     static ClusterTestProcess start(String name, String self, String seedNodes, List<String> options)

@@ -29,7 +29,8 @@ class FilteredJavaSerializerTest {
 
     @BeforeAll
     static void configureLikeANode() throws IOException {
-        ClusterSettings settings = new ClusterSettings("test", "127.0.0.1", 1, List.of(), 0, Duration.ofSeconds(5));
+        ClusterSettings settings = new ClusterSettings(
+                "test", "127.0.0.1", 1, List.of(), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
         SerializationConfig config = HazelcastConfigFactory.create(
                         settings,
                         AdvertisedAddress.resolve("127.0.0.1"),

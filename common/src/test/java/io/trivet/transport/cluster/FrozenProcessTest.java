@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.certs.CertificateAuthority;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,10 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Freezes, resumes, kills and restarts three real processes. This guards the settings of {@link
- * HazelcastConfigFactory}, especially the claim timeout and the advanced network config.
+ * HazelcastConfigFactory}, especially the claim timeout and the advanced network config. The nodes use TLS.
  */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(300)
@@ -30,8 +33,12 @@ final class FrozenProcessTest {
     private ClusterTestProcess two;
     private ClusterTestProcess three;
 
+    @TempDir
+    Path certificates;
+
     @BeforeEach
     void startThree() throws Exception {
+        CertificateAuthority.create().node("shared").writeTo(certificates);
         for (int i = 0; i < 3; i++) {
             ports.add(ClusterTestPorts.choose());
         }
@@ -50,7 +57,7 @@ final class FrozenProcessTest {
 
     private ClusterTestProcess start(int number) throws IOException {
         String all = ports.stream().map(String::valueOf).collect(Collectors.joining(","));
-        return ClusterTestProcess.start("n" + number, ports.get(number), all);
+        return ClusterTestProcess.start("n" + number, ports.get(number), all, "-Dcertificates=" + certificates);
     }
 
     private static String session(ClusterTestProcess child) throws InterruptedException {
@@ -82,6 +89,9 @@ final class FrozenProcessTest {
 
         // The oldest node is Hazelcast's master, which maintains the member list.
         assertRejoinsAfterFreeze(one, two, three);
+        for (ClusterTestProcess node : List.of(one, two, three)) {
+            assertFalse(node.output().contains("WARN  TlsHandshake"), node.output());
+        }
     }
 
     /** A frozen node accepts connections but never answers, and Hazelcast waits for all answers to form a cluster. */

@@ -42,7 +42,7 @@ final class NodeDiscoveryTest {
         HostPort closedPort = at(ClusterTestPorts.choose());
         try (ServerSocket frozen = frozen()) {
             List<HostPort> all = List.of(at(frozen.getLocalPort()), closedPort);
-            assertEquals(List.of(closedPort), NodeDiscovery.withoutFrozen(all, 100));
+            assertEquals(List.of(closedPort), NodeDiscovery.withoutFrozen(all, false, 100));
         }
     }
 
@@ -50,9 +50,11 @@ final class NodeDiscoveryTest {
     void onlyTheFirstAttemptContactsFrozenNodes() throws IOException {
         try (ServerSocket frozen = frozen()) {
             HostPort member = at(frozen.getLocalPort());
-            assertEquals(List.of(member.toString()), new NodeDiscovery(List.of(member), FIRST_ATTEMPT).getMembers());
             assertEquals(
-                    List.of(), new NodeDiscovery(List.of(member), new JoinAttempt(true, List.of(), 0)).getMembers());
+                    List.of(member.toString()), new NodeDiscovery(List.of(member), false, FIRST_ATTEMPT).getMembers());
+            assertEquals(
+                    List.of(),
+                    new NodeDiscovery(List.of(member), false, new JoinAttempt(true, List.of(), 0)).getMembers());
         }
     }
 
@@ -61,7 +63,7 @@ final class NodeDiscoveryTest {
         try (ServerSocket starting = frozen()) {
             starting.setSoTimeout(30_000);
             HostPort seed = at(starting.getLocalPort());
-            NodeDiscovery seeds = new NodeDiscovery(List.of(seed), LONG_STARTUP_WAIT);
+            NodeDiscovery seeds = new NodeDiscovery(List.of(seed), false, LONG_STARTUP_WAIT);
             CompletableFuture<List<String>> found = CompletableFuture.supplyAsync(seeds::getMembers);
             try (Socket probe = starting.accept()) {
                 byte[] protocol = probe.getInputStream().readNBytes(3);
@@ -77,12 +79,12 @@ final class NodeDiscoveryTest {
     @Test
     void aRunningNodeAnswersTheProbe() throws IOException {
         HostPort self = at(ClusterTestPorts.choose());
-        ClusterSettings settings =
-                new ClusterSettings("test", self.host(), self.port(), List.of(self), 0, Duration.ofSeconds(5));
+        ClusterSettings settings = new ClusterSettings(
+                "test", self.host(), self.port(), List.of(self), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
         HazelcastInstance member = Hazelcast.newHazelcastInstance(HazelcastConfigFactory.create(
                 settings, AdvertisedAddress.resolve(self.host()), "session", LONG_STARTUP_WAIT, event -> {}));
         try {
-            assertEquals(List.of(self), NodeDiscovery.withoutFrozen(List.of(self), 10_000));
+            assertEquals(List.of(self), NodeDiscovery.withoutFrozen(List.of(self), false, 10_000));
         } finally {
             member.getLifecycleService().terminate();
         }

@@ -35,12 +35,18 @@ final class ProcessExitDetectorTest {
             members.add(start(i));
         }
         vertx = Vertx.vertx();
-        ProcessExitDetector.watch(members.get(0), vertx, ended::add);
+        ProcessExitDetector.watch(members.get(0), vertx.getOrCreateContext(), ended::add);
     }
 
     private HazelcastInstance start(int number) throws Exception {
         ClusterSettings settings = new ClusterSettings(
-                "test", "127.0.0.1", endpoints.get(number).port(), endpoints, 0, Duration.ofSeconds(5));
+                "test",
+                "127.0.0.1",
+                endpoints.get(number).port(),
+                endpoints,
+                0,
+                Duration.ofSeconds(5),
+                ClusterTlsSettings.DEFAULT);
         return Hazelcast.newHazelcastInstance(HazelcastConfigFactory.create(
                 settings,
                 AdvertisedAddress.resolve("127.0.0.1"),

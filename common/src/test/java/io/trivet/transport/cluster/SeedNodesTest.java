@@ -161,7 +161,7 @@ final class SeedNodesTest {
     void skipsUnresolvedNamesAndKeepsIpAddresses() {
         List<HostPort> names =
                 List.of(new HostPort("no-such-name.invalid", 1), new HostPort("127.0.0.1", 2), new HostPort("::1", 3));
-        List<String> found = new NodeDiscovery(names, NodeDiscoveryTest.FIRST_ATTEMPT).getMembers();
+        List<String> found = new NodeDiscovery(names, false, NodeDiscoveryTest.FIRST_ATTEMPT).getMembers();
         assertEquals(List.of("127.0.0.1:2", "[0:0:0:0:0:0:0:1]:3"), found);
     }
 }

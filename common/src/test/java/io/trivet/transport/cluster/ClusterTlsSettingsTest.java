@@ -1,0 +1,53 @@
+package io.trivet.transport.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.settings.Configuration;
+import io.trivet.settings.InvalidSettingsException;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class ClusterTlsSettingsTest {
+    private static ClusterSettings read(JsonObject json) {
+        return ClusterSettings.read(Configuration.read(json, Map.of(), List.of(ClusterSettings.GROUP)));
+    }
+
+    @Test
+    @Timeout(60)
+    void aNodeBeyondLoopbackRefusesToStartWithoutCertificates() {
+        Vertx vertx = Vertx.vertx();
+        ClusterConnection connection = new ClusterConnection(
+                "n", read(JsonObject.of("CLUSTER_HOST", "192.0.2.1")), new ClusterPortsTest.NoListener());
+
+        String message = assertThrows(
+                        InvalidSettingsException.class,
+                        () -> connection.start(vertx).await())
+                .getMessage();
+
+        assertTrue(message.contains("deploy/certs create"), message);
+        connection.stop(vertx).await();
+        vertx.close().await();
+    }
+
+    @Test
+    void loopbackOrAnExplicitOffNeedsNoCertificates() {
+        assertEquals(Optional.empty(), ClusterTls.load(read(JsonObject.of("CLUSTER_HOST", "localhost"))));
+        assertEquals(
+                Optional.empty(),
+                ClusterTls.load(read(JsonObject.of("CLUSTER_HOST", "192.0.2.1", "CLUSTER_TLS", "off"))));
+    }
+
+    @Test
+    void offContradictsCertificates() {
+        assertThrows(
+                InvalidSettingsException.class,
+                () -> read(JsonObject.of("CLUSTER_CERTS", "certs", "CLUSTER_TLS", "off")));
+    }
+}
