@@ -1,0 +1,65 @@
+package io.trivet.auth;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.server.ServerSettings;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.InvalidSettingsException;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests when a node may listen. */
+final class NodeAuthenticationTest {
+    private static final Vertx VERTX = Vertx.vertx();
+
+    @AfterAll
+    static void close() {
+        VERTX.close().await();
+    }
+
+    /** Returns whether the started node serves requests without credentials. */
+    private static boolean isOpen(String host, JsonObject json) throws TimeoutException {
+        AuthSettings settings =
+                AuthSettings.read(Configuration.read(json.put("NAME", "w1"), Map.of(), ServerSettings.groupsWith()));
+        NodeAuthentication node = new NodeAuthentication(VERTX, settings);
+        node.start(host, false).await(20, TimeUnit.SECONDS);
+        return node.authenticator().authenticate(new Credentials.None()).succeeded();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost", "::1", "[::1]"})
+    void loopbackNeedsNoUsers(String host) throws TimeoutException {
+        assertTrue(isOpen(host, JsonObject.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.0.0", "::", "10.1.2.3"})
+    void otherAddressesNeedADecision(String host) throws TimeoutException {
+        assertThrows(InvalidSettingsException.class, () -> isOpen(host, JsonObject.of()));
+        assertTrue(isOpen(host, JsonObject.of("HTTP_AUTH", "off")));
+        assertFalse(isOpen(host, JsonObject.of("HTTP_AUTH", "off", "TOKEN", "secret")));
+    }
+
+    @Test
+    void aMissingOrEmptyFileAdmitsNobody(@TempDir Path directory) throws IOException, TimeoutException {
+        Path file = directory.resolve("users.json");
+        JsonObject settings = JsonObject.of("HTTP_AUTH", "off", "USERS_FILE", file.toString());
+        assertThrows(InvalidSettingsException.class, () -> isOpen("127.0.0.1", settings));
+        Files.writeString(file, SampleUsers.json(List.of()));
+        assertFalse(isOpen("127.0.0.1", settings));
+    }
+}

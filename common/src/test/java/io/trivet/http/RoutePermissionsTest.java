@@ -1,0 +1,196 @@
+package io.trivet.http;
+
+import static io.trivet.auth.SampleUsers.OPERATOR;
+import static io.trivet.auth.SampleUsers.as;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.auth.Authenticator;
+import io.trivet.auth.SampleUsers;
+import io.trivet.auth.User;
+import io.trivet.auth.UserDirectory;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.WatchSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Calls every route as every kind of user, with a key inside and a key outside the user's prefixes. */
+final class RoutePermissionsTest {
+    private static final String EVERYONE = "client reader writer viewer auditor limited operator";
+    private static final String VALUE = "7070707070";
+    private static final UserDirectory USERS = SampleUsers.directory(SampleUsers.ALL);
+    private static final HttpTestServer SERVER = new HttpTestServer(
+            HttpApiSettings.DEFAULTS,
+            WatchSettings.DEFAULTS,
+            new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0));
+
+    /** Each line has a rule, a method, a target and an optional body. */
+    private static final String REQUESTS = """
+            READ GET /v1/kv/{key}
+            READ GET /v1/kv/{key}?wait=30s
+            READ GET /v1/kv/{key}?consistency=local&worker=w2
+            WRITE PUT /v1/kv/{key} new
+            WRITE DELETE /v1/kv/{key}
+            WRITE POST /v1/kv/{key}?touch&ttl=1h
+            READ_WRITE POST /v1/kv/{key}?increment=0
+            READ_WRITE POST /v1/kv/{key}/increment
+            READ_WRITE POST /v1/kv/{key}/increment?increment=1
+            READ GET /v1/kv?prefix={key}&values=true
+            READ_ALL GET /v1/kv?prefix=own
+            READ_ALL GET /v1/kv
+            READ POST /v1/batch {"operations":[{"op":"get","key":"{key}"}]}
+            WRITE POST /v1/batch {"operations":[{"op":"put","key":"{key}","value":{"text":"new"}}]}
+            WRITE POST /v1/batch {"operations":[{"op":"delete","key":"own-a"},{"op":"delete","key":"{key}"}]}
+            READ GET /v1/watch?prefix={key}
+            READ_ALL GET /v1/watch
+            READ GET /kv/{key}
+            READ GET /kv/{key}?consistency=local&worker=w2
+            WRITE PUT /kv/{key} {"value":1}
+            WRITE DELETE /kv/{key}
+            READ GET /kv?key={key}
+            WRITE PUT /kv {"key":"{key}","value":1}
+            WRITE DELETE /kv?key={key}
+            READ_ALL GET /keys?worker=w2
+            READ_ALL GET /api/kv/worker/{id}
+            READ GET /api/kv/{key}
+            READ GET /api/kv/{key}?consistency=local&worker=w2
+            WRITE PUT /api/kv/{key} new
+            WRITE POST /api/kv/{key} new
+            ANY_USER GET /api/kv/workers
+            ANY_USER GET /nodes
+            ANY_USER GET /workers
+            ANY_USER GET /v1/cluster
+            ANY_USER GET /v1/workers
+            ANY_USER GET /v1/workers/{id}
+            ANY_USER GET /v1/partitions
+            ANY_USER GET /v1/mapping?key={key}
+            ANY_USER GET /mapping?key={key}
+            ANY_USER GET /map?key={key}
+            ANY_USER GET /v1/whoami
+            MONITOR GET /status
+            MONITOR GET /metrics
+            ADMIN POST /v1/workers/{id}/drain
+            ADMIN POST /v1/workers/{id}/undrain
+            ADMIN DELETE /v1/workers/{id}
+            ADMIN POST /v1/rebalance
+            ADMIN POST /rebalance
+            ADMIN POST /v1/recover {"lost":["w4"]}
+            PUBLIC GET /health
+            PUBLIC GET /health/live
+            PUBLIC GET /health/ready
+            PUBLIC GET /openapi.yaml
+            ADMIN POST /v1/leave
+            """;
+
+    /** The users who are allowed for the key {@code own-a}, and for the key {@code other-a}. */
+    private enum Rule {
+        PUBLIC(EVERYONE, EVERYONE),
+        ANY_USER(EVERYONE, EVERYONE),
+        MONITOR("viewer auditor limited operator", "viewer auditor limited operator"),
+        ADMIN("limited operator", "limited operator"),
+        READ("client reader viewer auditor limited operator", "auditor operator"),
+        READ_ALL("auditor operator", "auditor operator"),
+        WRITE("client writer limited operator", "operator"),
+        READ_WRITE("client limited operator", "operator");
+
+        private final Map<String, String> allowed;
+
+        Rule(String own, String other) {
+            allowed = Map.of("own-a", own, "other-a", other);
+        }
+    }
+
+    private record Sample(Rule rule, String method, String target, String body) {
+        RawHttpResponse send(String key, String... headers) {
+            String path = target.replace("{key}", key).replace("{id}", "w4");
+            byte[] content = body.replace("{key}", key).getBytes(StandardCharsets.UTF_8);
+            try (RawHttpClient client = SERVER.connect()) {
+                client.send(HttpTestServer.request(method, path, content, headers));
+                return method.equals("HEAD") || path.startsWith("/v1/watch") ? client.readHead() : client.read();
+            }
+        }
+    }
+
+    private static Stream<Sample> samples() {
+        return REQUESTS.lines()
+                .map(line -> line.split(" "))
+                .map(parts -> new Sample(Rule.valueOf(parts[0]), parts[1], parts[2], parts.length > 3 ? parts[3] : ""));
+    }
+
+    static Stream<Sample> samplesWithHead() {
+        return samples()
+                .flatMap(sample -> sample.method.equals("GET")
+                        ? Stream.of(sample, new Sample(sample.rule, "HEAD", sample.target, ""))
+                        : Stream.of(sample));
+    }
+
+    @AfterAll
+    static void close() {
+        SERVER.close();
+    }
+
+    @Test
+    void everyRouteIsListed() {
+        assertEquals(
+                SERVER.api().routes().all().stream()
+                        .map(route -> route.method() + " " + route.path())
+                        .sorted()
+                        .toList(),
+                samples()
+                        .map(sample -> sample.method + " " + sample.target.split("\\?")[0])
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("samplesWithHead")
+    void servesOnlyTheAllowedUsers(Sample sample) {
+        sample.rule.allowed.forEach((key, allowed) -> {
+            if (sample.rule == Rule.PUBLIC) {
+                sample.send(key).is(200);
+            } else {
+                assertRefused(401, sample, key);
+                assertRefused(401, sample, key, "Authorization: Bearer wrong");
+            }
+            for (User user : SampleUsers.ALL) {
+                if (allowed.contains(user.name())) {
+                    storeKeys();
+                    RawHttpResponse response = sample.send(key, as(user));
+                    boolean asksToConfirm = sample.target.equals("/v1/recover") && response.status() == 409;
+                    assertTrue(response.status() / 100 == 2 || asksToConfirm, () -> user + ": " + response.text());
+                    assertFalse(user == SampleUsers.WRITER && response.text().contains(VALUE));
+                } else {
+                    assertRefused(403, sample, key, as(user));
+                }
+            }
+        });
+    }
+
+    private static void assertRefused(int status, Sample sample, String key, String... headers) {
+        storeKeys();
+        List<Object> before = state();
+        RawHttpResponse response = sample.send(key, headers);
+        assertEquals(status, response.status(), () -> key + " " + List.of(headers));
+        assertFalse(response.hasNo("etag").text().contains(VALUE));
+        assertEquals(before, state());
+    }
+
+    private static void storeKeys() {
+        SERVER.workers.states.clear();
+        SERVER.put("/v1/kv/own-a", VALUE, as(OPERATOR)).is(201);
+        SERVER.put("/v1/kv/other-a", VALUE, as(OPERATOR)).is(201);
+    }
+
+    private static List<Object> state() {
+        return List.of(Map.copyOf(SERVER.workers.states), SERVER.cluster.commands.size(), SERVER.cluster.isLeaving());
+    }
+}
