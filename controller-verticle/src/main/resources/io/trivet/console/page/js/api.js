@@ -13,11 +13,13 @@ function asHeaderValue(text) {
 }
 
 /** Concurrent requests share one dialog. */
-function promptForToken(wasRejected) {
+function promptForToken(refusal) {
   pendingPrompt ??= new Promise((resolve) => {
     const dialog = document.getElementById("token-dialog");
     const input = document.getElementById("token-input");
-    document.getElementById("token-refused").hidden = !wasRejected;
+    const message = document.getElementById("token-refused");
+    message.hidden = refusal === undefined;
+    message.textContent = refusal ?? "";
     dialog.addEventListener("close", () => {
       sessionStorage.setItem(TOKEN_STORAGE_KEY, input.value.trim());
       input.value = "";
@@ -29,6 +31,11 @@ function promptForToken(wasRejected) {
   return pendingPrompt;
 }
 
+export function signOut() {
+  sessionStorage.removeItem(TOKEN_STORAGE_KEY);
+  location.reload();
+}
+
 export async function call(path, options = {}) {
   const headers = new Headers(options.headers);
   const sentToken = token();
@@ -36,12 +43,15 @@ export async function call(path, options = {}) {
     headers.set("Authorization", `Bearer ${asHeaderValue(sentToken)}`);
   }
   const response = await fetch(path, { ...options, headers, cache: "no-store" });
-  if (response.status !== 401) {
+  const problem = [401, 403].includes(response.status) ? await response.clone().json().catch(() => ({})) : {};
+  // The token of a client is valid, but it cannot open the console.
+  const isClient = path.startsWith("/console/") && problem.type === "urn:trivet:problem:role-not-allowed";
+  if (response.status !== 401 && !isClient) {
     return response;
   }
   // Another request may have prompted for a new token in the meantime.
   if (sentToken === token()) {
-    await promptForToken(Boolean(sentToken));
+    await promptForToken(sentToken || isClient ? problem.detail : undefined);
   }
   return call(path, options);
 }

@@ -6,6 +6,7 @@ import { replicas } from "./key-replicas.js";
 import { keySource } from "./key-source.js";
 import { load, NO_VALUE, remove, save } from "./key-value.js";
 import { formatTime } from "./format-time.js";
+import { may } from "./user.js";
 
 export function keyDetail(store, root, onChange) {
   let close = () => {};
@@ -20,10 +21,15 @@ export function keyDetail(store, root, onChange) {
 
 /** Shows a key and returns a function that closes it. Late responses for one key never appear under another key. */
 function openKey(store, key, root, onChange) {
+  if (!may(store, "read", key)) {
+    show(root, h("h2", { class: "mono key-name" }, key), h("p", { class: "message error" }, "You may not read this key."));
+    return () => {};
+  }
+  const isReadOnly = !may(store, "write", key);
   let loaded;
   let latestRequest = 0;
   const path = `/v1/kv/${encodeURIComponent(key)}`;
-  const value = h("textarea", { id: "value", rows: "4", spellcheck: "false" });
+  const value = h("textarea", { id: "value", rows: "4", spellcheck: "false", readonly: isReadOnly });
   const source = keySource(store);
   const statusLine = h("p", { class: "message", role: "status" });
   const replicaRoot = h("div", { class: "replicas" });
@@ -41,7 +47,7 @@ function openKey(store, key, root, onChange) {
     h("form", { class: "line", onsubmit: (event) => { event.preventDefault(); read(); } },
       h("label", { for: "from" }, "Read"), source.select, readButton),
     h("label", { for: "value", class: "small soft" }, "Value"), value,
-    h("div", { class: "actions" }, saveButton, saveIfUnchangedButton, otherButtons),
+    h("div", { class: "actions", hidden: isReadOnly }, saveButton, saveIfUnchangedButton, otherButtons),
     statusLine,
     h("h3", {}, "Replicas"), replicaRoot,
     h("h3", {}, "Live changes"), changeRoot);
@@ -79,7 +85,7 @@ function openKey(store, key, root, onChange) {
       const isHiddenByEdit = value.value !== before;
       setLoaded({ ...found, isHiddenByEdit });
       value.value = isHiddenByEdit ? value.value : found.text;
-      return describe(loaded);
+      return describe(isReadOnly ? { ...loaded, readOnlyReason: undefined } : loaded);
     });
     replicaView.refresh();
   }

@@ -2,13 +2,14 @@
 
 import { json } from "./api.js";
 import { h, show } from "./dom.js";
+import { may } from "./user.js";
 
 const PAGE_SIZE = 50;
 const PROBE_PREFIX = "trivet-console/";
 // Pages that contain only probe keys are skipped, up to this many in a row.
 const MAX_SKIPPED_PAGES = 20;
 
-export function keyList(root, onChoose) {
+export function keyList(store, root, onChoose) {
   const input = h("input", { type: "search", id: "prefix", placeholder: "All keys that begin with …", autocomplete: "off", spellcheck: "false" });
   const keyInput = h("input", { type: "text", id: "new-key", placeholder: "A key, such as plum", autocomplete: "off", spellcheck: "false" });
   const list = h("ul", { class: "keys" });
@@ -22,6 +23,12 @@ export function keyList(root, onChoose) {
     h("form", { class: "line", onsubmit: find }, h("label", { for: "prefix" }, "Find keys"), input, h("button", {}, "Find")),
     list, more, note);
   more.addEventListener("click", () => load(next));
+  store.on(["user"], () => {
+    if (!may(store, "read", input.value)) {
+      input.value = store.get("user").read[0] ?? "";
+      load();
+    }
+  });
 
   function open(event) {
     event.preventDefault();
@@ -38,6 +45,13 @@ export function keyList(root, onChoose) {
   /** Only the latest request is shown, so that concurrent requests do not list a key twice. */
   async function load(after, pages = MAX_SKIPPED_PAGES) {
     const requestNumber = ++latestRequest;
+    if (!may(store, "read", input.value)) {
+      const { read } = store.get("user");
+      show(list);
+      more.hidden = true;
+      note.textContent = read.length === 0 ? "You may not read any keys." : `You may list only keys that begin with ${read.join(" or ")}`;
+      return;
+    }
     const query = new URLSearchParams({ prefix: input.value, limit: PAGE_SIZE, ...(after === undefined ? {} : { after }) });
     if (input.value === "") {
       query.delete("prefix");
@@ -58,7 +72,9 @@ export function keyList(root, onChoose) {
       note.textContent = list.childElementCount > 0 || next !== undefined ? ""
         : input.value !== "" ? "No key has this prefix." : "There are no keys yet. Open any key and save a value.";
     } catch (failure) {
-      note.textContent = failure.message;
+      if (requestNumber === latestRequest) {
+        note.textContent = failure.message;
+      }
     }
   }
 

@@ -16,6 +16,7 @@ import { createStripData } from "./strip-data.js";
 import { createFaultServer } from "./fault-server.js";
 import { theme } from "./theme.js";
 import { tour } from "./tour.js";
+import { currentUser } from "./user.js";
 import { views } from "./views.js";
 
 const byId = (id) => document.getElementById(id);
@@ -24,6 +25,7 @@ const stripData = createStripData();
 const faultServer = createFaultServer(store);
 
 theme(byId("theme"));
+currentUser(store, byId("user"));
 headline(store, byId("headline"), byId("subline"));
 connectionIndicator(store, byId("live"));
 ring(store, byId("ring"));
@@ -36,7 +38,7 @@ timeline(store, byId("timeline"), 60);
 rates(store, byId("rates"), () => !byId("view-status").hidden);
 
 const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
-const list = keyList(byId("key-list"), (key) => detail.open(key));
+const list = keyList(store, byId("key-list"), (key) => detail.open(key));
 const onViewShown = { keys: () => list.refresh(), proof: () => proof(byId("test-results")) };
 views((view) => onViewShown[view]?.());
 

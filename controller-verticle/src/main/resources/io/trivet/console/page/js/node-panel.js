@@ -4,6 +4,7 @@ import { distinctNodes } from "./cluster.js";
 import { command } from "./command.js";
 import { h, show } from "./dom.js";
 import { nodeRow } from "./node-row.js";
+import { isViewer } from "./user.js";
 
 export function nodePanel(store, faultServer, root) {
   const list = h("div");
@@ -31,7 +32,7 @@ export function nodePanel(store, faultServer, root) {
   function drawFooter() {
     const about = store.get("about");
     const adding = store.get("busy", new Map()).has("");
-    const signature = JSON.stringify([about, faultServer.mode(), adding, store.get("suggested-command")]);
+    const signature = JSON.stringify([about, isViewer(store), faultServer.mode(), adding, store.get("suggested-command")]);
     if (signature !== shownFooter) {
       shownFooter = signature;
       show(footer, footerOf(about, adding));
@@ -39,6 +40,9 @@ export function nodePanel(store, faultServer, root) {
   }
 
   function footerOf(about, adding) {
+    if (isViewer(store)) {
+      return h("p", { class: "nodes-footer soft small" }, "Only operators can pause, kill or drain nodes.");
+    }
     if (faultServer.mode() === "fault-server") {
       return h("div", { class: "nodes-footer" },
         h("span", { class: "soft small" }, "These buttons freeze and kill real processes."),
@@ -55,5 +59,5 @@ export function nodePanel(store, faultServer, root) {
       : "The console cannot pause or kill nodes here. Set CONSOLE_COMMAND to see the commands that do.");
   }
 
-  store.on(["nodes", "partitions", "processes", "busy", "about", "fault-server-up", "suggested-command", "cluster", "connection"], draw);
+  store.on(["nodes", "partitions", "processes", "busy", "about", "fault-server-up", "suggested-command", "cluster", "connection", "user"], draw);
 }

@@ -5,6 +5,7 @@ import { json } from "./api.js";
 import { colours, nodeState, replicaCount, databaseOf, processState } from "./cluster.js";
 import { h, setText, show } from "./dom.js";
 import { toast } from "./toast.js";
+import { isViewer } from "./user.js";
 
 const UNDO_BUTTONS = "[data-act^=un], [data-act^=start]";
 // These buttons send admin commands to the controller. All others go to the fault server.
@@ -50,7 +51,7 @@ export function nodeRow(store, faultServer, name) {
 
   /** Each button is described as [action, target, text, label while the action runs]. */
   function buttonsFor(node) {
-    if (store.get("busy", new Map()).has(name)) {
+    if (isViewer(store) || store.get("busy", new Map()).has(name)) {
       return [];
     }
     const drainButton = node.membership === "draining" ? ["undrain", name, "Undrain"] : ["drain", name, "Drain"];

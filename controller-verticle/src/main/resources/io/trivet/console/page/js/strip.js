@@ -6,6 +6,7 @@ const CELL_LABELS = { g: "served", a: "served, with an error", r: "not served", 
 const MARKS = { pause: ["pause", false], kill: ["kill", false], unpause: ["resume", true], start: ["start", true], add: ["add a worker", true] };
 // The approximate width of one character in a mark's label.
 const CHAR_WIDTH_PX = 6.6;
+const NOT_PROBING = "Clients run only while an operator has this page open, with a token for the keys trivet-console/.";
 const narrow = matchMedia("(max-width: 700px)");
 
 export function strip(store, data, root) {
@@ -95,7 +96,8 @@ export function strip(store, data, root) {
   function drawSum() {
     const { g, a, r, w } = data.sum(seconds());
     const all = g + a + r + w;
-    show(sum, all === 0 ? "Clients are starting …" : [
+    const idle = store.get("probing", true) ? "Clients are starting …" : NOT_PROBING;
+    show(sum, all === 0 ? idle : [
       h("strong", {}, r + w === 0 ? `All ${all}` : `${g + a} of ${all}`),
       ` client-seconds served in the last ${seconds()} s`,
       w > 0 ? h("strong", {}, ` — ${w} with stale reads`) : ". Nothing stale, nothing lost."]);
