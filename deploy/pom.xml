@@ -20,6 +20,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>worker-verticle</artifactId>
     </dependency>

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +36,7 @@ final class NodeAuthenticationTest {
     private static boolean isOpen(String host, JsonObject json) throws TimeoutException {
         AuthSettings settings =
                 AuthSettings.read(Configuration.read(json.put("NAME", "w1"), Map.of(), ServerSettings.groupsWith()));
-        NodeAuthentication node = new NodeAuthentication(VERTX, settings);
+        NodeAuthentication node = new NodeAuthentication(VERTX, settings, Optional.empty());
         node.start(host, false).await(20, TimeUnit.SECONDS);
         return node.authenticator().authenticate(new Credentials.None()).succeeded();
     }

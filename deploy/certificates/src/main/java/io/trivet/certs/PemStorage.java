@@ -4,11 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -66,7 +61,7 @@ final class PemStorage {
             for (X509Certificate certificate : certificates) {
                 text.append(pem("CERTIFICATE", certificate.getEncoded()));
             }
-            replace(file, text.toString(), "rw-r--r--");
+            AtomicFiles.replace(file, text.toString(), "rw-r--r--");
         } catch (IOException | CertificateException e) {
             throw CertsException.cannot("write", file, e);
         }
@@ -74,7 +69,7 @@ final class PemStorage {
 
     static void writeKey(Path file, PrivateKey key) {
         try {
-            replace(file, pem("PRIVATE KEY", key.getEncoded()), "rw-------");
+            AtomicFiles.replace(file, pem("PRIVATE KEY", key.getEncoded()), "rw-------");
         } catch (IOException e) {
             throw CertsException.cannot("write", file, e);
         }
@@ -82,38 +77,5 @@ final class PemStorage {
 
     private static String pem(String label, byte[] content) {
         return "-----BEGIN " + label + "-----\n" + BASE64.encodeToString(content) + "\n-----END " + label + "-----\n";
-    }
-
-    private static void replace(Path file, String text, String permissions) throws IOException {
-        Path directory = file.toAbsolutePath().getParent();
-        // Java 17 cannot "create" a directory that is a symbolic link.
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
-        // Only the owner can read a temporary file.
-        Path temporary = Files.createTempFile(directory, ".", ".tmp");
-        try {
-            Files.writeString(temporary, text, StandardOpenOption.SYNC);
-            setAccess(temporary, file, permissions);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-    }
-
-    /** A replaced file keeps its owner and permissions. Otherwise a renewal by root would lock a node out. */
-    private static void setAccess(Path temporary, Path replaced, String defaultPermissions) throws IOException {
-        PosixFileAttributeView access = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
-        if (access == null) {
-            return;
-        }
-        if (Files.exists(replaced)) {
-            PosixFileAttributes old = Files.readAttributes(replaced, PosixFileAttributes.class);
-            access.setGroup(old.group());
-            access.setPermissions(old.permissions());
-            access.setOwner(old.owner());
-        } else {
-            access.setPermissions(PosixFilePermissions.fromString(defaultPermissions));
-        }
     }
 }
