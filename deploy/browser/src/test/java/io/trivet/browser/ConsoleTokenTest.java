@@ -6,6 +6,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
@@ -58,7 +59,8 @@ final class ConsoleTokenTest {
         return new UserEntry(
                 User.of("a-" + role.text(), role, read, Optional.empty()),
                 List.of(StoredToken.of(token, Instant.MAX)),
-                Optional.empty());
+                Optional.empty(),
+                OidcNames.NONE);
     }
 
     private static void writeUsers(List<UserEntry> users) throws IOException {

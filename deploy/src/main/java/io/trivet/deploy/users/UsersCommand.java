@@ -1,6 +1,7 @@
 package io.trivet.deploy.users;
 
 import io.trivet.auth.KeyPrefixes;
+import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.User;
 import io.trivet.auth.UserEntry;
@@ -194,7 +195,10 @@ public final class UsersCommand {
 
         UserEntry toEntry() {
             return new UserEntry(
-                    User.of(name, UserRole.parse(role), prefixes(read), prefixes(write)), List.of(), commonName);
+                    User.of(name, UserRole.parse(role), prefixes(read), prefixes(write)),
+                    List.of(),
+                    commonName,
+                    OidcNames.NONE);
         }
 
         private static Optional<List<String>> prefixes(List<String> given) {
