@@ -61,7 +61,7 @@ class HttpsLimitsTest extends HttpsFixture {
         try (RawHttpClient stalled = stallAfter(clientHello())) {
             assertFalse(stalled.isClosedByServer());
 
-            awaitClose(stallAfter(new byte[0]));
+            awaitClose(new RawHttpClient(server.port()));
             assertNotServed(server.connect());
         }
     }

@@ -17,6 +17,9 @@ import java.util.Optional;
 
 /** The limits, timeouts and access rules of the HTTP API. */
 public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts, Access access) {
+    /** The TLS state of an idle connection takes up to a quarter of this, outside the memory budget. */
+    private static final int HEAP_PER_TLS_CONNECTION = 64 << 10;
+
     private static final SettingType<Long> VALUE_SIZE =
             SettingType.SIZE.where(size -> size > 0 && size <= 2 << 20, "a size from 1B to 2MiB");
     private static final SettingType<Long> BATCH_SIZE =
@@ -53,7 +56,8 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             "MAX_CONNECTIONS",
             SettingType.integer(1, 1_000_000),
             "4096",
-            "The maximum number of HTTP connections; further ones are closed.");
+            "The maximum number of HTTP connections; further ones are closed."
+                    + " With HTTPS it is capped at 16 for each MiB of heap.");
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",
             SettingType.integer(1, 1_000_000),
@@ -200,10 +204,10 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                 Sizes.DEFAULTS.page(),
                 Sizes.DEFAULTS.line(),
                 Sizes.DEFAULTS.headers());
-        Capacity capacity = new Capacity(
-                configuration.get(MAX_REQUESTS),
-                configuration.get(MAX_REQUEST_BYTES),
-                configuration.get(MAX_CONNECTIONS));
+        long fitInHeap =
+                http.https().isPresent() ? Runtime.getRuntime().maxMemory() / HEAP_PER_TLS_CONNECTION : Long.MAX_VALUE;
+        Capacity capacity = new Capacity(configuration.get(MAX_REQUESTS), configuration.get(MAX_REQUEST_BYTES), (int)
+                Math.min(configuration.get(MAX_CONNECTIONS), fitInHeap));
         capacity = configuration
                 .get(MAX_CONNECTIONS_PER_ADDRESS)
                 .map(capacity::withConnectionsPerAddress)
