@@ -20,6 +20,7 @@ import java.util.Optional;
 /** Starts and stops the services that guard a node's HTTP API: users, OpenID Connect and the audit log. */
 final class HttpSecurity {
     private final Vertx vertx;
+    private final Metrics metrics;
     private final AuthSettings auth;
     private final Optional<OidcVerifier> oidc;
     private final NodeAuthentication authentication;
@@ -27,16 +28,17 @@ final class HttpSecurity {
 
     HttpSecurity(Vertx vertx, Scheduler scheduler, ServerSettings settings, Metrics metrics) {
         this.vertx = vertx;
+        this.metrics = metrics;
         this.auth = settings.api().access().auth();
         this.oidc = auth.oidc().map(provider -> new OidcVerifier(vertx, scheduler, provider));
         this.authentication = new NodeAuthentication(vertx, auth, oidc.map(TokenVerifier.class::cast));
         this.auditor = settings.logs()
                 .audit()
                 .map(audit -> new HttpAuditor(new AuditLog(audit, settings.name(), System::currentTimeMillis)));
-        registerMetrics(metrics);
+        registerMetrics();
     }
 
-    private void registerMetrics(Metrics metrics) {
+    private void registerMetrics() {
         metrics.gauge(
                 "oidc.provider.down",
                 "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0",
@@ -66,17 +68,18 @@ final class HttpSecurity {
         return authentication
                 .start(httpHost, https)
                 .compose(loaded -> vertx.<Void>executeBlocking(() -> {
-                    auth.oidc().flatMap(OidcSettings::authorities).ifPresent(HttpSecurity::checkAuthorities);
+                    auth.oidc().flatMap(OidcSettings::authorities).ifPresent(this::watchAuthorities);
                     auditor.ifPresent(active -> active.log().start());
                     return null;
                 }))
                 .onSuccess(opened -> oidc.ifPresent(OidcVerifier::start));
     }
 
-    /** Otherwise a wrong file would look like an outage of the provider. */
-    private static void checkAuthorities(Path file) {
+    /** Otherwise a wrong or expired file would look like an outage of the provider. */
+    private void watchAuthorities(Path file) {
         ReloadingTls.load(new TlsFiles("OIDC_CA", Optional.of(file), Optional.empty(), Optional.empty()))
-                .close();
+                .watch(vertx)
+                .registerMetrics(metrics);
     }
 
     /** Call this after the HTTP server has stopped. Completes when the audit log is written. */
