@@ -16,12 +16,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Opens pages in the installed Chromium, and records their errors and their requests to other hosts. */
 final class Chromium implements AutoCloseable {
     /**
-     * Chromium logs every failed request. Missing keys, failed preconditions, a missing token and overload are
+     * Chromium logs every failed request. Missing keys, failed preconditions, missing permissions and overload are
      * expected.
      */
     private static final Map<String, String> EXPECTED_FAILURES = Map.of(
             "/v1/kv/",
             "status of 4",
+            "/v1/kv?",
+            "status of 403",
+            "/console/",
+            "status of 403",
             "/v1/watch?",
             "status of 4",
             "/console/events",

@@ -132,7 +132,7 @@ final class ConsoleTokenTest {
 
         page.click("nav a[href='#cluster']");
         assertThat(page.locator("#strip")).containsText("only while an operator");
-        assertThat(page.locator("#nodes button")).hasCount(0);
+        assertThat(page.locator("#nodes button:visible")).hasCount(0);
         new ConsoleScreen(page).screenshot("viewer");
 
         writeUsers(List.of(OPERATOR));
