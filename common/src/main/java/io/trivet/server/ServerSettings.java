@@ -74,7 +74,7 @@ public record ServerSettings(
                 new Logs(configuration.get(LOG_FORMAT), AuditSettings.read(configuration)),
                 http,
                 cluster,
-                HttpApiSettings.read(configuration, http),
+                HttpApiSettings.read(configuration, http, cluster.tls().certificateName()),
                 WatchSettings.read(configuration),
                 FailureDetectionSettings.read(configuration));
     }

@@ -9,6 +9,7 @@ import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
+import io.trivet.transport.cluster.ClusterTlsSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,7 +171,8 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      */
     public record Access(
             AuthSettings auth, String nodeCertificateName, List<String> hosts, boolean certificateRequired) {
-        public static final Access DEFAULTS = new Access(AuthSettings.DEFAULTS, "node.trivet.internal", List.of());
+        public static final Access DEFAULTS =
+                new Access(AuthSettings.DEFAULTS, ClusterTlsSettings.DEFAULT.certificateName(), List.of());
 
         public static final String ANY_HOST = "*";
 
@@ -183,13 +185,13 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         }
 
         /** Also allows the names that this node advertises. */
-        static Access of(HttpListenerSettings http, AuthSettings auth) {
+        static Access of(HttpListenerSettings http, AuthSettings auth, String nodeCertificateName) {
             List<String> hosts = new ArrayList<>(http.allowedHosts());
             hosts.add(http.advertisedHost());
             http.publicUrl().map(URI::getHost).ifPresent(hosts::add);
             return new Access(
                     auth,
-                    DEFAULTS.nodeCertificateName(),
+                    nodeCertificateName,
                     hosts,
                     http.https()
                             .filter(HttpsSettings::requiresClientCertificates)
@@ -197,7 +199,8 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         }
     }
 
-    public static HttpApiSettings read(Configuration configuration, HttpListenerSettings http) {
+    public static HttpApiSettings read(
+            Configuration configuration, HttpListenerSettings http, String nodeCertificateName) {
         Sizes sizes = new Sizes(
                 configuration.get(MAX_VALUE_SIZE).intValue(),
                 configuration.get(MAX_BATCH_SIZE).intValue(),
@@ -217,7 +220,8 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                 configuration.get(CONTENT_TIMEOUT).toMillis(),
                 Timeouts.DEFAULTS.lingerMillis(),
                 configuration.get(IDLE_TIMEOUT).toMillis());
-        return new HttpApiSettings(sizes, capacity, timeouts, Access.of(http, AuthSettings.read(configuration)));
+        return new HttpApiSettings(
+                sizes, capacity, timeouts, Access.of(http, AuthSettings.read(configuration), nodeCertificateName));
     }
 
     public HttpApiSettings with(Sizes other) {

@@ -36,11 +36,18 @@ class HttpApiSettingsTest {
     @Test
     void readsConfiguredValues() {
         HttpApiSettings read = read(Map.of(
-                "TRIVET_MAX_VALUE_SIZE", "64KiB",
-                "TRIVET_MAX_REQUESTS", "10",
-                "TRIVET_REQUEST_TIMEOUT", "2s",
-                "TRIVET_PUBLIC_URL", "https://kv.example:8443/"));
+                "TRIVET_MAX_VALUE_SIZE",
+                "64KiB",
+                "TRIVET_MAX_REQUESTS",
+                "10",
+                "TRIVET_CLUSTER_CERT_NAME",
+                "nodes.example",
+                "TRIVET_REQUEST_TIMEOUT",
+                "2s",
+                "TRIVET_PUBLIC_URL",
+                "https://kv.example:8443/"));
         assertEquals(64 << 10, read.sizes().value());
+        assertEquals("nodes.example", read.access().nodeCertificateName());
         assertEquals(10, read.capacity().requests());
         assertEquals(2_000, read.timeouts().requestMillis());
 
