@@ -36,7 +36,7 @@ public final class ServerStartup {
         }
     }
 
-    static void logProblems(Throwable failure) {
+    public static void logProblems(Throwable failure) {
         if (failure instanceof InvalidSettingsException invalid) {
             invalid.problems().forEach(problem -> LOG.error("cannot start: {}", problem));
         }

@@ -9,6 +9,7 @@ import io.trivet.membership.ProcessExit;
 import io.trivet.server.AdminCommandHandler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
+import io.trivet.server.ServerStartup;
 import io.trivet.server.VertxScheduler;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.MessageBatch;
@@ -97,6 +98,7 @@ final class WorkerServer implements LineageSource {
 
     private Future<PostgresLogin> loadLogin() {
         return vertx.executeBlocking(() -> new PostgresLogin(settings.postgres()))
+                .onFailure(ServerStartup::logProblems)
                 .map(loaded -> {
                     loaded.watch(vertx);
                     loaded.registerMetrics(gateway.metrics());
