@@ -16,7 +16,8 @@
     </license>
   </licenses>
 
-  <!-- Module dependencies: benchmark -> deploy -> controller-verticle, worker-verticle -> common. -->
+  <!-- Module dependencies: benchmark -> deploy -> controller-verticle, worker-verticle -> common.
+       client-test -> cli, integrations -> client. The test kit contains deploy as a separate program. -->
   <modules>
     <module>deploy/certificates</module>
     <module>common</module>
@@ -24,6 +25,12 @@
     <module>worker-verticle</module>
     <module>controller-verticle</module>
     <module>deploy</module>
+    <module>client</module>
+    <module>cli</module>
+    <module>integrations/junit5</module>
+    <module>integrations/shared-data</module>
+    <module>integrations/shedlock</module>
+    <module>deploy/client-test</module>
     <module>deploy/benchmark</module>
     <module>deploy/k8s-test</module>
   </modules>
@@ -67,6 +74,7 @@
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
+    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
@@ -204,6 +212,31 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-junit5</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-shared-data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-shedlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-model-apps</artifactId>
         <version>${fabric8.version}</version>
@@ -294,6 +327,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>${maven-install-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <!-- The libraries use this plugin, so that an IDE shows their Javadoc. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>${maven-source-plugin.version}</version>
+          <configuration>
+            <excludeResources>true</excludeResources>
+          </configuration>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <!-- deploy/simulate uses this plugin to get the class path. -->

@@ -11,6 +11,12 @@ COPY deploy/embedded-postgres/pom.xml deploy/embedded-postgres/
 COPY worker-verticle/pom.xml worker-verticle/
 COPY controller-verticle/pom.xml controller-verticle/
 COPY deploy/pom.xml deploy/
+COPY client/pom.xml client/
+COPY cli/pom.xml cli/
+COPY integrations/junit5/pom.xml integrations/junit5/
+COPY integrations/shared-data/pom.xml integrations/shared-data/
+COPY integrations/shedlock/pom.xml integrations/shedlock/
+COPY deploy/client-test/pom.xml deploy/client-test/
 COPY deploy/benchmark/pom.xml deploy/benchmark/
 COPY deploy/k8s-test/pom.xml deploy/k8s-test/
 RUN mvn -B -q -pl deploy -am package -DskipTests
