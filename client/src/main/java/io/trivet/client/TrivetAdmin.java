@@ -1,0 +1,57 @@
+package io.trivet.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * The cluster's status and the admin commands. Results are the JSON objects that {@code /openapi.yaml} describes.
+ *
+ * <p>A command succeeds once it is stored; {@link #cluster()} shows its progress. You can safely repeat a command.
+ */
+public interface TrivetAdmin {
+    /** Returns all nodes and the progress of partition moves. */
+    Future<JsonObject> cluster();
+
+    /** Returns all workers, in the field {@code workers}. */
+    Future<JsonObject> workers();
+
+    /** Returns one worker with its partitions. */
+    Future<JsonObject> worker(String name);
+
+    /**
+     * Returns a page of partitions with their replicas and leaders.
+     *
+     * @param state {@code moving}, {@code under_replicated}, {@code unavailable}, or null for all partitions
+     * @param after the field {@code next} of the previous page, or null for the first page
+     */
+    Future<JsonObject> partitions(String state, String after);
+
+    /** Returns the partition, replicas and leader of a key. */
+    Future<JsonObject> mapping(String key);
+
+    /** Returns the name, role and key prefixes of this client's user. */
+    Future<JsonObject> whoami();
+
+    /** Moves all replicas away from a worker. */
+    Future<JsonObject> drain(String worker);
+
+    /** Allows replicas on a drained worker again. */
+    Future<JsonObject> undrain(String worker);
+
+    /** Removes a worker that is drained or down, for good. */
+    Future<JsonObject> remove(String worker);
+
+    /** Rebuilds the replicas of workers that are down, without further waiting. */
+    Future<JsonObject> rebalance();
+
+    /**
+     * Continues after a lost quorum. This can lose data.
+     *
+     * @param confirm the cluster id; with null, the call fails with the type {@code not-confirmed} and describes the loss
+     */
+    Future<JsonObject> recover(List<String> lostWorkers, String confirm);
+
+    /** Prepares the node at this URL for a restart. The URL must be one of the client's addresses. */
+    Future<Void> leave(String address);
+}
