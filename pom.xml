@@ -65,6 +65,7 @@
     <!-- 12.x is the last line of Checkstyle that runs on Java 17. -->
     <checkstyle.version>12.3.1</checkstyle.version>
 
+    <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
@@ -244,6 +245,11 @@
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-model-networking</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-rbac</artifactId>
         <version>${fabric8.version}</version>
       </dependency>
       <dependency>
