@@ -1,7 +1,7 @@
-# The image for every Trivet node. Its command is "worker" or "controller". Build it from the repository root:
+# The image for every Trivet node. deploy/container/run lists its commands. Build it from the repository root:
 #   docker build -t trivet -f deploy/Dockerfile .
 
-FROM maven:3-eclipse-temurin-25 AS build
+FROM maven:3.9.16-eclipse-temurin-25-noble AS build
 WORKDIR /build
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY pom.xml ./
@@ -37,11 +37,13 @@ RUN mvn -B -q -pl deploy -am package -DskipTests \
 COPY deploy/container/ LICENSE NOTICE container/
 RUN chmod -R a+rX container
 
-FROM eclipse-temurin:25-jre
+FROM eclipse-temurin:25.0.5_8-jre-noble
 # The health checks and the preStop hook need curl, which the base image lacks.
 RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends curl \
  && rm -rf /var/lib/apt/lists/*
+# A new volume takes its owner from the directory that it is mounted on.
+RUN install -d -o 10001 -g 10001 /secrets /secrets/certs /secrets/certs/node /secrets/postgres /secrets/users
 WORKDIR /trivet
 COPY --from=build /build/deploy/target/lib/ lib/
 COPY --from=build /build/own/ own/
@@ -50,5 +52,5 @@ COPY --from=build /build/container/ ./
 USER 10001:10001
 EXPOSE 8000 5701
 HEALTHCHECK --interval=5s --timeout=4s --start-period=300s --retries=2 \
-  CMD curl --noproxy '*' -fsS -m 3 -o /dev/null "http://127.0.0.1:${TRIVET_HTTP_PORT:-8000}/health/ready"
+  CMD ["/trivet/request", "/health/ready", "-f", "-m", "3", "-o", "/dev/null"]
 ENTRYPOINT ["/trivet/run"]

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -113,6 +114,26 @@ final class ContainerTest {
         assertEquals(
                 0, start(Map.of("TRIVET_TOKEN", "secret"), "leave", "60", "0").waitFor());
         assertEquals("POST /v1/leave [Bearer secret]", requests.remove());
+    }
+
+    @Test
+    void leaveSendsAGeneratedTokenIfTheNodeHasOnlyUsers() throws Exception {
+        Map<String, String> environment = new HashMap<>(fakeJava("printf %s \"$TRIVET_TOKEN\""));
+        assertEquals("", output(start(environment, "run", "worker")));
+
+        environment.put("TRIVET_USERS_FILE", "users.json");
+        String token = output(start(environment, "run", "worker"));
+        assertTrue(token.matches("[0-9a-f]{64}"), token);
+
+        statuses.add(204);
+        assertEquals("0: ", run("leave", "60", "0"));
+        assertEquals("POST /v1/leave [Bearer " + token + "]", requests.remove());
+    }
+
+    @Test
+    void leaveReportsARejectedToken() throws Exception {
+        statuses.add(401);
+        assertTrue(run("leave", "60").startsWith("1: The node refused to leave"));
     }
 
     @Test
