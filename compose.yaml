@@ -3,36 +3,42 @@
 #   docker compose up --build
 #
 # Ports 8000 to 8004 all accept reads and writes for any key. For settings, see docs/reference/settings.md.
+# Nodes talk to each other over mutual TLS. For HTTPS and users, see deploy/compose.secure.yaml.
 
 x-service: &service
   restart: unless-stopped
   cpus: 1.0
   mem_limit: 512m
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
   logging:
     driver: json-file
     options: {max-size: 10m, max-file: "3"}
 
 x-node: &node
   <<: *service
+  # The service "init" builds this image.
   image: trivet
+  pull_policy: never
   read_only: true
-  # Netty extracts its native library to /tmp and loads it from there.
+  # Netty extracts its native libraries to /tmp and loads them from there.
   tmpfs: ["/tmp:exec"]
-  cap_drop: [ALL]
+  volumes: ["certs:/secrets/certs/node:ro"]
   stop_grace_period: 20s
 
 x-worker: &worker
   <<: *node
-  # Workers reuse the image that is built for c1.
-  pull_policy: never
   command: [worker]
+  volumes: ["certs:/secrets/certs/node:ro", "password:/secrets/postgres:ro"]
 
 x-postgres: &postgres
   <<: *service
-  image: postgres:17
+  image: postgres:17.12-trixie
+  user: postgres
+  depends_on: &after-init {init: {condition: service_completed_successfully}}
   environment:
     POSTGRES_USER: trivet
-    POSTGRES_PASSWORD: &password ${POSTGRES_PASSWORD:-trivet}
+    POSTGRES_PASSWORD_FILE: &password /secrets/postgres/password
     POSTGRES_INITDB_ARGS: --data-checksums
   healthcheck:
     # Use TCP, because the Unix socket already accepts connections while the database is being initialized.
@@ -43,13 +49,28 @@ x-postgres: &postgres
 
 x-settings: &settings
   TRIVET_SEED_NODES: c1:5701,w1:5701,w2:5701,w3:5701,w4:5701
-  TRIVET_ALLOWED_HOSTS: localhost,c1,w1,w2,w3,w4,w5
+  TRIVET_ALLOWED_HOSTS: &hosts localhost,c1,w1,w2,w3,w4,w5
+  TRIVET_CLUSTER_CERTS: /secrets/certs/node
+  # HTTP is open unless you set a token, so all ports are published only on 127.0.0.1.
+  TRIVET_HTTP_AUTH: "off"
   TRIVET_TOKEN: ${TRIVET_TOKEN:-}
 
 services:
+  # Creates the certificates and the password, and exits. No other service mounts the key of the certificate authority.
+  init:
+    <<: *service
+    image: trivet
+    build: {context: ., dockerfile: deploy/Dockerfile}
+    command: [compose-init, *hosts]
+    restart: "no"
+    healthcheck: {disable: true}
+    network_mode: none
+    read_only: true
+    working_dir: /secrets
+    volumes: ["authority:/secrets/certs", "certs:/secrets/certs/node", "password:/secrets/postgres"]
+
   c1:
     <<: *node
-    build: {context: ., dockerfile: deploy/Dockerfile}
     command: [controller]
     environment:
       <<: *settings
@@ -59,6 +80,7 @@ services:
       TRIVET_BOOTSTRAP_WORKERS: 4
       TRIVET_CONSOLE_COMMAND: docker compose
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}0:8000"]
+    depends_on: *after-init
 
   w1:
     <<: *worker
@@ -67,7 +89,7 @@ services:
       TRIVET_NAME: w1
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}1
       TRIVET_POSTGRES_HOST: pg1
-      TRIVET_POSTGRES_PASSWORD: *password
+      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}1:8000"]
     depends_on: {pg1: {condition: service_healthy}}
 
@@ -78,7 +100,7 @@ services:
       TRIVET_NAME: w2
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}2
       TRIVET_POSTGRES_HOST: pg2
-      TRIVET_POSTGRES_PASSWORD: *password
+      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}2:8000"]
     depends_on: {pg2: {condition: service_healthy}}
 
@@ -89,7 +111,7 @@ services:
       TRIVET_NAME: w3
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}3
       TRIVET_POSTGRES_HOST: pg3
-      TRIVET_POSTGRES_PASSWORD: *password
+      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}3:8000"]
     depends_on: {pg3: {condition: service_healthy}}
 
@@ -100,7 +122,7 @@ services:
       TRIVET_NAME: w4
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}4
       TRIVET_POSTGRES_HOST: pg4
-      TRIVET_POSTGRES_PASSWORD: *password
+      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}4:8000"]
     depends_on: {pg4: {condition: service_healthy}}
 
@@ -113,30 +135,30 @@ services:
       TRIVET_NAME: w5
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}5
       TRIVET_POSTGRES_HOST: pg5
-      TRIVET_POSTGRES_PASSWORD: *password
+      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}5:8000"]
     depends_on: {pg5: {condition: service_healthy}}
 
   pg1:
     <<: *postgres
-    volumes: ["pg1:/var/lib/postgresql/data"]
+    volumes: ["pg1:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
 
   pg2:
     <<: *postgres
-    volumes: ["pg2:/var/lib/postgresql/data"]
+    volumes: ["pg2:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
 
   pg3:
     <<: *postgres
-    volumes: ["pg3:/var/lib/postgresql/data"]
+    volumes: ["pg3:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
 
   pg4:
     <<: *postgres
-    volumes: ["pg4:/var/lib/postgresql/data"]
+    volumes: ["pg4:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
 
   pg5:
     <<: *postgres
     profiles: [grow]
-    volumes: ["pg5:/var/lib/postgresql/data"]
+    volumes: ["pg5:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
 
   # docker compose --profile metrics up
   prometheus:
@@ -157,6 +179,7 @@ services:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/trivet.json
     volumes:
       - ./deploy/monitoring/datasources.yaml:/etc/grafana/provisioning/datasources/trivet.yaml:ro
@@ -165,6 +188,9 @@ services:
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
 
 volumes:
+  authority:
+  certs:
+  password:
   pg1:
   pg2:
   pg3:

@@ -87,8 +87,9 @@ final class ComposeTestCluster implements ClusterUnderTest {
 
     @Override
     public PostgresAccess postgresOf(String worker) {
-        return new PostgresAccess(
-                addressOf(ClusterUnderTest.databaseOf(worker)), POSTGRES_PORT, POSTGRES, POSTGRES, POSTGRES);
+        String database = ClusterUnderTest.databaseOf(worker);
+        String password = shell.run("docker", "exec", containers.get(database), "cat", "/secrets/postgres/password");
+        return new PostgresAccess(addressOf(database), POSTGRES_PORT, POSTGRES, POSTGRES, password);
     }
 
     /** The address can change whenever the container starts. */
