@@ -12,7 +12,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: controller}
   template:
     metadata:
-      labels: {app.kubernetes.io/component: controller}
+      labels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: controller}
       annotations: {prometheus.io/scrape: "true", prometheus.io/port: "8000", prometheus.io/path: /metrics}
     spec:
       automountServiceAccountToken: false
@@ -43,7 +43,7 @@ spec:
             - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local
             - name: TRIVET_TOKEN
-              valueFrom: {secretKeyRef: {name: trivet, key: token, optional: true}}
+              valueFrom: {secretKeyRef: {name: trivet, key: token}}
             # These workers store the cluster map. Scaling down removes the lowest numbers last.
             - {name: TRIVET_MAP_VOTERS, value: "worker-0,worker-1,worker-2"}
             - {name: TRIVET_BOOTSTRAP_WORKERS, value: "4"}
@@ -80,6 +80,9 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
+            - {name: certs, mountPath: /secrets/certs/node, readOnly: true}
       volumes:
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
+        - name: certs
+          secret: {secretName: trivet-certs}

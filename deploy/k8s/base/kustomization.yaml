@@ -4,13 +4,13 @@ kind: Kustomization
 namespace: trivet
 resources:
   - namespace.yaml
+  - issuer.yaml
   - services.yaml
   - controllers.yaml
   - workers.yaml
   - network.yaml
 labels:
   - pairs: {app.kubernetes.io/name: trivet}
-    includeTemplates: true
 images:
   - name: trivet
     newTag: 0.1.0
@@ -20,6 +20,7 @@ configMapGenerator:
     literals:
       - TRIVET_SEED_NODES=members:5701
       - TRIVET_BUS_PORT=5702
+      - TRIVET_CLUSTER_CERTS=/secrets/certs/node
       - TRIVET_HTTP_HOST=0.0.0.0
       - TRIVET_LOG_FORMAT=json
       - TRIVET_REPLACE_AFTER=5m

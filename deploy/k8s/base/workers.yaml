@@ -17,7 +17,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: worker}
   template:
     metadata:
-      labels: {app.kubernetes.io/component: worker}
+      labels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: worker}
       annotations: {prometheus.io/scrape: "true", prometheus.io/port: "8000", prometheus.io/path: /metrics}
     spec:
       automountServiceAccountToken: false
@@ -65,7 +65,7 @@ spec:
             - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local,$(TRIVET_NAME).workers,$(TRIVET_NAME).workers.$(NAMESPACE),$(TRIVET_NAME).workers.$(NAMESPACE).svc,$(TRIVET_NAME).workers.$(NAMESPACE).svc.cluster.local
             - name: TRIVET_TOKEN
-              valueFrom: {secretKeyRef: {name: trivet, key: token, optional: true}}
+              valueFrom: {secretKeyRef: {name: trivet, key: token}}
             - name: TRIVET_POSTGRES_PASSWORD
               valueFrom: {secretKeyRef: {name: trivet, key: postgres-password}}
           ports:
@@ -101,9 +101,12 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
+            - {name: certs, mountPath: /secrets/certs/node, readOnly: true}
       volumes:
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
+        - name: certs
+          secret: {secretName: trivet-certs}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -13,7 +13,7 @@ spec:
         # The restart policy makes this container a sidecar: it starts before the worker and stops after it.
         - name: postgres
           restartPolicy: Always
-          image: postgres:17
+          image: postgres:17.12-trixie
           # Only this pod can connect.
           args: [postgres, -c, listen_addresses=127.0.0.1]
           env:

@@ -16,8 +16,5 @@ spec:
                   matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: controller}
       containers:
         - name: controller
-          env:
-            - name: TRIVET_TOKEN
-              valueFrom: {secretKeyRef: {name: trivet, key: token, optional: false}}
           resources:
             requests: {cpu: 500m}

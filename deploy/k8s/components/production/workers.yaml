@@ -18,8 +18,6 @@ spec:
       containers:
         - name: worker
           env:
-            - name: TRIVET_TOKEN
-              valueFrom: {secretKeyRef: {name: trivet, key: token, optional: false}}
             # The heap takes 40% of the memory limit. This option limits the network buffers outside the heap.
             - {name: JAVA_OPTS, value: "-XX:MaxDirectMemorySize=256m"}
           lifecycle:

@@ -12,9 +12,3 @@ configMapGenerator:
     literals:
       # Short enough for the demo, but longer than a pod's restart on two cores (25 s), which should move no replicas.
       - TRIVET_REPLACE_AFTER=45s
-secretGenerator:
-  # PostgreSQL is reachable only inside its pod. No token is set, so any client that reaches Trivet can use it.
-  - name: trivet
-    options: {disableNameSuffixHash: true}
-    literals:
-      - postgres-password=trivet

@@ -1,5 +1,5 @@
 # A production cluster with a PostgreSQL sidecar for each worker. Before you apply it, review the image, volumes and
-# resource sizes, and create the Secret 'trivet'. See docs/how-to/kubernetes.md.
+# resource sizes. See docs/how-to/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: trivet
@@ -11,6 +11,10 @@ components:
   # Uncomment these if you use the Prometheus operator, and a Grafana that loads dashboards from ConfigMaps:
   # - ../../components/service-monitor
   # - ../../../monitoring
+  # See "Security" in docs/how-to/kubernetes.md:
+  # - ../../components/https
+  # - ../../components/users
+  # - ../../components/cert-manager
 patches:
   - path: sizes.yaml
 images:

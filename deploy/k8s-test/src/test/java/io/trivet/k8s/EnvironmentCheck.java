@@ -3,7 +3,6 @@ package io.trivet.k8s;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
 final class EnvironmentCheck implements ManifestCheck {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\(([A-Za-z_]+)\\)");
 
-    /** The Secret that docs/how-to/kubernetes.md tells users to create if their overlay does not generate it. */
+    /** The keys that deploy/container/kubernetes-issuer creates. */
     private static final Map<String, Set<String>> SECRETS = Map.of("trivet", Set.of("postgres-password", "token"));
 
     @Override
@@ -33,7 +32,7 @@ final class EnvironmentCheck implements ManifestCheck {
                                     name));
                     container.getEnv().stream()
                             .flatMap(variable -> secret(variable).stream())
-                            .forEach(secret -> checkSecret(manifests, secret, problems));
+                            .forEach(secret -> checkSecret(secret, problems));
                 }));
         manifests
                 .workloads()
@@ -71,16 +70,10 @@ final class EnvironmentCheck implements ManifestCheck {
         return Optional.ofNullable(variable.getValueFrom()).map(from -> from.getSecretKeyRef());
     }
 
-    private static void checkSecret(Manifests manifests, SecretKeySelector wanted, Problems problems) {
-        Optional<Secret> generated = manifests.find(Secret.class, wanted.getName());
-        Set<String> keys = generated
-                .map(secret -> secret.getData().keySet())
-                .orElseGet(() -> SECRETS.getOrDefault(wanted.getName(), Set.of()));
+    private static void checkSecret(SecretKeySelector wanted, Problems problems) {
+        Set<String> keys = SECRETS.getOrDefault(wanted.getName(), Set.of());
         problems.require(
-                Boolean.TRUE.equals(wanted.getOptional()) || keys.contains(wanted.getKey()),
-                "missing key %s of Secret %s",
-                wanted.getKey(),
-                wanted.getName());
+                keys.contains(wanted.getKey()), "missing key %s of Secret %s", wanted.getKey(), wanted.getName());
     }
 
     /** Replaces each {@code $(NAME)} with its value. */

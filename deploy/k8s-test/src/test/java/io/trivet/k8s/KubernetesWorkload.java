@@ -41,6 +41,10 @@ record KubernetesWorkload(
         return template.getMetadata().getLabels();
     }
 
+    boolean isNode() {
+        return !name.equals("issuer");
+    }
+
     PodSpec pod() {
         return template.getSpec();
     }

@@ -15,6 +15,7 @@ record ManifestMistake(String problem, String overlay, String original, String r
                         environment(),
                         volumes(),
                         security(),
+                        secrets(),
                         memory(),
                         lifecycle(),
                         spread(),
@@ -47,12 +48,12 @@ record ManifestMistake(String problem, String overlay, String original, String r
                 minikube("has a spread rule", "            app.kubernetes.io/component: worker\n" + spread, spread),
                 new ManifestMistake(
                         "ServiceMonitor selects 0 Services",
-                        "monitored",
+                        "complete",
                         "matchLabels:\n      app.kubernetes.io/component: members",
                         "matchLabels:\n      app.kubernetes.io/component: nobody"),
                 new ManifestMistake(
                         "ServiceMonitor scrapes port",
-                        "monitored",
+                        "complete",
                         "path: /metrics\n    port: http",
                         "path: /metrics\n    port: web"));
     }
@@ -72,7 +73,7 @@ record ManifestMistake(String problem, String overlay, String original, String r
                 minikube("which no container declares", "- port: 5702", "- port: 5703"),
                 new ManifestMistake(
                         "nothing is served at /figures",
-                        "monitored",
+                        "complete",
                         "path: /metrics\n    port",
                         "path: /figures\n    port"));
     }
@@ -145,6 +146,22 @@ record ManifestMistake(String problem, String overlay, String original, String r
                 minikube("may write to its image", "readOnlyRootFilesystem: true", "readOnlyRootFilesystem: false"),
                 minikube("has capabilities", "drop:\n            - ALL", "drop:\n            - KILL"),
                 minikube("does not run as the image's user", "runAsUser: 10001", "runAsUser: 10002"));
+    }
+
+    private static Stream<ManifestMistake> secrets() {
+        return Stream.of(
+                minikube("exactly the rights", "- patch", "- list"),
+                minikube("does not use the mounted certificate", "mountPath: /secrets/certs/node", "mountPath: /certs"),
+                minikube("can read the authority's key", "secretName: trivet-certs", "secretName: trivet-authority"),
+                minikube("Service trivet targets port http, which issuer", "name: trivet-issuer", "name: trivet"),
+                production("has no token", "name: TRIVET_TOKEN", "name: TOKEN"),
+                new ManifestMistake(
+                        "exactly one writer",
+                        "complete",
+                        "- kubernetes-issuer",
+                        "- kubernetes-issuer\n        - trivet"),
+                new ManifestMistake("does not use the mounted users", "complete", "users/users.json", "users.json"),
+                new ManifestMistake("scraped over https", "complete", "scheme: HTTPS", "scheme: HTTP"));
     }
 
     private static Stream<ManifestMistake> memory() {

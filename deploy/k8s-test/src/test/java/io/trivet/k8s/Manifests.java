@@ -22,7 +22,16 @@ record Manifests(List<HasMetadata> objects) {
                 .findFirst();
     }
 
+    /** Returns the workloads that run nodes. */
     List<KubernetesWorkload> workloads() {
+        return allWorkloads().stream().filter(KubernetesWorkload::isNode).toList();
+    }
+
+    KubernetesWorkload issuer() {
+        return KubernetesWorkload.of(find(Deployment.class, "issuer").orElseThrow());
+    }
+
+    List<KubernetesWorkload> allWorkloads() {
         return Stream.concat(
                         ofType(Deployment.class).stream().map(KubernetesWorkload::of),
                         ofType(StatefulSet.class).stream().map(KubernetesWorkload::of))
@@ -34,7 +43,7 @@ record Manifests(List<HasMetadata> objects) {
     }
 
     List<KubernetesWorkload> selectedBy(Map<String, String> labels) {
-        return workloads().stream()
+        return allWorkloads().stream()
                 .filter(workload -> workload.labels().entrySet().containsAll(labels.entrySet()))
                 .toList();
     }

@@ -30,6 +30,7 @@ final class ManifestsTest {
             new SettingsCheck(),
             new VolumeCheck(),
             new SecurityCheck(),
+            new SecretsCheck(),
             new MemoryCheck(),
             new LifecycleCheck(),
             new SpreadCheck(),
@@ -48,7 +49,7 @@ final class ManifestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"minikube", "production", "production-outside", "monitored"})
+    @ValueSource(strings = {"minikube", "production", "production-outside", "complete"})
     void overlayPassesAllChecks(String overlay) {
         assertEquals(List.of(), problems(rendered.get(overlay)));
         assertEquals(
@@ -101,10 +102,20 @@ final class ManifestsTest {
     }
 
     @Test
+    void postgresHasTheSameImageAsInCompose() throws Exception {
+        Manifests minikube = StrictManifestReader.read(rendered.get("minikube"));
+        String image = KubernetesWorkload.of(minikube.workers())
+                .postgres()
+                .orElseThrow()
+                .getImage();
+        assertTrue(Files.readAllLines(Kustomize.REPOSITORY_ROOT.resolve("compose.yaml"))
+                .contains("  image: " + image));
+    }
+
+    @Test
     void dashboardMatchesTheComposeDashboard() throws Exception {
-        Manifests monitored = StrictManifestReader.read(rendered.get("monitored"));
-        String dashboard = monitored
-                .find(ConfigMap.class, "trivet-dashboards")
+        Manifests complete = StrictManifestReader.read(rendered.get("complete"));
+        String dashboard = complete.find(ConfigMap.class, "trivet-dashboards")
                 .orElseThrow()
                 .getData()
                 .get("trivet.json");
@@ -113,6 +124,6 @@ final class ManifestsTest {
                 json.readTree(Files.readString(
                         Kustomize.REPOSITORY_ROOT.resolve("deploy/monitoring/dashboards/trivet.json"))),
                 json.readTree(dashboard));
-        assertEquals(1, monitored.ofType(ServiceMonitor.class).size());
+        assertEquals(1, complete.ofType(ServiceMonitor.class).size());
     }
 }

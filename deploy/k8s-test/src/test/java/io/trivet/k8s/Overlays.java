@@ -10,12 +10,17 @@ import java.util.TreeMap;
 /** Renders all overlays of deploy/k8s. */
 final class Overlays {
     /** The production overlay with its optional components. */
-    private static final String MONITORED = """
+    private static final String COMPLETE = """
             apiVersion: kustomize.config.k8s.io/v1beta1
             kind: Kustomization
             namespace: trivet
             resources: [../../../k8s/overlays/production]
-            components: [../../../k8s/components/service-monitor, ../../../monitoring]
+            components:
+              - ../../../k8s/components/service-monitor
+              - ../../../monitoring
+              - ../../../k8s/components/https
+              - ../../../k8s/components/users
+              - ../../../k8s/components/cert-manager
             """;
 
     private Overlays() {}
@@ -26,14 +31,14 @@ final class Overlays {
         for (String overlay : new String[] {"minikube", "production", "production-outside"}) {
             rendered.put(overlay, Kustomize.render(k8s.resolve(overlay)));
         }
-        rendered.put("monitored", Kustomize.render(monitored()));
+        rendered.put("complete", Kustomize.render(complete()));
         return rendered;
     }
 
-    private static Path monitored() {
+    private static Path complete() {
         try {
-            Path directory = Files.createDirectories(Path.of("target", "monitored"));
-            Files.writeString(directory.resolve("kustomization.yaml"), MONITORED);
+            Path directory = Files.createDirectories(Path.of("target", "complete"));
+            Files.writeString(directory.resolve("kustomization.yaml"), COMPLETE);
             return directory;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

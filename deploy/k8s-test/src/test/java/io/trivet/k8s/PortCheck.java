@@ -34,6 +34,7 @@ final class PortCheck implements ManifestCheck {
                                         workload.name()))));
         manifests.workloads().forEach(workload -> checkWorkload(workload, problems));
         manifests.ofType(NetworkPolicy.class).stream()
+                .filter(policy -> !policy.getMetadata().getName().equals("issuer"))
                 .flatMap(PortCheck::ports)
                 .map(port -> port.getPort().getIntVal())
                 .filter(port -> port != DNS && port != POSTGRES)

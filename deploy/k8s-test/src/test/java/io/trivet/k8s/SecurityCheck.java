@@ -15,10 +15,10 @@ final class SecurityCheck implements ManifestCheck {
                         .allMatch(namespace -> "restricted"
                                 .equals(namespace.getMetadata().getLabels().get("pod-security.kubernetes.io/enforce"))),
                 "the namespace does not enforce the restricted security level");
-        manifests.workloads().forEach(workload -> {
+        manifests.allWorkloads().forEach(workload -> {
             var pod = workload.pod();
             problems.require(
-                    Boolean.FALSE.equals(pod.getAutomountServiceAccountToken()),
+                    !workload.isNode() || Boolean.FALSE.equals(pod.getAutomountServiceAccountToken()),
                     "%s mounts a service account token",
                     workload.name());
             problems.require(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class SelectorCheck implements ManifestCheck {
     @Override
     public void check(Manifests manifests, Problems problems) {
-        manifests.workloads().forEach(workload -> checkWorkload(workload, problems));
+        manifests.allWorkloads().forEach(workload -> checkWorkload(workload, problems));
         manifests
                 .ofType(Service.class)
                 .forEach(service -> requireMatch(manifests.selectedBy(service), service, problems));

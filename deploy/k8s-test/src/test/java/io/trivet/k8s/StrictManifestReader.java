@@ -8,15 +8,19 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.IOException;
 import java.io.Serial;
@@ -37,6 +41,9 @@ final class StrictManifestReader {
                     Namespace.class,
                     Secret.class,
                     Service.class,
+                    ServiceAccount.class,
+                    Role.class,
+                    RoleBinding.class,
                     Deployment.class,
                     StatefulSet.class,
                     HorizontalPodAutoscaler.class,
@@ -66,6 +73,10 @@ final class StrictManifestReader {
 
     private static HasMetadata object(JsonNode node) {
         String type = node.path("apiVersion").asText() + " " + node.path("kind").asText();
+        // These tests have no types for cert-manager, so its fields are not validated.
+        if (type.startsWith("cert-manager.io/v1 ")) {
+            return new ObjectMapper().convertValue(node, GenericKubernetesResource.class);
+        }
         Class<? extends HasMetadata> known = Optional.<Class<? extends HasMetadata>>ofNullable(TYPES.get(type))
                 .orElseThrow(() -> new IllegalArgumentException("unsupported kind: " + type));
         return YAML.convertValue(node, known);

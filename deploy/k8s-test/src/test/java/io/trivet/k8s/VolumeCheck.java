@@ -13,7 +13,7 @@ final class VolumeCheck implements ManifestCheck {
 
     @Override
     public void check(Manifests manifests, Problems problems) {
-        manifests.workloads().forEach(workload -> {
+        manifests.allWorkloads().forEach(workload -> {
             checkMounts(workload, problems);
             checkWritable(workload.trivet(), List.of("/tmp"), problems);
             workload.postgres().ifPresent(postgres -> checkPostgres(workload, postgres, problems));
