@@ -14,6 +14,7 @@ final class ProviderKeys {
 
     static final long REFRESH_MILLIS = 300_000;
 
+    private static final long RETRY_MILLIS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
 
     private final OidcDiscovery discovery;
@@ -40,8 +41,9 @@ final class ProviderKeys {
 
     void refreshPeriodically() {
         if (!stopped) {
-            scheduler.schedule(REFRESH_MILLIS, this::refreshPeriodically);
-            refresh();
+            refresh()
+                    .onComplete(result -> scheduler.schedule(
+                            result.succeeded() ? REFRESH_MILLIS : RETRY_MILLIS, this::refreshPeriodically));
         }
     }
 

@@ -88,7 +88,7 @@ public final class UsersCommand {
     @Command(description = "Adds a user, and prints the user's first token.")
     void add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
         UserEntry entry = options.toEntry();
-        if (options.noToken) {
+        if (options.noToken || !entry.oidc().equals(OidcNames.NONE)) {
             editor().add(entry);
         } else {
             issue(expiry, token -> editor().add(entry.withTokens(List.of(token))));
@@ -131,6 +131,8 @@ public final class UsersCommand {
         for (UserEntry entry : editor().read()) {
             print(describe(entry.user()));
             entry.commonName().ifPresent(name -> print("  certificate " + name));
+            entry.oidc().subjects().forEach(name -> print("  OIDC subject " + name));
+            entry.oidc().groups().forEach(name -> print("  OIDC group " + name));
             entry.tokens().forEach(token -> print("  " + describe(token)));
         }
     }
@@ -190,6 +192,18 @@ public final class UsersCommand {
         @Option(names = "--common-name", paramLabel = "CN", description = "Accepts client certificates with this name.")
         private Optional<String> commonName = Optional.empty();
 
+        @Option(
+                names = "--oidc-subject",
+                paramLabel = "SUBJECT",
+                description = "Accepts this subject of OIDC_ISSUER. Creates no token.")
+        private List<String> subjects = new ArrayList<>();
+
+        @Option(
+                names = "--oidc-group",
+                paramLabel = "GROUP",
+                description = "Accepts this group of OIDC_ISSUER. Creates no token.")
+        private List<String> groups = new ArrayList<>();
+
         @Option(names = "--no-token", description = "Creates no token.")
         private boolean noToken;
 
@@ -198,7 +212,7 @@ public final class UsersCommand {
                     User.of(name, UserRole.parse(role), prefixes(read), prefixes(write)),
                     List.of(),
                     commonName,
-                    OidcNames.NONE);
+                    new OidcNames(subjects, groups));
         }
 
         private static Optional<List<String>> prefixes(List<String> given) {

@@ -62,6 +62,14 @@ final class UsersCommandTest {
     }
 
     @Test
+    void aProvidersUserGetsNoToken() {
+        assertEquals("", run(0, "add admins --role operator --oidc-group ops --oidc-subject ada"));
+
+        assertTrue(run(0, "list").matches("(?s).*OIDC subject ada\\s+OIDC group ops"));
+        assertTrue(run(2, "add others --role viewer --oidc-group ops").contains("only once"));
+    }
+
+    @Test
     void tokensWorkUntilTheyAreRevoked() throws IOException {
         String second = run(0, "token shop --expires 2999-01-31");
         assertEquals(
