@@ -4,12 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URL;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,43 +28,25 @@ public record PostgresBinaries(Path home) {
     }
 
     /** Unpacks the bundled binaries into the user's cache, unless they are already there. */
-    private static synchronized PostgresBinaries bundled() {
+    private static PostgresBinaries bundled() {
         String name = Platform.current().archiveName();
         URL archive = Optional.ofNullable(
                         PostgresBinaries.class.getClassLoader().getResource(name))
                 .orElseThrow(() -> new PostgresException("Cannot find " + name
                         + " on the class path. Add the io.zonky.test.postgres artifact for this platform."));
-        Path cache = cacheDirectory();
-        String errorPrefix = "Cannot unpack PostgreSQL into " + cache + " (set XDG_CACHE_HOME to change the location)";
+        DirectoryCache cache = DirectoryCache.named("postgres");
+        String errorPrefix =
+                "Cannot unpack PostgreSQL into " + cache.home() + " (set XDG_CACHE_HOME to change the location)";
         return new PostgresBinaries(PostgresException.wrapIo(errorPrefix, () -> unpack(archive, cache, errorPrefix)));
     }
 
-    private static Path unpack(URL archive, Path cache, String errorPrefix) throws IOException {
-        Path home = cache.resolve(checksum(archive));
-        Files.createDirectories(cache);
-        makeWorldReadable(cache.getParent());
-        makeWorldReadable(cache);
-        // The file lock excludes other processes. The synchronized caller excludes other threads.
-        try (FileChannel file =
-                FileChannel.open(cache.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            file.lock();
-            if (Files.isDirectory(home)) {
-                return home;
-            }
-            Path staging = cache.resolve("half");
-            FileTrees.delete(staging);
-            Files.createDirectory(staging);
-            makeWorldReadable(staging);
+    private static Path unpack(URL archive, DirectoryCache cache, String errorPrefix) throws IOException {
+        return cache.get(checksum(archive), directory -> {
             try (InputStream tar = new XZInputStream(archive.openStream())) {
-                SystemCommand.of("tar", "-x", "-f", "-", "-C", staging.toString())
+                SystemCommand.of("tar", "-x", "-f", "-", "-C", directory.toString())
                         .run(errorPrefix, tar);
-            } catch (PostgresException e) {
-                // The disk may be full, so give the space back.
-                FileTrees.delete(staging);
-                throw e;
             }
-            return Files.move(staging, home, StandardCopyOption.ATOMIC_MOVE);
-        }
+        });
     }
 
     /** Gives each PostgreSQL version its own directory in the cache. */
@@ -77,22 +55,6 @@ public record PostgresBinaries(Path home) {
             return "%08x".formatted(jar.getJarEntry().getCrc());
         }
         throw new IOException(archive + " is not in a jar");
-    }
-
-    private static void makeWorldReadable(Path directory) throws IOException {
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    /** Root uses the system-wide cache, because the user that runs PostgreSQL cannot enter root's home directory. */
-    private static Path cacheDirectory() {
-        boolean isRoot = PostgresOsUser.current().name().isPresent();
-        Path fallback = isRoot ? Path.of("/var/cache") : Path.of(System.getProperty("user.home"), ".cache");
-        return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .filter(value -> !value.isBlank())
-                .map(Path::of)
-                .orElse(fallback)
-                .resolve("trivet/postgres")
-                .toAbsolutePath();
     }
 
     private static Optional<PostgresBinaries> installed() {

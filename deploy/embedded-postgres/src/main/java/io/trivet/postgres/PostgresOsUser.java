@@ -18,8 +18,12 @@ record PostgresOsUser(Optional<String> name, List<String> prefix) {
     private static final List<Path> SYSTEM_PATH =
             Stream.of("/usr/bin", "/usr/sbin", "/bin", "/sbin").map(Path::of).toList();
 
+    static boolean isRoot() {
+        return id("-u").equals("0");
+    }
+
     static PostgresOsUser current() {
-        if (!id("-u").equals("0")) {
+        if (!isRoot()) {
             return new PostgresOsUser(Optional.empty(), List.of());
         }
         String user = Stream.of("postgres", "nobody")

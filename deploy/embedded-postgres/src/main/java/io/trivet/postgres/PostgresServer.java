@@ -70,7 +70,7 @@ public final class PostgresServer implements AutoCloseable {
         });
         PostgresBinaries binaries = accessFiles(directory::binaries);
         accessFiles(() -> {
-            directory.create(binaries, PostgresOsUser.current(), !temporary);
+            directory.create(binaries, PostgresOsUser.current(), !temporary && !"off".equals(settings.get("fsync")));
             directory.removePidFileIfPidReused();
             return home();
         });
