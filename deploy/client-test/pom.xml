@@ -23,6 +23,12 @@
   </properties>
 
   <dependencies>
+    <!-- "./mvnw test" does not package the test kit, which then takes the server from this class path. -->
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>deploy</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-client</artifactId>

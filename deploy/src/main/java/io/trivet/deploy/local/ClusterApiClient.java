@@ -20,11 +20,12 @@ final class ClusterApiClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     private static final int OVERVIEW_TIMEOUT_MILLIS = 3_000;
     private static final int COMMAND_TIMEOUT_MILLIS = 8_000;
-    private static final String SERVER_TIMEOUT_QUERY = "?timeout=5s";
+    private static final String SERVER_TIMEOUT_QUERY = "timeout=5s";
     /** If this many nodes cannot carry out a command, the other nodes will fail too. */
     private static final int MAX_RETRYABLE_RESPONSES = 3;
 
     private final LocalCluster cluster;
+    private final Optional<String> token;
 
     record Response(int status, JsonObject json) {
         boolean isProblem(String type) {
@@ -53,16 +54,25 @@ final class ClusterApiClient {
     }
 
     ClusterApiClient(LocalCluster cluster) {
+        this(cluster, Optional.empty());
+    }
+
+    ClusterApiClient(LocalCluster cluster, Optional<String> token) {
         this.cluster = cluster;
+        this.token = token;
     }
 
     /** Returns empty if no node responds. */
     Optional<ClusterOverview> tryFetchOverview() {
+        return fetchFromEachNode("/v1/cluster").map(ClusterOverview::new).findFirst();
+    }
+
+    /** Asks the nodes lazily, and leaves out those that fail. */
+    Stream<JsonObject> fetchFromEachNode(String path) {
         return nodeUrls()
-                .flatMap(url -> call("GET", url + "/v1/cluster", OVERVIEW_TIMEOUT_MILLIS, Optional.empty()).stream())
+                .flatMap(url -> call("GET", url + path, OVERVIEW_TIMEOUT_MILLIS, Optional.empty()).stream())
                 .filter(response -> response.status() == HttpURLConnection.HTTP_OK)
-                .map(response -> new ClusterOverview(response.json()))
-                .findFirst();
+                .map(Response::json);
     }
 
     ClusterOverview fetchOverview() {
@@ -81,7 +91,11 @@ final class ClusterApiClient {
             throw unreachable();
         }
         while (urls.hasNext() && shouldTryAnotherNode(responses)) {
-            call(method, urls.next() + path + SERVER_TIMEOUT_QUERY, COMMAND_TIMEOUT_MILLIS, body)
+            call(
+                            method,
+                            urls.next() + path + (path.contains("?") ? "&" : "?") + SERVER_TIMEOUT_QUERY,
+                            COMMAND_TIMEOUT_MILLIS,
+                            body)
                     .ifPresent(responses::add);
         }
         if (responses.isEmpty()) {
@@ -107,13 +121,14 @@ final class ClusterApiClient {
                 .map(ManagedProcess::address);
     }
 
-    private static Optional<Response> call(String method, String url, int timeoutMillis, Optional<JsonObject> body) {
+    private Optional<Response> call(String method, String url, int timeoutMillis, Optional<JsonObject> body) {
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(url).toURL().openConnection();
             connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
             connection.setReadTimeout(timeoutMillis);
             connection.setRequestMethod(method);
+            token.ifPresent(secret -> connection.setRequestProperty("Authorization", "Bearer " + secret));
             if (body.isPresent()) {
                 writeBody(connection, body.get());
             }

@@ -24,7 +24,7 @@ final class ClusterStarter {
     /** A worker logs this text and exits if the cluster has removed it. */
     static final String REMOVED_MESSAGE = "this worker was removed from the cluster";
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
     private static final Duration SLOW_START_NOTICE = Duration.ofSeconds(20);
     private static final int LOG_TAIL_LINES = 15;
@@ -163,7 +163,7 @@ final class ClusterStarter {
         return logTail(process).contains(REMOVED_MESSAGE);
     }
 
-    private static String logTail(ManagedProcess process) {
+    static String logTail(ManagedProcess process) {
         try {
             List<String> lines = new String(Files.readAllBytes(process.log()), StandardCharsets.UTF_8)
                     .lines()

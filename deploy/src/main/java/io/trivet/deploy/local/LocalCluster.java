@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The processes of a local cluster, whether they are running or not. {@link ClusterStarter} starts them. */
@@ -29,14 +30,28 @@ public final class LocalCluster {
     public record ProcessState(String name, boolean running, boolean paused) {}
 
     LocalCluster(ClusterDirectory directory, ClusterSpec spec, NodeCommandLine commandLine) {
+        this(directory, spec, commandLine, node -> new JsonObject(), Map.of());
+    }
+
+    /** The last two parameters override the settings of the nodes and of their PostgreSQL servers. */
+    LocalCluster(
+            ClusterDirectory directory,
+            ClusterSpec spec,
+            NodeCommandLine commandLine,
+            Function<NodeSpec, JsonObject> nodeSettings,
+            Map<String, String> postgresSettings) {
         this.spec = spec;
         this.faultServer = new FaultServerProcess(directory, spec);
         this.consoleCommand = LocalCli.programName() + directory.dataOption();
         for (NodeSpec node : spec.nodes()) {
             if (node.isWorker()) {
-                postgresByWorker.put(node.name(), PostgresProcess.of(directory, node));
+                postgresByWorker.put(node.name(), PostgresProcess.of(directory, node, postgresSettings));
             }
-            nodes.add(new NodeProcess(node, directory.resolve(node.name()), () -> settings(node), commandLine));
+            nodes.add(new NodeProcess(
+                    node,
+                    directory.resolve(node.name()),
+                    () -> settings(node).mergeIn(nodeSettings.apply(node)),
+                    commandLine));
         }
     }
 

@@ -5,12 +5,13 @@ import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** The PostgreSQL server of a worker. */
 record PostgresProcess(NodeSpec worker, PostgresServer server) implements ManagedProcess {
-    static PostgresProcess of(ClusterDirectory directory, NodeSpec worker) {
-        return new PostgresProcess(worker, PostgresServer.in(directory.resolve(worker.postgresName())));
+    static PostgresProcess of(ClusterDirectory directory, NodeSpec worker, Map<String, String> settings) {
+        return new PostgresProcess(worker, PostgresServer.in(directory.resolve(worker.postgresName()), settings));
     }
 
     @Override

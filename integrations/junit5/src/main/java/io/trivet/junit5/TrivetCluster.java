@@ -1,0 +1,201 @@
+package io.trivet.junit5;
+
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A real cluster on this machine. Each node is a process, and each worker has a PostgreSQL server. The workers are
+ * named {@code w1}, {@code w2} and so on, and the controllers {@code c1}, {@code c2} and so on.
+ *
+ * <p>This class does not need JUnit. Its methods block, so do not call them on an event loop. They throw {@link
+ * IllegalStateException} if the cluster fails. The cluster ends with this JVM at the latest.
+ */
+public final class TrivetCluster implements AutoCloseable {
+    private static final long CLOSE_TIMEOUT_SECONDS = 30;
+
+    private final ClusterProcess process;
+    private final Vertx vertx;
+    private final JsonObject nodes;
+    private final Optional<String> token;
+
+    private TrivetCluster(ClusterProcess process, JsonObject options) {
+        this.process = process;
+        this.token = Optional.ofNullable(options.getJsonObject("settings").getString("TOKEN"));
+        // Vert.x loads its classes while the nodes start.
+        CompletableFuture<Vertx> loading = CompletableFuture.supplyAsync(
+                () -> Vertx.vertx(new VertxOptions().setUseDaemonThread(true)), task -> new Thread(task).start());
+        try {
+            this.nodes = (JsonObject) process.call("start the Trivet cluster", options);
+            this.vertx = loading.join();
+        } catch (RuntimeException e) {
+            loading.thenAccept(Vertx::close);
+            process.close();
+            throw e;
+        }
+    }
+
+    /** Starts a new, empty cluster and waits until it is ready. Close it when you are done. */
+    public static TrivetCluster start(TrivetClusterOptions options) {
+        JsonObject json = options.toJson();
+        try {
+            ProcessBuilder command = ServerInstallation.install().clusterCommand(json.getBoolean("realistic"));
+            return new TrivetCluster(new ClusterProcess(command), json);
+        } catch (IOException e) {
+            throw new IllegalStateException(
+                    "Cannot install the Trivet server (" + e + "). Set XDG_CACHE_HOME to use another directory.", e);
+        }
+    }
+
+    /**
+     * Returns the cluster that this JVM keeps for equal options, and starts it the first time. Do not close it. Call
+     * {@link #heal} and {@link #clear} after each test, and do not run such tests in parallel with others.
+     */
+    public static TrivetCluster shared(TrivetClusterOptions options) {
+        try (ClusterLease lease = new ClusterLease(options)) {
+            return lease.cluster();
+        }
+    }
+
+    /** Returns the names of the workers. */
+    public List<String> workers() {
+        return namesStartingWith("w");
+    }
+
+    /** Returns the names of the controllers. */
+    public List<String> controllers() {
+        return namesStartingWith("c");
+    }
+
+    private List<String> namesStartingWith(String letter) {
+        return nodes.fieldNames().stream()
+                .filter(name -> name.startsWith(letter))
+                .toList();
+    }
+
+    /** Returns the URLs of all nodes. */
+    public List<String> urls() {
+        return nodes.fieldNames().stream().map(this::url).toList();
+    }
+
+    /** Returns a URL such as {@code http://127.0.0.1:10001}. It stays the same when the node restarts. */
+    public String url(String node) {
+        return describe(node).getString("url");
+    }
+
+    /** Returns the {@code postgresql://} URI of a worker's database, with the user and the password. */
+    public String postgresUri(String worker) {
+        return Optional.ofNullable(describe(worker).getString("postgres"))
+                .orElseThrow(() -> new IllegalArgumentException(worker + " is a controller and has no database."));
+    }
+
+    /** Returns everything that the node has logged. */
+    public String log(String node) {
+        try {
+            return new String(Files.readAllBytes(Path.of(describe(node).getString("log"))), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new IllegalStateException("Cannot read the log of " + node + ".", e);
+        }
+    }
+
+    /** Returns a Vert.x instance that closes with the cluster. */
+    public Vertx vertx() {
+        return vertx;
+    }
+
+    /** Returns new options with the addresses and the token of this cluster. */
+    public TrivetClientOptions clientOptions() {
+        TrivetClientOptions options = new TrivetClientOptions().setAddresses(urls());
+        token.ifPresent(options::setToken);
+        return options;
+    }
+
+    /** Creates a client. Close it when you are done. */
+    public TrivetClient newClient() {
+        return TrivetClient.create(vertx, clientOptions());
+    }
+
+    /** Returns the worker that serves the key. Just after a fault, this can still be the previous leader. */
+    public String leaderOf(String key) {
+        return call("find the leader", "leader", Objects.requireNonNull(key, "key"));
+    }
+
+    /** Freezes a node with SIGSTOP. Its connections stay open, but it does not answer. */
+    public void pause(String node) {
+        control("pause", node);
+    }
+
+    /** Lets a paused node continue. This does not wait until the node is ready; {@link #heal} does. */
+    public void resume(String node) {
+        control("resume", node);
+    }
+
+    /** Ends a node with SIGKILL. A worker's PostgreSQL server keeps running. */
+    public void kill(String node) {
+        control("kill", node);
+    }
+
+    /**
+     * Kills a node if it is running, and starts it again with its data. Waits until the node is ready, unless another
+     * worker is paused or killed.
+     */
+    public void restart(String node) {
+        control("restart", node);
+    }
+
+    /** Resumes paused nodes, starts killed nodes, and waits until all are ready. This does not undo admin commands. */
+    public void heal() {
+        call("heal the cluster", "heal", "");
+    }
+
+    /** Deletes all keys, including those of locks. */
+    public void clear() {
+        call("delete all keys", "clear", "");
+    }
+
+    /** Stops all processes and deletes their data. */
+    @Override
+    public void close() {
+        try (process) {
+            awaitClosed(vertx.close());
+        }
+    }
+
+    static void awaitClosed(Future<Void> closing) {
+        closing.toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    boolean isOpen() {
+        return process.isAlive();
+    }
+
+    private void control(String command, String node) {
+        describe(node);
+        call(command + " " + node, command, node);
+    }
+
+    private String call(String activity, String command, String argument) {
+        return (String) process.call(activity, JsonObject.of("command", command, "argument", argument));
+    }
+
+    private JsonObject describe(String node) {
+        return Optional.ofNullable(nodes.getJsonObject(node))
+                .orElseThrow(() -> new IllegalArgumentException("Unknown node '" + node + "'. This cluster has "
+                        + String.join(", ", nodes.fieldNames()) + "."));
+    }
+}
