@@ -49,6 +49,8 @@ final class TlsCodecFactory {
                 .trustManager(trust)
                 .endpointIdentificationAlgorithm(null)
                 .sessionCacheSize(1)
+                // Netty copies the key through a key store in memory. The default type would encrypt it slowly.
+                .keyStoreType("JKS")
                 .build();
     }
 
