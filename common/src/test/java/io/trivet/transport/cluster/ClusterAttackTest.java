@@ -177,10 +177,24 @@ class ClusterAttackTest {
 
     private static boolean receivesFromHazelcast(ClusterAttacker attacker) throws IOException {
         try (ServerSocket rogue = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            ProcessExitDetector.server(hazelcastOfVictim())
-                    .getConnectionManager(EndpointQualifier.MEMBER)
-                    .getOrConnect(new Address("127.0.0.1", rogue.getLocalPort()));
+            connectHazelcastTo(rogue);
             return attacker.receivesData(rogue);
+        }
+    }
+
+    private static void connectHazelcastTo(ServerSocket server) throws IOException {
+        ProcessExitDetector.server(hazelcastOfVictim())
+                .getConnectionManager(EndpointQualifier.MEMBER)
+                .getOrConnect(new Address("127.0.0.1", server.getLocalPort()));
+    }
+
+    @Test
+    void aHandshakeWithAFrozenNodeUsesNoCpu() throws IOException {
+        try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            long before = ClusterTestMain.millisOfIoThreads();
+            connectHazelcastTo(frozen);
+            vertx.timer(1_000).await();
+            assertTrue(ClusterTestMain.millisOfIoThreads() - before < 150, "an I/O thread spins");
         }
     }
 

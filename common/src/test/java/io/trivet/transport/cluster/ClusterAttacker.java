@@ -81,7 +81,7 @@ public final class ClusterAttacker {
     }
 
     private static ClusterAttacker using(SslContextBuilder builder) throws IOException {
-        builder.sslProvider(SslProvider.JDK).trustManager(InsecureTrustManagerFactory.INSTANCE);
+        builder.sslProvider(SslProvider.JDK).keyStoreType("JKS").trustManager(InsecureTrustManagerFactory.INSTANCE);
         return new ClusterAttacker(Optional.of(((JdkSslContext) builder.build()).context()));
     }
 

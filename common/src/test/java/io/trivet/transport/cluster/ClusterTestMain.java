@@ -55,7 +55,7 @@ public final class ClusterTestMain {
     }
 
     /** The CPU time of Hazelcast's I/O threads. */
-    private static long millisOfIoThreads() {
+    static long millisOfIoThreads() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long nanos = Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
                 .filter(thread -> thread != null && thread.getThreadName().contains(".IO.thread-"))

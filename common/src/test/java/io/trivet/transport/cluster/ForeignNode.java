@@ -22,6 +22,10 @@ import javax.net.ssl.X509TrustManager;
 
 /** A Hazelcast member and Vert.x cluster node that matches a real node in everything but its certificate. */
 final class ForeignNode {
+    private static final NodeTrustManager ANY_AUTHORITY = new NodeTrustManager(
+            (X509TrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0],
+            ClusterTlsSettings.DEFAULT.certificateName());
+
     private ForeignNode() {}
 
     static boolean joinsAndPublishes(
@@ -29,7 +33,10 @@ final class ForeignNode {
             throws IOException {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
         Optional<TlsPort> tls = context.map(own -> new TlsPort(
-                "an attacker's port", isClient -> codec(own, isClient), thread, TlsPolicy.HANDSHAKE_TIMEOUT));
+                "an attacker's port",
+                isClient -> codec(own, ANY_AUTHORITY, isClient),
+                thread,
+                TlsPolicy.HANDSHAKE_TIMEOUT));
         Optional<HazelcastInstance> hazelcast = start(clusterName, seedPort, tls);
         try {
             hazelcast.ifPresent(member -> publish(member, tls, topic, body));
@@ -42,13 +49,11 @@ final class ForeignNode {
         }
     }
 
-    private static TlsCodec codec(SSLContext context, boolean isClient) throws SSLException {
+    static TlsCodec codec(SSLContext context, NodeTrustManager trust, boolean isClient) throws SSLException {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(isClient);
         engine.setNeedClientAuth(true);
-        X509TrustManager anyone =
-                (X509TrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
-        return new TlsCodec(engine, new NodeTrustManager(anyone, ClusterTlsSettings.DEFAULT.certificateName()));
+        return new TlsCodec(engine, trust);
     }
 
     private static Optional<HazelcastInstance> start(String clusterName, int seedPort, Optional<TlsPort> tls)

@@ -9,10 +9,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;
 import io.trivet.settings.InvalidSettingsException;
+import io.trivet.tls.ReloadingTls;
 import io.trivet.transport.cluster.ClusterAttacker.Request;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,16 +95,20 @@ class TlsPortTest {
         return new ClusterTls(issued.writeTo(directory), ClusterTlsSettings.DEFAULT.certificateName(), provider);
     }
 
-    private Vertx session(ClusterTls tls, Duration timeout) {
+    private Vertx session(TlsPort tls) {
         Vertx session = Vertx.builder()
-                .withTransport(SharedEventLoopTransport.of(local, Optional.of(tls.newPort("BUS_PORT", timeout))))
+                .withTransport(SharedEventLoopTransport.of(local, Optional.of(tls)))
                 .build();
         sessions.add(session);
         return session;
     }
 
     private Request listen(ClusterTls tls, Duration timeout) {
-        int port = session(tls, timeout)
+        return listen(tls.newPort("BUS_PORT", timeout));
+    }
+
+    private Request listen(TlsPort tls) {
+        int port = session(tls)
                 .createNetServer()
                 .connectHandler(
                         socket -> socket.handler(frame -> socket.write("\1")).exceptionHandler(reset -> {}))
@@ -112,7 +119,7 @@ class TlsPortTest {
     }
 
     private Future<Void> send(ClusterTls tls, int port, Duration timeout) {
-        NetClient client = session(tls, timeout).createNetClient();
+        NetClient client = session(tls.newPort("BUS_PORT", timeout)).createNetClient();
         return client.connect(port, "127.0.0.1")
                 .compose(socket -> socket.write("x"))
                 .eventually(client::close);
@@ -153,7 +160,28 @@ class TlsPortTest {
     }
 
     @Test
-    void aResumedSessionCannotOutliveItsAuthority() throws Exception {
+    void aResumedSessionIsCheckedAgain() throws Exception {
+        ReloadingTls files = load(AUTHORITY.node("n")).files();
+        NodeTrustManager trust =
+                new NodeTrustManager(files.trustManager(), ClusterTlsSettings.DEFAULT.certificateName());
+        // This context keeps its sessions when a certificate becomes unfit, as every context does at an expiry.
+        SSLContext context = files.current().newSslContext(trust);
+        Request request = listen(new TlsPort(
+                "BUS_PORT",
+                isClient -> ForeignNode.codec(context, trust, isClient),
+                GlobalEventExecutor.INSTANCE,
+                NEVER));
+        ClusterAttacker former = ClusterAttacker.with(directory);
+        assertTrue(former.getsAnswer(request));
+
+        CertificateAuthority.create().node("n").writeTo(directory);
+        files.reload();
+
+        assertFalse(former.getsAnswer(request));
+    }
+
+    @Test
+    void aReplacedAuthorityAppliesToNewConnections() throws Exception {
         ClusterTls tls = load(AUTHORITY.node("n"));
         Request request = listen(tls, NEVER);
         ClusterAttacker former = ClusterAttacker.with(AUTHORITY.node("former"));
