@@ -1,5 +1,5 @@
 # Cluster operations for deploy/local. Sourced by stage.sh.
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 
 local_cluster() {
   "$root/deploy/local" "$@" ${data:+--data "$data"}
@@ -14,6 +14,16 @@ list_services() {
   { local_cluster status 2>/dev/null || :; } |
     sed -nE 's/^  ([a-z]+[0-9]+) +(ready|not ready) +([^ ]+).*/\1 up \3/p
       s/^  ([a-z]+[0-9]+) +(paused|down) +([^ ]+).*/\1 \2 \3/p'
+}
+
+# Gives curl the authority and the token of a cluster that was started with --secure.
+load_credentials() {
+  local directory
+  [[ $(url c1) = https:* ]] || return 0
+  directory=${data:-$({ local_cluster status || :; } | sed -n 's/^Cluster in \(.*\):$/\1/p')}
+  export CURL_CA_BUNDLE=$directory/certs/ca.crt
+  TRIVET_TOKEN=$(<"$directory/token")
+  curl="curl --cacert $(printf %q "$CURL_CA_BUNDLE") --oauth2-bearer \"\$(cat $(printf %q "$directory/token"))\""
 }
 
 log_command() {

@@ -11,6 +11,7 @@ on=       # compose or local
 data=     # the data directory of deploy/local; empty for the default
 name=     # the node or database named on the command line
 yes=      # do not wait for Enter
+curl=curl # the start of the curl commands that the demos suggest
 write_count=0
 
 fail() {
@@ -78,6 +79,7 @@ find_cluster() {
   . "$demos/on-$on.sh"
   detect_cluster
   refresh_services
+  [ "$on" != local ] || load_credentials
 }
 
 # ---------------------------------------------------------------- services (nodes and databases)
@@ -137,7 +139,8 @@ require_no_other_fault() {
 request() {
   local method=$1 url=$2
   shift 2
-  curl -sS -m 30 ${TRIVET_TOKEN:+-H "Authorization: Bearer $TRIVET_TOKEN"} -X "$method" "$url" "$@"
+  # Other users of this machine could read a token on the command line.
+  curl -sS -m 30 -H @- -X "$method" "$url" "$@" <<<"${TRIVET_TOKEN:+Authorization: Bearer $TRIVET_TOKEN}"
 }
 
 is_healthy() {

@@ -1,10 +1,11 @@
 package io.trivet.deploy.availability;
 
 import io.trivet.deploy.availability.FaultTarget.EntryPoint;
-import io.trivet.deploy.local.ClusterDirectory;
+import io.trivet.deploy.local.LocalCluster;
 import io.trivet.deploy.tools.BlockingWait;
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.CliSupport;
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.LocalHttpClient;
 import io.trivet.deploy.tools.StallMonitor;
 import io.trivet.deploy.tools.Terminal;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The main class of {@code deploy/demos/strip}: starts the clients, runs the faults and reports the result. */
@@ -78,7 +80,7 @@ public final class AvailabilityDemo {
 
     /** Prefers the disk that holds the databases, because the temporary directory may be in memory. */
     private StallMonitor monitorDisk() {
-        Path data = options.data().map(Path::of).orElseGet(ClusterDirectory::defaultPath);
+        Path data = options.dataDirectory();
         try {
             return !options.etcd() && Files.isWritable(data)
                     ? StallMonitor.ofDisk(load::slowDisk, data)
@@ -88,15 +90,24 @@ public final class AvailabilityDemo {
         }
     }
 
+    private HttpAccess trivetAccess() {
+        Optional<String> token =
+                Optional.ofNullable(System.getenv("TRIVET_TOKEN")).filter(text -> !text.isBlank());
+        return LocalCluster.findAccess(options.dataDirectory(), options.ports().get(0))
+                .orElseGet(() -> HttpAccess.of(options.authorities(), token));
+    }
+
     private FaultTarget openTarget() {
-        LocalHttpClient loadHttp = new LocalHttpClient(vertx, options.timeout(), CONNECTIONS_PER_NODE);
-        LocalHttpClient adminHttp = new LocalHttpClient(vertx, ADMIN_TIMEOUT, CONNECTIONS_PER_NODE);
+        HttpAccess access = options.etcd() ? HttpAccess.PLAIN : trivetAccess();
+        LocalHttpClient loadHttp = new LocalHttpClient(vertx, options.timeout(), CONNECTIONS_PER_NODE, access);
+        LocalHttpClient adminHttp = new LocalHttpClient(vertx, ADMIN_TIMEOUT, CONNECTIONS_PER_NODE, access);
         if (options.etcd()) {
             return EtcdTarget.start(new EtcdStore(loadHttp), adminHttp);
         }
         Future<FaultTarget> target = TrivetTarget.connect(new TrivetStore(loadHttp), adminHttp, options)
                 .recover(failure -> Future.failedFuture(UserError.usage("Cannot reach a node (" + failure.getMessage()
-                        + "). Start a cluster with 'deploy/local -d', or list its ports with --ports.")));
+                        + "). Start a cluster with 'deploy/local -d', or list its ports with --ports."
+                        + " A secure cluster also needs --data, or --cacert and TRIVET_TOKEN.")));
         return await("Connecting to the cluster", target);
     }
 

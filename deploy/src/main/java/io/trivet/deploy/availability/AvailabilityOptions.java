@@ -1,5 +1,6 @@
 package io.trivet.deploy.availability;
 
+import io.trivet.deploy.local.ClusterDirectory;
 import io.trivet.deploy.tools.CliSupport;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
@@ -44,6 +45,8 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
             Cluster:
               --ports PORTS       The HTTP ports of the nodes (default: 8000-8004).
               --data DIR          The directory that you gave to deploy/local, if any.
+              --cacert FILE       For HTTPS without deploy/local: the authority to trust.
+                                  Put an operator's token into TRIVET_TOKEN.
               --etcd              Start a three-node etcd cluster and measure it instead.
                                   Pauses the leader and a follower; --faults 4 also kills them.
 
@@ -70,6 +73,7 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
     private static final Set<String> WITH_VALUE = Set.of(
             "--ports",
             "--data",
+            "--cacert",
             "--clients",
             "--keys",
             "--pause",
@@ -180,6 +184,14 @@ record AvailabilityOptions(boolean help, boolean etcd, Map<String, String> value
 
     Optional<String> data() {
         return text("--data");
+    }
+
+    Path dataDirectory() {
+        return data().map(Path::of).orElseGet(ClusterDirectory::defaultPath);
+    }
+
+    Optional<Path> authorities() {
+        return text("--cacert").map(Path::of);
     }
 
     Optional<Path> json() {

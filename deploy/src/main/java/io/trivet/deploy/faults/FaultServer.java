@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
  *
  * <p>Three checks keep other websites out: the Origin header, the Host header (against DNS rebinding) and a secret key.
  * Other users of this machine can get the key from a controller, unless the controller requires a token.
+ *
+ * <p>The server uses plain HTTP on loopback, even if the console uses HTTPS. It never receives a user's token.
  */
 public final class FaultServer {
     private static final int THREADS = 4;

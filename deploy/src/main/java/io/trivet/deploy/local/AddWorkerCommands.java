@@ -43,6 +43,7 @@ final class AddWorkerCommands {
                 .toList();
         directory.checkFreeSpace(count * ClusterDirectory.NEW_WORKER_MEGABYTES);
         context.checkPortsFree(added, PORT_ADVICE);
+        context.cluster(spec).security().prepareCertificates(added);
         directory.writeSpec(spec);
         start(context.cluster(spec), added);
         terminal.println("Added " + NodeSpec.joinNames(added, ", ")
@@ -128,6 +129,7 @@ final class AddWorkerCommands {
 
     private void restartEmpty(NodeSpec worker) {
         LocalCluster cluster = context.cluster();
+        cluster.security().prepareCertificates(List.of(worker));
         cluster.stopWorker(worker.name());
         directory.deleteWorker(worker);
         ClusterSpec spec = directory.readSpec();

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 
 /** Calls the cluster's HTTP API. If a node does not respond, the client tries the next node. */
 final class ClusterApiClient {
-    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     private static final int OVERVIEW_TIMEOUT_MILLIS = 3_000;
     private static final int COMMAND_TIMEOUT_MILLIS = 8_000;
     private static final String SERVER_TIMEOUT_QUERY = "timeout=5s";
@@ -69,8 +67,8 @@ final class ClusterApiClient {
 
     /** Asks the nodes lazily, and leaves out those that fail. */
     Stream<JsonObject> fetchFromEachNode(String path) {
-        return nodeUrls()
-                .flatMap(url -> call("GET", url + path, OVERVIEW_TIMEOUT_MILLIS, Optional.empty()).stream())
+        return nodePorts()
+                .flatMap(port -> call("GET", port, path, OVERVIEW_TIMEOUT_MILLIS, Optional.empty()).stream())
                 .filter(response -> response.status() == HttpURLConnection.HTTP_OK)
                 .map(Response::json);
     }
@@ -86,17 +84,13 @@ final class ClusterApiClient {
     /** Sends an admin command to one node after another. Returns the first definite response, or else the last one. */
     Response sendCommand(String method, String path, Optional<JsonObject> body) {
         List<Response> responses = new ArrayList<>();
-        Iterator<String> urls = nodeUrls().iterator();
-        if (!urls.hasNext()) {
+        Iterator<Integer> ports = nodePorts().iterator();
+        if (!ports.hasNext()) {
             throw unreachable();
         }
-        while (urls.hasNext() && shouldTryAnotherNode(responses)) {
-            call(
-                            method,
-                            urls.next() + path + (path.contains("?") ? "&" : "?") + SERVER_TIMEOUT_QUERY,
-                            COMMAND_TIMEOUT_MILLIS,
-                            body)
-                    .ifPresent(responses::add);
+        String uri = path + (path.contains("?") ? "&" : "?") + SERVER_TIMEOUT_QUERY;
+        while (ports.hasNext() && shouldTryAnotherNode(responses)) {
+            call(method, ports.next(), uri, COMMAND_TIMEOUT_MILLIS, body).ifPresent(responses::add);
         }
         if (responses.isEmpty()) {
             throw new UserError("No node responded, so the command may or may not have been applied."
@@ -114,25 +108,27 @@ final class ClusterApiClient {
     }
 
     /** Skips paused nodes, because requests to them would only time out. */
-    private Stream<String> nodeUrls() {
+    private Stream<Integer> nodePorts() {
         return cluster.nodes().stream()
                 .filter(node ->
                         node.osProcess().filter(process -> !process.isPaused()).isPresent())
-                .map(ManagedProcess::address);
+                .map(node -> node.spec().httpPort());
     }
 
-    private Optional<Response> call(String method, String url, int timeoutMillis, Optional<JsonObject> body) {
+    private Optional<Response> call(
+            String method, int port, String path, int timeoutMillis, Optional<JsonObject> body) {
         try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) URI.create(url).toURL().openConnection();
-            connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-            connection.setReadTimeout(timeoutMillis);
+            HttpURLConnection connection = cluster.security().access().open(port, path, timeoutMillis);
             connection.setRequestMethod(method);
             token.ifPresent(secret -> connection.setRequestProperty("Authorization", "Bearer " + secret));
             if (body.isPresent()) {
                 writeBody(connection, body.get());
             }
-            return Optional.of(new Response(connection.getResponseCode(), readBody(connection)));
+            Response response = new Response(connection.getResponseCode(), readBody(connection));
+            if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+                throw cluster.security().unusableToken("The cluster does not accept this command's token.");
+            }
+            return Optional.of(response);
         } catch (IOException | DecodeException noResponse) {
             return Optional.empty();
         }

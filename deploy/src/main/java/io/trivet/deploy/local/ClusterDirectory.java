@@ -1,5 +1,6 @@
 package io.trivet.deploy.local;
 
+import io.trivet.certs.AtomicFiles;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.FileTrees;
 import io.vertx.core.json.DecodeException;
@@ -10,7 +11,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -28,6 +28,7 @@ public record ClusterDirectory(Path path) {
 
     private static final String SPEC_FILE = "cluster.json";
     private static final String LOCK_FILE = "lock";
+    private static final String SETTINGS_FILE = "settings.json";
     private static final Pattern SHELL_SAFE = Pattern.compile("[\\w/.,:=@%+-]+");
 
     public static Path defaultPath() {
@@ -61,8 +62,12 @@ public record ClusterDirectory(Path path) {
     }
 
     static String dataOption(Path path) {
+        return " --data " + quoteForShell(path);
+    }
+
+    static String quoteForShell(Path path) {
         String text = path.toString();
-        return " --data " + (SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'");
+        return SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     Path resolve(String processName) {
@@ -86,23 +91,33 @@ public record ClusterDirectory(Path path) {
                         + ". Start one with 'up', or select another directory with --data."));
     }
 
+    /** Returns the settings that the user adds. An object under a node's name applies only to that node. */
+    JsonObject extraSettings(NodeSpec node) {
+        Path file = path.resolve(SETTINGS_FILE);
+        try {
+            JsonObject all = Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
+            JsonObject shared = new JsonObject();
+            all.stream()
+                    .filter(entry -> !(entry.getValue() instanceof JsonObject))
+                    .forEach(entry -> shared.put(entry.getKey(), entry.getValue()));
+            return all.getValue(node.name()) instanceof JsonObject own ? shared.mergeIn(own) : shared;
+        } catch (IOException | DecodeException e) {
+            throw new UserError("Cannot read a JSON object from " + file + " (" + e.getMessage() + ").");
+        }
+    }
+
     void writeSpec(ClusterSpec spec) {
         writeAtomically(path.resolve(SPEC_FILE), spec.toJson());
     }
 
-    /** Writes a file that only its owner can read. Even a power failure cannot leave it half written. */
     static void writeAtomically(Path file, JsonObject json) {
+        writeAtomically(file, json.encodePrettily());
+    }
+
+    /** Writes a file that only its owner can read. Even a power failure cannot leave it half written. */
+    static void writeAtomically(Path file, String text) {
         try {
-            Path staging = file.resolveSibling(file.getFileName() + ".half");
-            Files.writeString(
-                    staging,
-                    json.encodePrettily() + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.SYNC);
-            Files.setPosixFilePermissions(staging, PosixFilePermissions.fromString("rw-------"));
-            Files.move(staging, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, text + "\n", "rw-------");
         } catch (IOException e) {
             throw new UserError("Cannot write " + file + " (" + e + ").");
         }
@@ -129,7 +144,8 @@ public record ClusterDirectory(Path path) {
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
             try (Stream<Path> files = Files.list(path)) {
-                if (findSpec().isEmpty() && files.anyMatch(file -> !file.endsWith(LOCK_FILE))) {
+                if (findSpec().isEmpty()
+                        && files.anyMatch(file -> !file.endsWith(LOCK_FILE) && !file.endsWith(SETTINGS_FILE))) {
                     throw new UserError(path
                             + " is not empty and does not contain a cluster. Choose another directory with --data.");
                 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param replicas the replica count that the controllers were last started with
  * @param port the HTTP port of the first controller, from which all other ports are derived
  */
-record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
+record ClusterSpec(Workers workers, int replicas, int controllers, int port, TlsMode tls) {
     static final ClusterSpec DEFAULT = new ClusterSpec(4, 1, 8000);
 
     private static final int FULL_REPLICAS = 3;
@@ -27,11 +27,11 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
     private static final int MAX_PORT = 44_000;
 
     ClusterSpec(int workers, int controllers, int port) {
-        this(Workers.first(workers), controllers, port);
+        this(Workers.first(workers), controllers, port, TlsMode.OFF);
     }
 
-    private ClusterSpec(Workers workers, int controllers, int port) {
-        this(workers, replicasFor(workers), controllers, port);
+    private ClusterSpec(Workers workers, int controllers, int port, TlsMode tls) {
+        this(workers, replicasFor(workers), controllers, port, tls);
     }
 
     ClusterSpec {
@@ -67,13 +67,14 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
 
     List<NodeSpec> controllerNodes() {
         return IntStream.rangeClosed(1, controllers)
-                .mapToObj(i -> new NodeSpec(NodeSpec.Role.CONTROLLER, i, port + (i - 1) * CONTROLLER_PORT_STEP))
+                .mapToObj(i -> new NodeSpec(
+                        NodeSpec.Role.CONTROLLER, i, port + (i - 1) * CONTROLLER_PORT_STEP, tls.usesHttps()))
                 .toList();
     }
 
     List<NodeSpec> workerNodes() {
         return workers.numbers().stream()
-                .map(number -> new NodeSpec(NodeSpec.Role.WORKER, number, port + number))
+                .map(number -> new NodeSpec(NodeSpec.Role.WORKER, number, port + number, tls.usesHttps()))
                 .toList();
     }
 
@@ -88,7 +89,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
         return port + NodeSpec.POSTGRES_PORT_OFFSET;
     }
 
-    /** Returns a node's settings, except those for PostgreSQL and the console. */
+    /** Returns a node's settings, except those for PostgreSQL, security and the console. */
     JsonObject settings(NodeSpec node) {
         JsonArray seedNodes = new JsonArray();
         nodes().forEach(seed -> seedNodes.add(LocalPorts.HOST + ":" + seed.clusterPort()));
@@ -122,11 +123,12 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
                 workers,
                 replicas,
                 overrides.controllers().orElse(controllers),
-                overrides.port().orElse(port));
+                overrides.port().orElse(port),
+                overrides.tls().orElse(tls));
     }
 
     ClusterSpec with(Workers newWorkers) {
-        return new ClusterSpec(newWorkers, replicas, controllers, port);
+        return new ClusterSpec(newWorkers, replicas, controllers, port, tls);
     }
 
     ClusterSpec withoutRemoved() {
@@ -138,7 +140,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
      * the result only when you start the controllers with it.
      */
     ClusterSpec withRaisedReplicas() {
-        return new ClusterSpec(workers, Math.max(replicas, replicasFor(workers)), controllers, port);
+        return new ClusterSpec(workers, Math.max(replicas, replicasFor(workers)), controllers, port, tls);
     }
 
     ClusterSpec markRemoved(List<String> names) {
@@ -155,10 +157,11 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
                 .put("removed_workers", new JsonArray(workers.removed()))
                 .put("replicas", replicas)
                 .put("controllers", controllers)
-                .put("port", port);
+                .put("port", port)
+                .put("tls", tls.text());
     }
 
-    /** Also reads older files, where {@code workers} is a count and {@code replicas} is missing. */
+    /** Also reads older files, where {@code workers} is a count and other fields are missing. */
     static ClusterSpec fromJson(JsonObject json) {
         Workers workers = json.getValue("workers") instanceof Integer count
                 ? Workers.first(count)
@@ -167,21 +170,28 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port) {
                         json.getInteger("next_worker"),
                         integers(json.getJsonArray("removed_workers", new JsonArray())));
         int replicas = json.getInteger("replicas", replicasFor(workers));
-        return new ClusterSpec(workers, replicas, json.getInteger("controllers"), json.getInteger("port"));
+        return new ClusterSpec(
+                workers,
+                replicas,
+                json.getInteger("controllers"),
+                json.getInteger("port"),
+                TlsMode.parse(json.getString("tls", TlsMode.OFF.text())));
     }
 
     private static List<Integer> integers(JsonArray json) {
         return json.stream().map(Integer.class::cast).toList();
     }
 
-    /** The values of {@code --workers}, {@code --controllers} and {@code --port}. */
-    record Overrides(Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port) {
+    /** The values of {@code --workers}, {@code --controllers}, {@code --port} and {@code --tls}. */
+    record Overrides(
+            Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port, Optional<TlsMode> tls) {
         /** Returns the spec of a new cluster. */
         ClusterSpec applyTo(ClusterSpec defaults) {
             return new ClusterSpec(
                     workers.map(Workers::first).orElse(defaults.workers),
                     controllers.orElse(defaults.controllers),
-                    port.orElse(defaults.port));
+                    port.orElse(defaults.port),
+                    tls.orElse(defaults.tls));
         }
     }
 

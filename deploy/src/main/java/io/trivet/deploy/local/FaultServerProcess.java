@@ -46,7 +46,8 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         JsonArray origins = new JsonArray();
-        spec.controllerNodes().forEach(node -> origins.add(node.url()).add("http://localhost:" + node.httpPort()));
+        spec.controllerNodes()
+                .forEach(node -> origins.add(node.url()).add(node.url().replace(LocalPorts.HOST, "localhost")));
         try {
             BackgroundLauncher.createDirectory(directory());
         } catch (IOException e) {

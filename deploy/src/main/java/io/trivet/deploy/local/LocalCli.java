@@ -136,8 +136,11 @@ public final class LocalCli {
         context.checkPortsFree(active.nodes(), PORT_ADVICE);
         LocalPorts.checkFree(spec.faultServerPort(), "the console", PORT_ADVICE, context.cancellation());
         directory.writeSpec(spec);
+        LocalCluster cluster = context.cluster(active);
+        cluster.security().prepareCertificates(active.nodes());
+        cluster.security().prepareToken();
         terminal.print((isNew ? "Starting a new cluster in " : "Starting the cluster in ") + directory.path() + ":");
-        List<String> removedWorkers = context.starter(context.cluster(active)).startAll();
+        List<String> removedWorkers = context.starter(cluster).startAll();
         ClusterSpec started = spec.markRemoved(removedWorkers);
         directory.writeSpec(started);
         new StatusReport(context).printWelcome(started);

@@ -1,5 +1,6 @@
 package io.trivet.deploy.local;
 
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresException;
@@ -20,7 +21,9 @@ import java.util.stream.Stream;
 
 /** The processes of a local cluster, whether they are running or not. {@link ClusterStarter} starts them. */
 public final class LocalCluster {
+    private final ClusterDirectory directory;
     private final ClusterSpec spec;
+    private final LocalSecurity security;
     private final FaultServerProcess faultServer;
     private final String consoleCommand;
     private final List<NodeProcess> nodes = new ArrayList<>();
@@ -40,7 +43,9 @@ public final class LocalCluster {
             NodeCommandLine commandLine,
             Function<NodeSpec, JsonObject> nodeSettings,
             Map<String, String> postgresSettings) {
+        this.directory = directory;
         this.spec = spec;
+        this.security = new LocalSecurity(directory, spec.tls());
         this.faultServer = new FaultServerProcess(directory, spec);
         this.consoleCommand = LocalCli.programName() + directory.dataOption();
         for (NodeSpec node : spec.nodes()) {
@@ -51,7 +56,8 @@ public final class LocalCluster {
                     node,
                     directory.resolve(node.name()),
                     () -> settings(node).mergeIn(nodeSettings.apply(node)),
-                    commandLine));
+                    commandLine,
+                    security));
         }
     }
 
@@ -62,6 +68,17 @@ public final class LocalCluster {
         return cluster.processes().parallelStream()
                 .flatMap(LocalCluster::stateOf)
                 .toList();
+    }
+
+    /** Returns the access to the cluster in the directory, if one of its running nodes has this HTTP port. */
+    public static Optional<HttpAccess> findAccess(Path dataDirectory, int port) {
+        ClusterDirectory directory = ClusterDirectory.at(dataDirectory);
+        return directory
+                .findSpec()
+                .map(spec -> new LocalCluster(directory, spec, NodeCommandLine.ofThisProcess()))
+                .filter(cluster ->
+                        cluster.nodes.stream().anyMatch(node -> node.spec().httpPort() == port && node.isRunning()))
+                .map(cluster -> cluster.security.access());
     }
 
     private static Stream<ProcessState> stateOf(ManagedProcess process) {
@@ -76,12 +93,12 @@ public final class LocalCluster {
     }
 
     private JsonObject settings(NodeSpec node) {
-        JsonObject settings = spec.settings(node);
+        JsonObject settings = spec.settings(node).mergeIn(security.settings(node));
         if (!node.isWorker()) {
             settings.mergeIn(faultServer.controllerSettings()).put("CONSOLE_COMMAND", consoleCommand);
         }
         postgresOf(node.name()).ifPresent(postgres -> putAccess(settings, postgres.access()));
-        return settings;
+        return settings.mergeIn(directory.extraSettings(node));
     }
 
     private static void putAccess(JsonObject settings, PostgresAccess access) {
@@ -94,6 +111,10 @@ public final class LocalCluster {
 
     List<NodeProcess> nodes() {
         return List.copyOf(nodes);
+    }
+
+    LocalSecurity security() {
+        return security;
     }
 
     FaultServerProcess faultServer() {

@@ -62,6 +62,12 @@ record LocalOptions(String command, Map<String, String> values, Set<String> flag
               --workers N          Number of workers in a new cluster (default: 4).
               --controllers N      Number of controllers (default: 1).
               --port N             HTTP port of c1 (default: 8000). w1 uses N+1, and so on.
+              --secure             Use TLS between nodes, HTTPS and a token. Creates the
+                                   certificates. Also secures an existing, stopped cluster.
+              --tls MODE           all (the same as --secure), cluster (only between nodes)
+                                   or off (the default).
+            The cluster remembers these options. Further settings go into settings.json in its
+            directory, for example {"AUDIT_FILE": "audit.log", "w1": {"ZONE": "rack1"}}.
 
             Options for every command:
               --data DIR           The cluster's directory (default: %2$s).
@@ -77,9 +83,16 @@ record LocalOptions(String command, Map<String, String> values, Set<String> flag
     private static final String COUNT = "-n";
     private static final String LOST = "--lost";
     private static final String YES = "--yes";
-    private static final Set<String> CLUSTER_OPTIONS = Set.of("--data", "--workers", "--controllers", "--port");
+    private static final String SECURE = "--secure";
+    private static final String TLS = "--tls";
+    private static final Set<String> CLUSTER_OPTIONS = Set.of("--data", "--workers", "--controllers", "--port", TLS);
     private static final Map<String, Set<String>> OPTIONS_BY_COMMAND = Map.of(
-            "up", Set.of("--workers", "--controllers", "--port"), "add", Set.of(COUNT), "recover", Set.of(LOST, YES));
+            "up",
+            Set.of("--workers", "--controllers", "--port", TLS, SECURE),
+            "add",
+            Set.of(COUNT),
+            "recover",
+            Set.of(LOST, YES));
     private static final Set<String> PASS_THROUGH_COMMANDS = Set.of("psql", "logs");
     private static final Set<String> WHOLE_CLUSTER_COMMANDS = Set.of("up", "down", "status");
 
@@ -101,7 +114,7 @@ record LocalOptions(String command, Map<String, String> values, Set<String> flag
                 words.add(argument);
             } else if (name.equals(COUNT) || name.equals(LOST)) {
                 values.put(name, CliSupport.optionValue(argument, name, remaining));
-            } else if (argument.equals(BACKGROUND) || argument.equals(YES)) {
+            } else if (Set.of(BACKGROUND, YES, SECURE).contains(argument)) {
                 flags.add(argument);
             } else if (argument.equals("-h") || argument.equals("--help")) {
                 words.add(0, "help");
@@ -124,7 +137,7 @@ record LocalOptions(String command, Map<String, String> values, Set<String> flag
         if (WHOLE_CLUSTER_COMMANDS.contains(command) && !operands.isEmpty()) {
             throw UserError.usage("'" + command + "' applies to the whole cluster and takes no names.");
         }
-        // Reject malformed numbers before the command changes anything.
+        // Reject malformed values before the command changes anything.
         overrides();
         count();
     }
@@ -152,7 +165,16 @@ record LocalOptions(String command, Map<String, String> values, Set<String> flag
     }
 
     ClusterSpec.Overrides overrides() {
-        return new ClusterSpec.Overrides(number("--workers"), number("--controllers"), number("--port"));
+        return new ClusterSpec.Overrides(number("--workers"), number("--controllers"), number("--port"), tls());
+    }
+
+    private Optional<TlsMode> tls() {
+        if (flags.contains(SECURE) && values.containsKey(TLS)) {
+            throw UserError.usage("Use either --secure or --tls, not both.");
+        }
+        return flags.contains(SECURE)
+                ? Optional.of(TlsMode.ALL)
+                : Optional.ofNullable(values.get(TLS)).map(TlsMode::parse);
     }
 
     boolean background() {

@@ -6,7 +6,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,9 +16,16 @@ import java.util.function.Supplier;
  *
  * @param settings evaluated at each start, because the database password and the fault server's key are created late
  */
-record NodeProcess(NodeSpec spec, Path directory, Supplier<JsonObject> settings, NodeCommandLine commandLine)
+record NodeProcess(
+        NodeSpec spec,
+        Path directory,
+        Supplier<JsonObject> settings,
+        NodeCommandLine commandLine,
+        LocalSecurity security)
         implements ManagedProcess {
-    private static final int PROBE_TIMEOUT_MILLIS = 1_000;
+    /** Allows for a node's first TLS handshake, which is slow. */
+    private static final int PROBE_TIMEOUT_MILLIS = 3_000;
+
     private static final int MAX_DETAIL_BYTES = 2_000;
 
     @Override
@@ -71,10 +77,8 @@ record NodeProcess(NodeSpec spec, Path directory, Supplier<JsonObject> settings,
 
     private Status probeReadiness() {
         try {
-            HttpURLConnection connection = (HttpURLConnection)
-                    URI.create(address() + "/health/ready").toURL().openConnection();
-            connection.setConnectTimeout(PROBE_TIMEOUT_MILLIS);
-            connection.setReadTimeout(PROBE_TIMEOUT_MILLIS);
+            HttpURLConnection connection =
+                    security.access().open(spec.httpPort(), "/health/ready", PROBE_TIMEOUT_MILLIS);
             int status = connection.getResponseCode();
             return status == HttpURLConnection.HTTP_OK
                     ? Status.READY

@@ -4,7 +4,7 @@ import io.trivet.deploy.tools.LocalPorts;
 import java.util.List;
 
 /** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
-record NodeSpec(Role role, int number, int httpPort) {
+record NodeSpec(Role role, int number, int httpPort, boolean https) {
     enum Role {
         CONTROLLER,
         WORKER
@@ -43,6 +43,6 @@ record NodeSpec(Role role, int number, int httpPort) {
     }
 
     String url() {
-        return LocalPorts.url(httpPort);
+        return LocalPorts.url(https, httpPort);
     }
 }

@@ -25,6 +25,8 @@ final class StatusReport {
             terminal.println("  %-4s %s  %s".formatted(node.name(), node.url(), role));
         }
         printRemovedWorkers(spec);
+        LocalSecurity security = context.cluster(spec).security();
+        terminal.print(security.describe());
         NodeSpec first = nodes.get(0);
         NodeSpec last = nodes.get(nodes.size() - 1);
         String prefix = context.options().commandPrefix(context.program());
@@ -33,17 +35,17 @@ final class StatusReport {
                 Open the console in your browser: %1$s
 
                 Write through one node and read through another:
-                  curl -X PUT -d ripe %1$s/v1/kv/plum
-                  curl %2$s/v1/kv/plum
-                """.formatted(first.url(), last.url()));
+                  %3$s -X PUT -d ripe %1$s/v1/kv/plum
+                  %3$s %2$s/v1/kv/plum
+                """.formatted(first.url(), last.url(), security.curlCommand()));
         // With a single replica, the keys of a paused worker are unavailable.
         if (spec.replicas() > 1) {
             terminal.println("""
                     Pause a worker and read again:
                       %1$s pause %2$s
-                      curl %3$s/v1/kv/plum
+                      %4$s %3$s/v1/kv/plum
                       %1$s unpause %2$s
-                    """.formatted(prefix, last.name(), first.url()));
+                    """.formatted(prefix, last.name(), first.url(), security.curlCommand()));
         }
         terminal.println("List all commands: " + prefix + " help");
         terminal.println("Stop the cluster:  " + (context.options().background() ? prefix + " down" : "press Ctrl-C"));
@@ -69,7 +71,7 @@ final class StatusReport {
     private static String statusLine(ManagedProcess process, Status status) {
         String state = status.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         String pid = process.osProcess().map(running -> "pid " + running.pid()).orElse("");
-        return "  %-4s %-9s %-22s %-14s %s"
+        return "  %-4s %-9s %-23s %-14s %s"
                 .formatted(process.name(), state, process.address(), pid, status.detail())
                 .stripTrailing();
     }

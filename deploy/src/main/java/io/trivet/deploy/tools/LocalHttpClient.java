@@ -5,7 +5,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
@@ -27,6 +26,7 @@ public final class LocalHttpClient {
     private final Vertx vertx;
     private final HttpClient client;
     private final Duration timeout;
+    private final HttpAccess access;
 
     public record Request(HttpMethod method, String path, Map<String, String> headers, Buffer body) {}
 
@@ -56,14 +56,23 @@ public final class LocalHttpClient {
 
     /** @param timeout limits both the wait for a connection and the wait for a response */
     public LocalHttpClient(Vertx vertx, Duration timeout, int maxConnectionsPerServer) {
+        this(vertx, timeout, maxConnectionsPerServer, HttpAccess.PLAIN);
+    }
+
+    public LocalHttpClient(Vertx vertx, Duration timeout, int maxConnectionsPerServer, HttpAccess access) {
+        this.access = access;
         this.vertx = vertx;
         this.timeout = timeout;
         this.client = vertx.httpClientBuilder()
-                .with(new HttpClientOptions().setConnectTimeout(Math.toIntExact(timeout.toMillis())))
+                .with(access.clientOptions().setConnectTimeout(Math.toIntExact(timeout.toMillis())))
                 .with(new PoolOptions().setHttp1MaxSize(maxConnectionsPerServer))
                 // Do not log broken connections: their requests fail with the same error.
                 .withConnectHandler(connection -> connection.exceptionHandler(ignored -> {}))
                 .build();
+    }
+
+    public HttpAccess access() {
+        return access;
     }
 
     public Duration timeout() {
@@ -119,6 +128,7 @@ public final class LocalHttpClient {
 
     /** Opens a request, or fails with {@link NotSentException}. */
     public Future<HttpClientRequest> request(RequestOptions options) {
+        access.authorization().ifPresent(header -> options.putHeader("Authorization", header));
         return client.request(options).recover(failure -> Future.failedFuture(new NotSentException(failure)));
     }
 

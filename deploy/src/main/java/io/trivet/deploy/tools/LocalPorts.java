@@ -18,7 +18,11 @@ public final class LocalPorts {
     private LocalPorts() {}
 
     public static String url(int port) {
-        return "http://" + HOST + ":" + port;
+        return url(false, port);
+    }
+
+    public static String url(boolean https, int port) {
+        return (https ? "https://" : "http://") + HOST + ":" + port;
     }
 
     /** Throws a {@link UserError} that ends with the advice, unless the port is free or becomes free shortly. */

@@ -66,12 +66,13 @@ public final class UsersCommand {
     private boolean help;
 
     public static void main(String[] arguments) {
-        System.exit(commandLine().execute(arguments));
+        System.exit(commandLine()
+                .setCommandName(System.getProperty("trivet.command", "users"))
+                .execute(arguments));
     }
 
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         return new CommandLine(new UsersCommand())
-                .setCommandName(System.getProperty("trivet.command", "users"))
                 .setExpandAtFiles(false)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     if (failure instanceof UserError error) {

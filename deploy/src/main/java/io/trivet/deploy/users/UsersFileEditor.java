@@ -18,17 +18,17 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Changes the users file. Nodes see either its old or its new content, and concurrent commands lose no change. */
-final class UsersFileEditor {
+public final class UsersFileEditor {
     /** The file has only hashes of random tokens, and nodes in containers run as another user. */
     private static final String NEW_FILE_PERMISSIONS = "rw-r--r--";
 
     private final Path file;
 
-    UsersFileEditor(Path file) {
+    public UsersFileEditor(Path file) {
         this.file = file;
     }
 
-    List<UserEntry> read() {
+    public List<UserEntry> read() {
         try {
             return UsersJson.parse(file, Files.readString(file)).entries();
         } catch (IOException failure) {

@@ -36,7 +36,7 @@ class ClusterSpecTest {
     void keepsItsWorkersIfTheirCountIsRepeated() {
         ClusterSpec changed = with(SPEC.workers().without(2).plus(1));
         ClusterSpec.Overrides overrides =
-                new ClusterSpec.Overrides(Optional.of(4), Optional.empty(), Optional.of(9000));
+                new ClusterSpec.Overrides(Optional.of(4), Optional.empty(), Optional.of(9000), Optional.empty());
         assertEquals(List.of("c1", "w1", "w3", "w4", "w5"), names(changed.with(overrides)));
         assertEquals(9000, changed.with(overrides).port());
     }
