@@ -114,7 +114,7 @@ public final class Benchmark {
             }
             context.showProgress("Starting a cluster for the recovery benchmark");
             try (TrivetSystem trivet = startTrivet(context)) {
-                RecoveryBenchmark benchmark = new RecoveryBenchmark(context, trivet, options.recoveryData());
+                RecoveryBenchmark benchmark = new RecoveryBenchmark(trivet, options.recoveryData());
                 recovery = Optional.of(benchmark.run(options.warmUp(), options.duration()));
             }
         }
@@ -122,7 +122,7 @@ public final class Benchmark {
 
     private TrivetSystem startTrivet(BenchmarkContext context) {
         String localScript = repositoryRoot.resolve("deploy/local").toString();
-        return TrivetSystem.start(context, localScript, options.port(), options.workers());
+        return TrivetSystem.start(context, localScript, options.port(), options.workers(), options.tls());
     }
 
     private void startSystems(RunningSystems systems, BenchmarkContext context) {
@@ -139,6 +139,7 @@ public final class Benchmark {
         String commit = MachineInfo.version("git", "-C", repositoryRoot.toString(), "describe", "--always", "--dirty");
         Map<String, String> facts = MachineInfo.collect(directory, commit);
         facts.put("workers", Integer.toString(options.workers()));
+        facts.put("Trivet TLS", options.tls().description());
         facts.put("wrk", MachineInfo.version("wrk", "-v"));
         if (plan.subjects().contains(Subject.ETCD)) {
             facts.put("etcd", MachineInfo.version("etcd", "--version"));

@@ -3,6 +3,7 @@ package io.trivet.benchmark;
 import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.deploy.local.TlsMode;
 import io.trivet.deploy.tools.CliSupport;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
             "--html",
             "--data",
             "--port",
+            "--tls",
             "--workers");
     private static final Set<String> FLAGS = Set.of("--quick", "--full", "--trivet-only", "--help", "-h");
     /** The batched upsert of the PostgreSQL baseline needs 64 distinct keys. */
@@ -77,6 +79,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                   --data DIR           directory for temporary data; must be on a disk (/var/tmp)
                   --port N             Trivet's first port (18000)
                   --workers N          number of workers (4); 3 matches etcd, but heal needs at least 4
+                  --tls MODE           off, cluster (TLS between Trivet's nodes) or all (also HTTPS
+                                       and a token); the other systems never use TLS (off)
 
                 Requires Linux and the Debian packages wrk, etcd-server and postgresql-contrib (pgbench).
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.
@@ -114,6 +118,7 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                         this::warmUp,
                         this::rounds,
                         this::port,
+                        this::tls,
                         this::workers)
                 .forEach(Runnable::run);
     }
@@ -212,6 +217,10 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
     /** Restoring three replicas after the loss of a worker requires a fourth worker. */
     int workers() {
         return number("--workers", includesRecovery() ? 4 : 3, 16).orElse(DEFAULT_WORKERS);
+    }
+
+    TlsMode tls() {
+        return text("--tls").map(TlsMode::parse).orElse(TlsMode.OFF);
     }
 
     Path dataDirectory() {

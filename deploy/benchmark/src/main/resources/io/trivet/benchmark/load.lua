@@ -38,6 +38,9 @@ end
 
 -- Returns the part of the request head that follows the path.
 local function headers(fields)
+  if wrk.headers.Authorization then
+    fields = "Authorization: " .. wrk.headers.Authorization .. "\r\n" .. fields
+  end
   return " HTTP/1.1\r\nHost: " .. wrk.host .. ":" .. wrk.port .. "\r\n" .. fields .. "\r\n"
 end
 

@@ -1,6 +1,7 @@
 package io.trivet.benchmark.load;
 
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,12 +18,14 @@ import java.util.stream.IntStream;
  * Generates HTTP load with one wrk process for each node. A single wrk gives all its threads equally many connections,
  * so it could not spread 64 connections over three nodes.
  *
+ * @param access gives the URLs and the token; wrk cannot verify certificates
  * @param connections the total for all nodes
  * @param scriptArguments the arguments of load.lua, except the seed
  * @param firstNode the node at which the round-robin assignment of connections starts
  */
 public record WrkLoad(
         Path script,
+        HttpAccess access,
         List<Integer> ports,
         int connections,
         List<String> scriptArguments,
@@ -61,7 +64,8 @@ public record WrkLoad(
         List<String> command = new ArrayList<>(List.of("wrk", "--threads", "1", "--timeout", TIMEOUT));
         command.addAll(List.of("--connections", Integer.toString(connectionsTo(node))));
         command.addAll(List.of("--duration", duration.toSeconds() + "s", "--script", script.toString()));
-        command.add("http://127.0.0.1:" + ports.get(node));
+        access.authorization().ifPresent(value -> command.addAll(List.of("--header", "Authorization: " + value)));
+        command.add(access.url(ports.get(node)));
         command.add("--");
         command.addAll(scriptArguments);
         command.add(Integer.toString(node + 1));

@@ -6,6 +6,7 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.deploy.tools.BlockingWait;
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.LocalHttpClient;
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.tools.Terminal;
@@ -44,6 +45,12 @@ public record BenchmarkContext(
         return new BenchmarkContext(directory, wrkScript, vertx, http, terminal, cancellation);
     }
 
+    /** Returns a context for servers that need this access. It shares all resources, so do not close it. */
+    BenchmarkContext with(HttpAccess access) {
+        LocalHttpClient client = new LocalHttpClient(vertx, HTTP_TIMEOUT, MAX_CONNECTIONS_PER_NODE, access);
+        return new BenchmarkContext(directory, wrkScript, vertx, client, terminal, cancellation);
+    }
+
     static List<Integer> freePorts(int lowest, int count) {
         return IntStream.range(lowest, lowest + 1_000)
                 .filter(LocalPorts::isFree)
@@ -61,7 +68,7 @@ public record BenchmarkContext(
                 data.prefix(),
                 Integer.toString(data.keys()),
                 Integer.toString(data.valueBytes()));
-        return new WrkLoad(wrkScript, ports, measurement.connections(), arguments, round, cancellation);
+        return new WrkLoad(wrkScript, http.access(), ports, measurement.connections(), arguments, round, cancellation);
     }
 
     /** Blocks for the result. Every failure becomes a {@link UserError} that names the activity. */

@@ -58,8 +58,8 @@ public final class RecoveryBenchmark {
     private final PostgresAccess lostDatabase;
     private final NavigableMap<Long, Integer> underReplicated = new TreeMap<>();
 
-    public RecoveryBenchmark(BenchmarkContext context, TrivetSystem trivet, DataSet data) {
-        this.context = context;
+    public RecoveryBenchmark(TrivetSystem trivet, DataSet data) {
+        this.context = trivet.context();
         this.trivet = trivet;
         this.data = data;
         this.ports = trivet.portsWithout(LOST_WORKER);

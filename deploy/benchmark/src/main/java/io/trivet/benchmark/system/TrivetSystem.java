@@ -8,7 +8,10 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import io.trivet.deploy.local.LocalCluster;
+import io.trivet.deploy.local.TlsMode;
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
@@ -52,17 +55,22 @@ public final class TrivetSystem implements SystemUnderTest {
     /**
      * @param port the controller's port; the workers use the following ports
      */
-    public static TrivetSystem start(BenchmarkContext context, String localScript, int port, int workers) {
+    public static TrivetSystem start(BenchmarkContext context, String localScript, int port, int workers, TlsMode tls) {
         TrivetSystem trivet = new TrivetSystem(context, localScript, port, workers);
         try {
             trivet.runLocal(
                     context.cancellation(),
                     "-d",
+                    "--tls",
+                    tls.text(),
                     "--port",
                     Integer.toString(port),
                     "--workers",
                     Integer.toString(workers));
-            return trivet;
+            // The certificates and the token exist only after the start.
+            HttpAccess access =
+                    LocalCluster.findAccess(trivet.dataDirectory, port).orElseThrow();
+            return new TrivetSystem(context.with(access), localScript, port, workers);
         } catch (RuntimeException e) {
             trivet.close();
             throw e;
@@ -89,6 +97,10 @@ public final class TrivetSystem implements SystemUnderTest {
                 .filter(number -> number != worker)
                 .mapToObj(number -> port + number)
                 .toList();
+    }
+
+    BenchmarkContext context() {
+        return context;
     }
 
     public int workers() {

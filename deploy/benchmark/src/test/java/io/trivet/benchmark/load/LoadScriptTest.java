@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.deploy.tools.BlockingWait;
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.HttpAccess;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -49,8 +50,8 @@ class LoadScriptTest {
                     .toURI());
             List<String> arguments = List.of(api, Integer.toString(readPercent), DATA.prefix(), "1000", "10");
             List<Integer> ports = List.of(server.actualPort());
-            LoadSample sample =
-                    new WrkLoad(script, ports, 2, arguments, 0, new Cancellation()).run(Duration.ofSeconds(1));
+            LoadSample sample = new WrkLoad(script, HttpAccess.PLAIN, ports, 2, arguments, 0, new Cancellation())
+                    .run(Duration.ofSeconds(1));
             assertEquals(0, sample.errors());
             assertTrue(sample.operations() > 0);
             assertTrue(sample.latencies().percentileMillis(50) > 0);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.deploy.tools.Cancellation;
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,8 @@ class WrkLoadTest {
 
     private static List<Integer> distribution(int nodes, int connections, int first) {
         List<Integer> ports = IntStream.range(0, nodes).boxed().toList();
-        WrkLoad wrk = new WrkLoad(Path.of("load.lua"), ports, connections, List.of(), first, new Cancellation());
+        WrkLoad wrk = new WrkLoad(
+                Path.of("load.lua"), HttpAccess.PLAIN, ports, connections, List.of(), first, new Cancellation());
         return ports.stream().map(wrk::connectionsTo).toList();
     }
 
