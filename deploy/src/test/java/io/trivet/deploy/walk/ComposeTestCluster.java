@@ -1,5 +1,6 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.walk.HostShell.Result;
 import io.trivet.postgres.PostgresAccess;
 import java.io.IOException;
@@ -184,7 +185,7 @@ final class ComposeTestCluster implements ClusterUnderTest {
                             .text());
         }
         for (NodeUnderTest node : nodes()) {
-            diagnostics.saveStatus(node);
+            diagnostics.saveStatus(node, HttpAccess.PLAIN);
         }
     }
 }

@@ -1,9 +1,8 @@
 package io.trivet.deploy.walk;
 
+import io.trivet.deploy.tools.HttpAccess;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,14 +25,11 @@ final class FailureDiagnostics {
         }
     }
 
-    void saveStatus(NodeUnderTest node) throws IOException {
+    void saveStatus(NodeUnderTest node, HttpAccess access) throws IOException {
         for (String path : PATHS) {
             String name = node.name() + path.replace("/", "-").replaceFirst("\\?.*", "");
-            URLConnection connection =
-                    URI.create("http://127.0.0.1:" + node.port() + path).toURL().openConnection();
-            connection.setConnectTimeout(TIMEOUT_MILLIS);
-            connection.setReadTimeout(TIMEOUT_MILLIS);
-            try (InputStream body = connection.getInputStream()) {
+            try (InputStream body =
+                    access.open(node.port(), path, TIMEOUT_MILLIS).getInputStream()) {
                 Files.copy(body, location.resolve(name), StandardCopyOption.REPLACE_EXISTING);
             } catch (IOException e) {
                 Files.writeString(location.resolve(name), e.toString());

@@ -2,6 +2,9 @@ package io.trivet.deploy.walk;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.trivet.deploy.local.LocalCluster;
+import io.trivet.deploy.local.TlsMode;
+import io.trivet.deploy.tools.HttpAccess;
 import io.trivet.deploy.tools.LocalPorts;
 import io.trivet.deploy.walk.HostShell.Result;
 import io.trivet.postgres.PostgresAccess;
@@ -115,6 +118,10 @@ final class LocalTestCluster implements ClusterUnderTest {
         return workerSet.hasRoom();
     }
 
+    Path data() {
+        return data;
+    }
+
     private Path postgres(String worker) {
         return data.resolve(ClusterUnderTest.databaseOf(worker));
     }
@@ -131,8 +138,14 @@ final class LocalTestCluster implements ClusterUnderTest {
 
     @Override
     public void start() {
+        start(TlsMode.parse(System.getProperty("walk.tls", TlsMode.OFF.text())));
+    }
+
+    void start(TlsMode tls) {
         run(
                 "-d",
+                "--tls",
+                tls.text(),
                 "--port",
                 Integer.toString(port),
                 "--workers",
@@ -264,7 +277,8 @@ final class LocalTestCluster implements ClusterUnderTest {
         FailureDiagnostics diagnostics = new FailureDiagnostics(location);
         for (NodeUnderTest node : nodes()) {
             diagnostics.copy(node.name() + ".log", data.resolve(node.name()).resolve("log"));
-            diagnostics.saveStatus(node);
+            diagnostics.saveStatus(
+                    node, LocalCluster.findAccess(data, node.port()).orElse(HttpAccess.PLAIN));
         }
         for (NodeUnderTest worker : workers()) {
             diagnostics.copy(

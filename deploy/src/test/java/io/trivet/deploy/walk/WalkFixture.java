@@ -70,10 +70,14 @@ final class WalkFixture implements AutoCloseable {
         progress.log(format, arguments);
     }
 
-    void run(Runnable steps) throws IOException {
+    interface Steps {
+        void run() throws IOException;
+    }
+
+    void run(Steps steps) throws IOException {
         try {
             steps.run();
-        } catch (AssertionError | RuntimeException e) {
+        } catch (AssertionError | IOException | RuntimeException e) {
             log("FAILED: %s", e.getMessage());
             cluster.saveDiagnostics(logs);
             recorder.save(logs.resolve("history"));
