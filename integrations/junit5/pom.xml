@@ -51,7 +51,7 @@
             </goals>
             <configuration>
               <excludeGroupIds>io.zonky,org.bouncycastle,org.junit,org.opentest4j,org.apiguardian</excludeGroupIds>
-              <excludeArtifactIds>trivet-client,trivet-cli,certificates</excludeArtifactIds>
+              <excludeArtifactIds>trivet-client,trivet-cli</excludeArtifactIds>
               <outputDirectory>${project.build.outputDirectory}/io/trivet/junit5/server</outputDirectory>
               <!-- A new version of a library replaces the old file. -->
               <stripVersion>true</stripVersion>
