@@ -1,0 +1,12 @@
+package io.trivet.client;
+
+import io.vertx.core.Future;
+
+/** A wait for a lock, a permit or a leadership. */
+public interface LockRequest {
+    /** Completes when it is your turn. Fails with the type {@code cancelled} or {@code closed} if you stop waiting. */
+    Future<Lease> lease();
+
+    /** Leaves the queue, or releases the lease if it was already granted. */
+    Future<Void> cancel();
+}
