@@ -21,6 +21,7 @@ import io.trivet.http.endpoint.MonitoringEndpoints;
 import io.trivet.http.endpoint.PartitionEndpoint;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.endpoint.RecoverEndpoint;
+import io.trivet.http.endpoint.RoutingEndpoint;
 import io.trivet.http.endpoint.TextApiEndpoints;
 import io.trivet.http.endpoint.WatchEndpoint;
 import io.trivet.http.server.ApiRequest;
@@ -162,7 +163,9 @@ final class ApiRoutes {
     private void addProbes(String openApi) {
         MonitoringEndpoints probes = new MonitoringEndpoints(backend.telemetry(), openApi);
         withoutToken("/health/live", probes::live);
-        withoutToken("/health/ready", probes::ready);
+        RoutingEndpoint routing = new RoutingEndpoint(backend.cluster());
+        withoutToken("/health/ready", () -> routing.identify(probes.ready()));
+        status(Privilege.ROUTING, "/v1/routing", request -> routing.table());
         withoutToken("/openapi.yaml", probes::openApi);
         status(Privilege.MONITOR, "/metrics", request -> probes.metrics());
         status(Privilege.ROUTING, "/v1/whoami", probes::whoAmI);

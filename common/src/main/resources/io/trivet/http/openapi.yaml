@@ -652,6 +652,37 @@ paths:
                 write: [shop/]
                 authenticated_by: token
                 expires_at: '2030-01-31T00:00:00Z'
+  /v1/routing:
+    get:
+      tags: [cluster]
+      operationId: routing
+      summary: Show where a client can send each key
+      description: >-
+        A key's partition is its unsigned XXH64 hash with seed 0, times the number of partitions, divided by 2^64.
+        Before you use a URL, check that its `/health/ready` returns the node's `id` in the header `Trivet-Node`.
+      responses:
+        '200':
+          description: The nodes, and the name of each partition's leader or else its preferred leader
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [nodes, leaders]
+                properties:
+                  nodes:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, url, id]
+                      properties:
+                        name: { type: string }
+                        url: { type: string }
+                        id: { type: string }
+                  leaders: { type: array, items: { type: string } }
+              example:
+                nodes: [{ name: w1, url: 'http://10.0.0.1:8000', id: 5f1c0e7a9b3d2c41 }]
+                leaders: [w1, w1]
+        '503': { $ref: '#/components/responses/NotDone' }
   /v1/cluster:
     get:
       tags: [cluster]
@@ -1351,12 +1382,16 @@ components:
                 partitions: 96
     Healthy:
       description: All checks passed
+      headers:
+        Trivet-Node: { schema: { type: string }, description: For readiness only; the node's id in `/v1/routing` }
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Report' }
           example: { status: UP, checks: [{ name: cluster, status: UP }] }
     Unhealthy:
       description: A check failed; its `text` gives the reason
+      headers:
+        Trivet-Node: { schema: { type: string }, description: For readiness only; the node's id in `/v1/routing` }
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Report' }
@@ -1517,6 +1552,7 @@ components:
         operation: { type: string, format: uuid, description: The idempotency key of the operation }
         etag: { type: string, description: The current ETag of the key }
         version: { type: integer, description: The current version of the key; 0 if it does not exist }
+        newest_time_ms: { type: integer, description: The Unix time of the newest idempotency key that this key has seen }
         confirm: { type: string, description: The value to send as `confirm` }
         subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
         index: { type: integer, description: The position of the malformed operation in a batch }

@@ -166,6 +166,7 @@ class OpenApiTest {
                 "/v1/whoami",
                 "/v1/workers",
                 "/v1/partitions?limit=3",
+                "/v1/routing",
                 "/v1/mapping?key=a",
                 "/mapping?key=a",
                 "/nodes",

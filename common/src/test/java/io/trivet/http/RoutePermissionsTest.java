@@ -71,6 +71,7 @@ final class RoutePermissionsTest {
             ANY_USER GET /v1/workers
             ANY_USER GET /v1/workers/{id}
             ANY_USER GET /v1/partitions
+            ANY_USER GET /v1/routing
             ANY_USER GET /v1/mapping?key={key}
             ANY_USER GET /mapping?key={key}
             ANY_USER GET /map?key={key}

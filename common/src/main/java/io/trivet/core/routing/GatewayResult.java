@@ -24,8 +24,16 @@ public sealed interface GatewayResult {
     /** A read with a size limit found a longer value. */
     record TooLarge(OperationId id, int size) implements GatewayResult {}
 
-    /** This submission was not applied and never will be. An earlier one with the same client id may have been. */
-    record NotApplied(OperationId id, Reason reason) implements GatewayResult {}
+    /**
+     * This submission was not applied and never will be. An earlier one with the same client id may have been.
+     *
+     * @param newestId the key's newest id if the leader found {@code id} too old, and otherwise {@code NONE}
+     */
+    record NotApplied(OperationId id, Reason reason, OperationId newestId) implements GatewayResult {
+        public NotApplied(OperationId id, Reason reason) {
+            this(id, reason, OperationId.NONE);
+        }
+    }
 
     /** The write may have been applied, may be applied later, or may never be applied. */
     record Unknown(OperationId id) implements GatewayResult {}

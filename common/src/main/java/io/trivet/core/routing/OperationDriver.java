@@ -236,7 +236,7 @@ final class OperationDriver {
             retrySafety.takeNewId(newest);
             schedule(backoff.nextRetryDelayMillis(), () -> send(new Route(attempt.worker(), false)));
         } else {
-            giveUp(Reason.ID_TOO_OLD);
+            giveUp(Reason.ID_TOO_OLD, newest);
         }
     }
 
@@ -245,10 +245,14 @@ final class OperationDriver {
     }
 
     private void giveUp(Reason reason) {
+        giveUp(reason, OperationId.NONE);
+    }
+
+    private void giveUp(Reason reason, OperationId newestId) {
         finish(
                 retrySafety.isOutcomeUnknown()
                         ? new Unknown(retrySafety.id())
-                        : new NotApplied(retrySafety.id(), reason));
+                        : new NotApplied(retrySafety.id(), reason, newestId));
     }
 
     private void finish(GatewayResult result) {

@@ -11,6 +11,7 @@ public final class ApiHeaders {
     public static final CharSequence REPLICAS = HttpHeaders.createOptimized("Trivet-Replicas");
     public static final CharSequence CONSISTENCY = HttpHeaders.createOptimized("Trivet-Consistency");
     public static final CharSequence EXPIRES_AT = HttpHeaders.createOptimized("Trivet-Expires-At");
+    public static final CharSequence NODE = HttpHeaders.createOptimized("Trivet-Node");
     public static final CharSequence SEEN = HttpHeaders.createOptimized("Trivet-Seen");
     public static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("Idempotency-Key");
 

@@ -41,7 +41,10 @@ final class OutcomeMapper {
             LOG.atDebug()
                     .addKeyValue(OPERATION, notApplied.id())
                     .log("A write was not applied: {}", notApplied.reason());
-            throw withId(notDone(notApplied.reason(), clientChoseId), notApplied.id());
+            ProblemException problem = withId(notDone(notApplied.reason(), clientChoseId), notApplied.id());
+            // Without this time, a client with a slower clock than other writers could never write a hot key.
+            long newestMillis = notApplied.newestId().timeMillis();
+            throw newestMillis == 0 ? problem : problem.withField("newest_time_ms", newestMillis);
         }
         LOG.atWarn().addKeyValue(OPERATION, result.id()).log("The outcome of a write is unknown");
         throw withId(outcomeUnknown(result.id()), result.id());
