@@ -10,8 +10,8 @@ import java.util.Optional;
  * Collects operations and sends them together. <b>A batch is not a transaction.</b> Each operation has its own future,
  * which completes only after you call {@link #execute()}.
  *
- * <p>Operations on the same key run in order, with one request for each. After an unknown outcome, the rest for that key
- * is not done. Use a batch once, and from one thread.
+ * <p>Operations on the same key run in order, with one request for each. After an unknown outcome, the rest for that
+ * key is not done. Use a batch once, and from one thread.
  */
 public interface Batch {
     /** Adds a linearizable read. */

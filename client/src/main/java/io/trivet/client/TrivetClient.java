@@ -1,5 +1,6 @@
 package io.trivet.client;
 
+import io.trivet.client.impl.ClusterClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -14,7 +15,8 @@ import java.util.Optional;
  * with {@link OutcomeUnknownException}. A write is applied at most once, however often the client retries it.
  *
  * <p>You can use a client from any thread. Futures complete on the caller's context, and plain threads can use {@link
- * Future#await()}. Calls that are in progress together have no order.
+ * Future#await()}. Calls that are in progress together have no order. A call with invalid options throws an {@link
+ * IllegalArgumentException}.
  */
 public interface TrivetClient {
     /**
@@ -23,7 +25,7 @@ public interface TrivetClient {
      * @throws IllegalArgumentException if an option is invalid; the message names the option
      */
     static TrivetClient create(Vertx vertx, TrivetClientOptions options) {
-        throw new UnsupportedOperationException();
+        return new ClusterClient(vertx, options);
     }
 
     /** Creates a client with default options, from URLs such as {@code http://localhost:8000}. */

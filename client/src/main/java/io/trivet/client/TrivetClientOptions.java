@@ -163,7 +163,10 @@ public final class TrivetClientOptions {
         return tokenSupplier;
     }
 
-    /** Sets the source of a token that changes. The client asks it for every call, so it should cache the token. It runs on an event loop and must not block. */
+    /**
+     * Sets the source of a token that changes. The client asks it for every call, so it should cache the token. It runs
+     * on an event loop and must not block.
+     */
     public TrivetClientOptions setTokenSupplier(Supplier<Future<String>> tokenSupplier) {
         this.tokenSupplier = tokenSupplier;
         return this;

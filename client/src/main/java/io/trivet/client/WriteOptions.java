@@ -81,7 +81,10 @@ public final class WriteOptions {
         return acksAll;
     }
 
-    /** Lets a put or an increment wait for all replicas, for two thirds of the timeout. A majority still suffices for success; see {@link WriteResult#replicas()}. */
+    /**
+     * Lets a put or an increment wait for all replicas, for two thirds of the timeout. A majority still suffices for
+     * success; see {@link WriteResult#replicas()}.
+     */
     public WriteOptions setAcksAll(boolean acksAll) {
         this.acksAll = acksAll;
         return this;
@@ -92,7 +95,10 @@ public final class WriteOptions {
         return idempotencyKey;
     }
 
-    /** Repeats an identical write after an {@link OutcomeUnknownException}, within 30 s of its first attempt. The outcome stays unknown until a leader answers. */
+    /**
+     * Repeats an identical write after an {@link OutcomeUnknownException}, within 30 s of its first attempt. The
+     * outcome stays unknown until a leader answers.
+     */
     public WriteOptions setIdempotencyKey(UUID idempotencyKey) {
         this.idempotencyKey = idempotencyKey;
         return this;

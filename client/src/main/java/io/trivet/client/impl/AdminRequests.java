@@ -1,0 +1,109 @@
+package io.trivet.client.impl;
+
+import io.trivet.client.TrivetAdmin;
+import io.trivet.client.impl.NodeRequest.Kind;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** Implements {@link TrivetAdmin}. */
+final class AdminRequests implements TrivetAdmin {
+    private final CallDispatcher dispatcher;
+
+    AdminRequests(CallDispatcher dispatcher) {
+        this.dispatcher = dispatcher;
+    }
+
+    @Override
+    public Future<JsonObject> cluster() {
+        return status(new RequestUri("/v1/cluster"));
+    }
+
+    @Override
+    public Future<JsonObject> workers() {
+        return status(new RequestUri("/v1/workers"));
+    }
+
+    @Override
+    public Future<JsonObject> worker(String name) {
+        return status(new RequestUri(pathOf(name)));
+    }
+
+    @Override
+    public Future<JsonObject> partitions(String state, String after) {
+        return status(new RequestUri("/v1/partitions").with("state", state).with("after", after));
+    }
+
+    @Override
+    public Future<JsonObject> mapping(String key) {
+        return status(new RequestUri("/v1/mapping").with("key", key));
+    }
+
+    @Override
+    public Future<JsonObject> whoami() {
+        return status(new RequestUri("/v1/whoami"));
+    }
+
+    @Override
+    public Future<JsonObject> drain(String worker) {
+        return command(HttpMethod.POST, pathOf(worker) + "/drain", null);
+    }
+
+    @Override
+    public Future<JsonObject> undrain(String worker) {
+        return command(HttpMethod.POST, pathOf(worker) + "/undrain", null);
+    }
+
+    @Override
+    public Future<JsonObject> remove(String worker) {
+        return command(HttpMethod.DELETE, pathOf(worker), null);
+    }
+
+    @Override
+    public Future<JsonObject> rebalance() {
+        return command(HttpMethod.POST, "/v1/rebalance", null);
+    }
+
+    @Override
+    public Future<JsonObject> recover(List<String> lostWorkers, String confirm) {
+        JsonObject body = JsonObject.of("lost", new JsonArray(lostWorkers), "confirm", confirm == null ? "" : confirm);
+        return command(HttpMethod.POST, "/v1/recover", body.toBuffer());
+    }
+
+    @Override
+    public Future<Void> leave(String address) {
+        OptionsCheck.require(
+                dispatcher.nodes().seed(address) != null, "addresses", "must contain the node that should leave");
+        NodeRequest<Void> request =
+                new NodeRequest<>(HttpMethod.POST, new RequestUri("/v1/leave"), Kind.SLOW, response -> null);
+        OptionsCheck.require(
+                !dispatcher.options().isLoadBalancer(),
+                "loadBalancer",
+                "must be off, or each retry could make another node leave");
+        request.address = address;
+        return command(request);
+    }
+
+    private Future<JsonObject> status(RequestUri uri) {
+        return dispatcher.call("status", new NodeRequest<>(HttpMethod.GET, uri, Kind.STATUS, NodeResponse::json), null);
+    }
+
+    private Future<JsonObject> command(HttpMethod method, String path, Buffer body) {
+        NodeRequest<JsonObject> request =
+                new NodeRequest<>(method, new RequestUri(path), Kind.SLOW, NodeResponse::json);
+        request.body = body;
+        return command(request);
+    }
+
+    private <T> Future<T> command(NodeRequest<T> request) {
+        request.certainty = WriteCertainty.ofRepeatable();
+        return dispatcher.call("admin", request, null);
+    }
+
+    private static String pathOf(String worker) {
+        return "/v1/workers/" + RequestUri.encode(worker);
+    }
+}

@@ -1,0 +1,37 @@
+package io.trivet.client.impl;
+
+import io.trivet.client.TrivetClientOptions;
+
+/** Bounds the calls in progress. It counts on the caller's thread, so it also covers the event loop's task queue. */
+final class CallLimiter {
+    private final int maxCalls;
+    private final long maxBytes;
+    private int calls;
+    private long bytes;
+
+    CallLimiter(TrivetClientOptions options) {
+        maxCalls = options.getMaxPendingCalls();
+        maxBytes = options.getMaxPendingBytes();
+    }
+
+    synchronized boolean tryAcquire(long callBytes) {
+        if (calls == maxCalls || bytes + callBytes > maxBytes) {
+            return false;
+        }
+        calls++;
+        bytes += callBytes;
+        return true;
+    }
+
+    synchronized void release(long callBytes) {
+        calls--;
+        bytes -= callBytes;
+    }
+
+    Problem refusal() {
+        return Problem.local(
+                "client-overloaded",
+                "The call would exceed 'maxPendingCalls' (" + maxCalls + ") or 'maxPendingBytes' (" + maxBytes
+                        + "). Wait for earlier calls, or raise these options.");
+    }
+}

@@ -1,0 +1,60 @@
+package io.trivet.client.impl;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import javax.net.ssl.SSLException;
+
+/** Remembers which nodes a call has tried and why each failed. */
+final class FailedAttempts {
+    private static final String NO_CONNECTION = "no connection in time";
+    private final Map<RemoteNode, String> reasons = new LinkedHashMap<>();
+    private Problem answer;
+
+    /** Uses the innermost cause, because only that explains a failed TLS handshake. */
+    static Problem unreachable(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; depth < 10 && cause.getCause() != null; depth++) {
+            cause = cause.getCause();
+        }
+        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        return Problem.local(Problem.UNREACHABLE, failure instanceof SSLException ? "TLS failed: " + text : text);
+    }
+
+    void add(RemoteNode node, Problem problem) {
+        reasons.put(node, problem.detail());
+        if (!problem.type().equals(Problem.UNREACHABLE)) {
+            answer = problem;
+        }
+    }
+
+    void addSilence(RemoteNode node, boolean sent) {
+        if (reasons.getOrDefault(node, NO_CONNECTION).equals(NO_CONNECTION)) {
+            reasons.put(node, sent ? "no response" : NO_CONNECTION);
+        }
+    }
+
+    /** Notes a problem that is no reason to avoid the node. */
+    void setProblem(Problem problem) {
+        answer = problem;
+    }
+
+    Set<RemoteNode> nodes() {
+        return reasons.keySet();
+    }
+
+    /** Returns the last answer of any node, with the reason of each node in its text. */
+    Problem summary() {
+        if (reasons.isEmpty()) {
+            return answer != null
+                    ? answer
+                    : Problem.local(Problem.UNREACHABLE, "The timeout passed before the request was sent.");
+        }
+        StringJoiner text = new StringJoiner(", ", "No node completed the call within its timeout. Tried ", ".");
+        reasons.forEach((node, reason) -> text.add(node.url() + " (" + reason + ")"));
+        return answer == null
+                ? Problem.local(Problem.UNREACHABLE, text.toString())
+                : answer.withDetail(text.toString());
+    }
+}

@@ -1,0 +1,56 @@
+package io.trivet.client.impl;
+
+import io.vertx.core.http.HttpHeaders;
+import java.security.SecureRandom;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/**
+ * Creates version 7 UUIDs with the cluster's time, so that a wrong clock on this machine does no harm. The UUIDs
+ * increase, because a hot key rejects every UUID below those that it has forgotten.
+ */
+final class IdempotencyKeys {
+    /** The header {@code Date} has whole seconds, and the response takes time to arrive. */
+    private static final long TOLERANCE_MILLIS = 3_000;
+
+    private static final long RANDOM_BITS = (1L << 61) - 1;
+
+    private SplittableRandom random;
+    private long offsetMillis;
+    private long lastMillis;
+    private long high;
+    private long low;
+
+    UUID next() {
+        if (random == null) {
+            // Seeding is slow, and a client that only reads does not need it.
+            random = new SplittableRandom(new SecureRandom().nextLong());
+        }
+        long millis = System.currentTimeMillis() + offsetMillis;
+        if (millis != lastMillis) {
+            lastMillis = millis;
+            high = millis << 16 | 0x7000 | random.nextInt(0x1000);
+            low = Long.MIN_VALUE | random.nextLong() & RANDOM_BITS;
+        }
+        return new UUID(high, ++low);
+    }
+
+    /** Adopts the node's time if it clearly differs. */
+    void synchronize(NodeResponse response) {
+        NodeResponse.parseDate(response.headers().get(HttpHeaders.DATE)).ifPresent(date -> {
+            long offset = date.toEpochMilli() - System.currentTimeMillis();
+            if (Math.abs(offset - offsetMillis) > TOLERANCE_MILLIS) {
+                offsetMillis = offset;
+            }
+        });
+    }
+
+    /** Corrects the time after a rejection. On a hot key, the client must keep up with the fastest writer's clock. */
+    void onRejected(NodeResponse response, Problem problem) {
+        if (problem.fields().getValue("newest_time_ms") instanceof Long newest) {
+            offsetMillis = Math.max(offsetMillis, newest - System.currentTimeMillis());
+        } else {
+            synchronize(response);
+        }
+    }
+}

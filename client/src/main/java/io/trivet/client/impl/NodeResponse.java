@@ -1,0 +1,56 @@
+package io.trivet.client.impl;
+
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/** A complete HTTP response. */
+record NodeResponse(int status, MultiMap headers, Buffer body) {
+    private static final CharSequence REPLICA = HttpHeaders.createOptimized("trivet-replica");
+    private static final CharSequence VERSION = HttpHeaders.createOptimized("trivet-version");
+
+    /** Returns the worker that decided the operation, or null if the operation reached none. */
+    String replica() {
+        return headers.get(REPLICA);
+    }
+
+    /** A 404 without a worker's name is about the path, or comes from a proxy. */
+    boolean isKeyAbsent() {
+        return status == 404 && replica() != null;
+    }
+
+    String etag() {
+        return require(HttpHeaders.ETAG);
+    }
+
+    long version() {
+        return Long.parseLong(require(VERSION));
+    }
+
+    String require(CharSequence header) {
+        String value = headers.get(header);
+        if (value == null) {
+            throw new IllegalArgumentException("the header " + header + " is missing");
+        }
+        return value;
+    }
+
+    JsonObject json() {
+        return new JsonObject(body);
+    }
+
+    /** Parses an HTTP date. The result is empty if the text is null or malformed. */
+    static Optional<Instant> parseDate(String text) {
+        try {
+            return Optional.ofNullable(text)
+                    .map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
+        } catch (DateTimeParseException malformed) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.trivet.client.impl;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.RequestOptions;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * One address with its connections and its health. Probes carry no token, and have a connection of their own.
+ *
+ * <p>An advertised address may lead to another program in the client's network. So it gets no call until a probe has
+ * returned the node's id.
+ */
+final class RemoteNode {
+    private static final long PROBE_TIMEOUT_MILLIS = 5_000;
+    private static final long MAX_PROBE_PAUSE_MILLIS = 5_000;
+    private static final int MAX_PROBE_BYTES = 64 << 10;
+
+    private final CallDispatcher client;
+    private final NodeAddress address;
+    private final String expectedId;
+    private final ConnectionPool calls;
+    private final ConnectionPool longPolls;
+    private final ConnectionPool probes;
+    private boolean verified;
+    private boolean ready;
+    private long heardAt = Long.MIN_VALUE;
+    private long readyAt = ResponseTimes.now();
+    private long probedAt;
+    private Promise<Boolean> probe;
+
+    /**
+     * @param expectedId null for an address from the options, which is trusted
+     */
+    RemoteNode(CallDispatcher client, NodeAddress address, String expectedId) {
+        this.client = client;
+        this.address = address;
+        this.expectedId = expectedId;
+        calls = new ConnectionPool(client.connector(), address, client.options().getMaxConnections());
+        longPolls =
+                new ConnectionPool(client.connector(), address, client.options().getMaxConnections());
+        probes = new ConnectionPool(client.connector(), address, 1);
+        verified = isSeed();
+        ready = isSeed();
+    }
+
+    NodeAddress address() {
+        return address;
+    }
+
+    String url() {
+        return address.url();
+    }
+
+    boolean isSeed() {
+        return expectedId == null;
+    }
+
+    boolean canBe(String id) {
+        return isSeed() || expectedId.equals(id);
+    }
+
+    boolean isVerified() {
+        return verified;
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    /** Long polls have their own connections, so that they cannot block the write that they wait for. */
+    ConnectionPool poolFor(NodeRequest<?> request) {
+        return request.waitMillis > 0 ? longPolls : calls;
+    }
+
+    void onResponse() {
+        heardAt = ResponseTimes.now();
+    }
+
+    /** Keeps calls away from this node until a probe finds it ready. */
+    void suspect() {
+        ready = false;
+    }
+
+    /** Another program may take over the address of a node that has stopped. */
+    void onConnectionFailure() {
+        ready = false;
+        verified = isSeed();
+    }
+
+    boolean isSilent() {
+        return heardAt < ResponseTimes.now() - client.times().patienceMillis();
+    }
+
+    /** Returns whether the node answers promptly, and suspects it otherwise. Concurrent callers share one probe. */
+    Future<Boolean> probe() {
+        if (client.isClosed()) {
+            return Future.succeededFuture(false);
+        }
+        if (probe != null) {
+            return probe.future();
+        }
+        Promise<Boolean> answered = Promise.promise();
+        probe = answered;
+        probedAt = ResponseTimes.now();
+        NodeExchange exchange =
+                new NodeExchange(probes, () -> new RequestOptions().setURI("/health/ready"), null, MAX_PROBE_BYTES);
+        long verdict = client.context().setTimer(client.times().patienceMillis(), id -> {
+            boolean heard = heardAt >= probedAt;
+            ready &= heard;
+            answered.tryComplete(heard);
+        });
+        long limit = client.context().setTimer(PROBE_TIMEOUT_MILLIS, id -> exchange.abort(new TimeoutException()));
+        exchange.start().onComplete(response -> {
+            client.context().owner().cancelTimer(verdict);
+            client.context().owner().cancelTimer(limit);
+            probe = null;
+            if (response.succeeded()) {
+                onProbed(response.result());
+            } else {
+                onConnectionFailure();
+            }
+            answered.tryComplete(response.succeeded());
+        });
+        return answered.future();
+    }
+
+    private void onProbed(NodeResponse response) {
+        onResponse();
+        verified = canBe(response.headers().get("trivet-node"));
+        // A load balancer may hide the health check behind a 404.
+        ready = verified && response.status() < 500;
+    }
+
+    /** Closes idle connections, and probes a suspected node. Probes become rarer while the node stays away. */
+    void maintain() {
+        List.of(calls, longPolls, probes).forEach(ConnectionPool::closeIdle);
+        long now = ResponseTimes.now();
+        if (ready) {
+            readyAt = now;
+        } else if (now - probedAt >= Math.min(MAX_PROBE_PAUSE_MILLIS, (now - readyAt) / 10)) {
+            probe();
+        }
+    }
+
+    void retire() {
+        List.of(calls, longPolls, probes).forEach(ConnectionPool::retire);
+    }
+}
