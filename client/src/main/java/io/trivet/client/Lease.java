@@ -9,7 +9,7 @@ import io.vertx.core.Handler;
  * <p>Your process can freeze right after any check. So pass {@link #fencingNumber()} to the resource that you protect.
  */
 public interface Lease {
-    /** Returns a number above those of all earlier holders. A semaphore counts for each {@link #permit()} separately. */
+    /** Returns a number above those of all earlier holders of the same {@link #permit()}. */
     long fencingNumber();
 
     /** Returns which permit of a semaphore you hold, counted from 0. A lock has only permit 0. */

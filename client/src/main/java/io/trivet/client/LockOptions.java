@@ -49,7 +49,7 @@ public final class LockOptions {
         return owner;
     }
 
-    /** Describes the holder in up to 512 characters, for people who list the keys. A campaign uses its candidate instead. */
+    /** Describes the holder of a lock or permit in up to 512 characters, for people who list the keys. */
     public LockOptions setOwner(String owner) {
         this.owner = Objects.requireNonNull(owner, "owner");
         return this;

@@ -68,6 +68,7 @@ paths:
             ETag: { $ref: '#/components/headers/ETag' }
             Last-Modified: { $ref: '#/components/headers/LastModified' }
             Trivet-Version: { $ref: '#/components/headers/Version' }
+            Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
             Trivet-Clock: { $ref: '#/components/headers/Clock' }
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Consistency: { $ref: '#/components/headers/Consistency' }
@@ -106,6 +107,7 @@ paths:
           headers:
             ETag: { $ref: '#/components/headers/ETag' }
             Trivet-Version: { $ref: '#/components/headers/Version' }
+            Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Replicas: { $ref: '#/components/headers/Replicas' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
@@ -114,6 +116,7 @@ paths:
           headers:
             ETag: { $ref: '#/components/headers/ETag' }
             Trivet-Version: { $ref: '#/components/headers/Version' }
+            Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Replicas: { $ref: '#/components/headers/Replicas' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
@@ -138,6 +141,7 @@ paths:
         '204':
           description: The key was deleted
           headers:
+            Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
         '400': { $ref: '#/components/responses/Malformed' }
@@ -340,11 +344,13 @@ paths:
                     replica: w1
                     etag: '"AAAAAAABAAAAAAAAAAAAAw"'
                     version: 1
+                    fencing_number: 3
                     key: a
                   - status: 200
                     replica: w2
                     etag: '"AAAAAAABAAAAAAAAAAAABA"'
                     version: 7
+                    fencing_number: 7
                     type: text/plain
                     value: { text: world }
                     operation: 0190163d-8694-739b-aea5-966c26f8ad92
@@ -1204,6 +1210,11 @@ components:
     Version:
       description: Starts at 1 and increases with each change of the value or its expiry
       schema: { type: integer }
+    FencingNumber:
+      description: |
+        Grows with each change of this key, even across deletion and expiry. A read reports the last change, and a
+        retry gets the number of the original write. Only a recovery from a lost quorum can lower the number.
+      schema: { type: integer, format: int64, minimum: 1 }
     Clock:
       description: The vector clock, as JSON
       schema: { type: string }
@@ -1250,6 +1261,7 @@ components:
       headers:
         ETag: { $ref: '#/components/headers/ETag' }
         Trivet-Version: { $ref: '#/components/headers/Version' }
+        Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
         Trivet-Replica: { $ref: '#/components/headers/Replica' }
         Trivet-Replicas: { $ref: '#/components/headers/Replicas' }
         Trivet-Operation: { $ref: '#/components/headers/Operation' }
@@ -1262,6 +1274,7 @@ components:
       headers:
         ETag: { $ref: '#/components/headers/ETag' }
         Trivet-Version: { $ref: '#/components/headers/Version' }
+        Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
         Trivet-Replica: { $ref: '#/components/headers/Replica' }
         Trivet-Replicas: { $ref: '#/components/headers/Replicas' }
         Trivet-Operation: { $ref: '#/components/headers/Operation' }
@@ -1677,6 +1690,7 @@ components:
               replica: { type: string }
               etag: { $ref: '#/components/schemas/Etag' }
               version: { $ref: '#/components/schemas/Version' }
+              fencing_number: { type: integer, format: int64, description: As in the header Trivet-Fencing-Number }
               type: { type: string }
               value: { $ref: '#/components/schemas/Value' }
               expires_at: { type: string, format: date-time }

@@ -109,6 +109,6 @@ final class InMemoryOperation {
     }
 
     private WriteReply reply(Kind kind, long number) {
-        return new WriteReply(kind, state.isPresent() ? state.etag() : RowStamp.NONE, state.version(), number);
+        return WriteReply.of(kind, state, number);
     }
 }

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 final class BehaviourDigestTest {
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("34645c2096035e7c", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
+        assertEquals("64ae477d0f81622d", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("096f85d88b956b22", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("5527dc3810a0721a", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
     }
 }

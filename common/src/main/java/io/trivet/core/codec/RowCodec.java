@@ -43,7 +43,9 @@ public final class RowCodec {
     private static final int SAME_BALLOT = 0x10;
     private static final int SAME_GATEWAY = 0x20;
     private static final int HAS_COUNTER = 0x40;
-    private static final int OPERATION_FLAGS = KIND_MASK | SAME_BALLOT | SAME_GATEWAY | HAS_COUNTER;
+    private static final int HAS_FENCING_NUMBER = 0x80;
+    private static final int OPERATION_FLAGS =
+            KIND_MASK | SAME_BALLOT | SAME_GATEWAY | HAS_COUNTER | HAS_FENCING_NUMBER;
 
     /** The index is the code that databases store. Only append to this list. */
     private static final List<Kind> REPLY_KINDS = List.of(
@@ -228,7 +230,8 @@ public final class RowCodec {
                             ballot,
                             in.readVarint(),
                             in.readVarint(),
-                            readCounter(in, flags));
+                            readIfFlagged(in, flags & HAS_COUNTER),
+                            readIfFlagged(in, flags & HAS_FENCING_NUMBER));
         }
         return new RecentOperations(operations.build(), dropped);
     }
@@ -251,10 +254,12 @@ public final class RowCodec {
         boolean sameBallot = operations.ballot(index) == previousBallot;
         boolean sameGateway = operations.gateway(index) == previousGateway;
         boolean hasCounter = operations.counter(index) != 0;
+        boolean hasFencingNumber = operations.fencingNumber(index) != 0;
         out.writeByte(replyKindCode(operations.kind(index))
                 | (sameBallot ? SAME_BALLOT : 0)
                 | (sameGateway ? SAME_GATEWAY : 0)
-                | (hasCounter ? HAS_COUNTER : 0));
+                | (hasCounter ? HAS_COUNTER : 0)
+                | (hasFencingNumber ? HAS_FENCING_NUMBER : 0));
         out.writeFixed(operations.idHigh(index));
         out.writeFixed(operations.idLow(index));
         out.writeFixed(operations.fingerprint(index));
@@ -268,6 +273,9 @@ public final class RowCodec {
         out.writeVarint(operations.version(index));
         if (hasCounter) {
             out.writeVarint(operations.counter(index));
+        }
+        if (hasFencingNumber) {
+            out.writeVarint(operations.fencingNumber(index));
         }
     }
 
@@ -289,12 +297,12 @@ public final class RowCodec {
         return ballot;
     }
 
-    private static long readCounter(ByteReader in, int flags) {
-        if ((flags & HAS_COUNTER) == 0) {
+    private static long readIfFlagged(ByteReader in, int flag) {
+        if (flag == 0) {
             return 0;
         }
-        long counter = in.readVarint();
-        require(counter != 0, "redundant counter");
-        return counter;
+        long number = in.readVarint();
+        require(number != 0, "redundant zero");
+        return number;
     }
 }

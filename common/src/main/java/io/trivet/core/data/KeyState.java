@@ -42,6 +42,11 @@ public record KeyState(
         return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations);
     }
 
+    /** Grows with each change. Unlike the version, it survives a deletion and a purge. */
+    public long fencingNumber() {
+        return clock.count(VectorClock.LOCAL);
+    }
+
     public boolean isPresent() {
         return content.isValue();
     }

@@ -99,7 +99,8 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
         private static final int STEP = 5;
         private static final int VERSION = 6;
         private static final int COUNTER = 7;
-        private static final int WIDTH = 8;
+        private static final int FENCING_NUMBER = 8;
+        private static final int WIDTH = 9;
 
         private final long[] words;
 
@@ -128,7 +129,7 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
                     id(index),
                     fingerprint(index),
                     gateway(index),
-                    new WriteReply(kind(index), etag, version(index), counter(index)));
+                    new WriteReply(kind(index), etag, version(index), counter(index), fencingNumber(index)));
         }
 
         /** Returns -1 if the id is not in the list. */
@@ -201,6 +202,10 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
             return words[index * WIDTH + VERSION];
         }
 
+        public long fencingNumber(int index) {
+            return words[index * WIDTH + FENCING_NUMBER];
+        }
+
         public long counter(int index) {
             return words[index * WIDTH + COUNTER];
         }
@@ -235,12 +240,14 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
                 return this;
             }
 
-            public void reply(WriteReply.Kind kind, long ballot, long step, long version, long counter) {
+            public void reply(
+                    WriteReply.Kind kind, long ballot, long step, long version, long counter, long fencingNumber) {
                 words[length + KIND] = kind.ordinal();
                 words[length + BALLOT] = ballot;
                 words[length + STEP] = step;
                 words[length + VERSION] = version;
                 words[length + COUNTER] = counter;
+                words[length + FENCING_NUMBER] = fencingNumber;
                 length += WIDTH;
             }
 
@@ -249,7 +256,13 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
                 RowStamp etag = reply.etag();
                 id(recorded.id().high(), recorded.id().low())
                         .source(recorded.fingerprint(), recorded.gateway())
-                        .reply(reply.kind(), etag.ballot().bits(), etag.step(), reply.version(), reply.counter());
+                        .reply(
+                                reply.kind(),
+                                etag.ballot().bits(),
+                                etag.step(),
+                                reply.version(),
+                                reply.counter(),
+                                reply.fencingNumber());
             }
 
             void add(PackedList others, int index) {

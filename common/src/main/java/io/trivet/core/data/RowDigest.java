@@ -76,7 +76,8 @@ public final class RowDigest {
         hash = add(hash, code(operations.kind(index)));
         hash = add(add(hash, operations.ballot(index)), operations.step(index));
         hash = add(hash, operations.version(index));
-        return add(hash, operations.counter(index));
+        hash = add(hash, operations.counter(index));
+        return operations.fencingNumber(index) == 0 ? hash : add(hash, operations.fencingNumber(index));
     }
 
     /** Explicit codes keep digests stable if the enum constants are reordered. */

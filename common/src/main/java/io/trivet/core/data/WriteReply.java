@@ -6,8 +6,9 @@ package io.trivet.core.data;
  * @param etag the key's ETag after the write, or {@link RowStamp#NONE} if the key is absent
  * @param version the key's version after the write, or 0 if the key is absent
  * @param counter the new value after an increment, otherwise 0
+ * @param fencingNumber the key's fencing number after the write; 0 for a decline, or if an earlier release recorded it
  */
-public record WriteReply(Kind kind, RowStamp etag, long version, long counter) {
+public record WriteReply(Kind kind, RowStamp etag, long version, long counter, long fencingNumber) {
     /** The order matters: {@link #ABSENT} and all later constants mean that the write was declined. */
     public enum Kind {
         CREATED,
@@ -32,7 +33,8 @@ public record WriteReply(Kind kind, RowStamp etag, long version, long counter) {
 
     /** Creates a reply that reports the given state of the key. */
     public static WriteReply of(Kind kind, KeyState state, long counter) {
-        return new WriteReply(kind, state.isPresent() ? state.etag() : RowStamp.NONE, state.version(), counter);
+        RowStamp etag = state.isPresent() ? state.etag() : RowStamp.NONE;
+        return new WriteReply(kind, etag, state.version(), counter, kind.isDecline() ? 0 : state.fencingNumber());
     }
 
     public boolean isDecline() {

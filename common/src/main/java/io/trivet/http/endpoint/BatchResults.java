@@ -67,7 +67,8 @@ final class BatchResults {
         JsonObject result = new JsonObject()
                 .put(STATUS, statusOf(receipt))
                 .put("operation", receipt.id().toString())
-                .put("replica", receipt.replica());
+                .put("replica", receipt.replica())
+                .put("fencing_number", reply.fencingNumber());
         return reply.version() == 0
                 ? result
                 : result.put("etag", EntityTags.format(reply.etag())).put("version", reply.version());
@@ -88,6 +89,7 @@ final class BatchResults {
                 .put("replica", stored.replica())
                 .put("etag", EntityTags.format(stored.state().etag()))
                 .put("version", stored.state().version())
+                .put("fencing_number", stored.state().fencingNumber())
                 .put("type", stored.content().mediaType())
                 .put("value", ValueJson.tagged(stored.content().bytes()));
         stored.id().ifPresent(id -> result.put("operation", id.toString()));

@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpHeaders;
 public final class ApiHeaders {
     public static final CharSequence OPERATION = HttpHeaders.createOptimized("Trivet-Operation");
     public static final CharSequence VERSION = HttpHeaders.createOptimized("Trivet-Version");
+    public static final CharSequence FENCING_NUMBER = HttpHeaders.createOptimized("Trivet-Fencing-Number");
     public static final CharSequence CLOCK = HttpHeaders.createOptimized("Trivet-Clock");
     public static final CharSequence REPLICA = HttpHeaders.createOptimized("Trivet-Replica");
     public static final CharSequence REPLICAS = HttpHeaders.createOptimized("Trivet-Replicas");

@@ -71,6 +71,7 @@ public record ReadResponse(
     public ApiResponse addHeaders(ApiResponse response) {
         id.ifPresent(operation -> response.withHeader(ApiHeaders.OPERATION, operation.toString()));
         response.withHeader(ApiHeaders.VERSION, Long.toString(state.version()))
+                .withHeader(ApiHeaders.FENCING_NUMBER, Long.toString(state.fencingNumber()))
                 .withHeader(ApiHeaders.CLOCK, clockText())
                 .withHeader(ApiHeaders.REPLICA, replica)
                 .withHeader(ApiHeaders.CONSISTENCY, consistency.text());

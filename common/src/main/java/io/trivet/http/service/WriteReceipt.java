@@ -25,7 +25,9 @@ public record WriteReceipt(OperationId id, int worker, String replica, WriteRepl
     }
 
     public ApiResponse addHeaders(ApiResponse response) {
-        response.withHeader(ApiHeaders.OPERATION, id.toString()).withHeader(ApiHeaders.REPLICA, replica);
+        response.withHeader(ApiHeaders.OPERATION, id.toString())
+                .withHeader(ApiHeaders.REPLICA, replica)
+                .withHeader(ApiHeaders.FENCING_NUMBER, Long.toString(reply.fencingNumber()));
         return reply.version() == 0
                 ? response
                 : response.withHeader(ApiHeaders.VERSION, Long.toString(reply.version()));

@@ -232,9 +232,11 @@ public final class OperationCodec {
         out.writeStamp(reply.etag());
         out.writeVarint(reply.version());
         out.writeVarint(reply.counter());
+        out.writeVarint(reply.fencingNumber());
     }
 
     private static WriteReply readReply(ByteReader in) {
-        return new WriteReply(RowCodec.replyKind(in.readByte()), in.readStamp(), in.readVarint(), in.readVarint());
+        return new WriteReply(
+                RowCodec.replyKind(in.readByte()), in.readStamp(), in.readVarint(), in.readVarint(), in.readVarint());
     }
 }

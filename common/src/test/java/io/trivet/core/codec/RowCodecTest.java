@@ -144,7 +144,7 @@ class RowCodecTest {
                         i * 0x9E3779B9,
                         77,
                         new WriteReply(
-                                WriteReply.Kind.REPLACED, new RowStamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0)))
+                                WriteReply.Kind.REPLACED, new RowStamp(Ballot.of(3, 2, 1), 100 + i), 100 + i, 0, 0)))
                 .toList();
         return new RecentOperations(recorded, OperationId.of(1_600_000_000_000L, 5, 6));
     }

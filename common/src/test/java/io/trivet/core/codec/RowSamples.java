@@ -112,7 +112,11 @@ public class RowSamples {
     public WriteReply reply() {
         WriteReply.Kind[] kinds = WriteReply.Kind.values();
         return new WriteReply(
-                kinds[random.nextInt(kinds.length)], stamp(), number(), random.nextInt(3) == 0 ? number() : 0);
+                kinds[random.nextInt(kinds.length)],
+                stamp(),
+                number(),
+                random.nextInt(3) == 0 ? number() : 0,
+                random.nextBoolean() ? number() : 0);
     }
 
     public RecentOperations recent() {

@@ -19,7 +19,7 @@ class PurgeWatermarkTest {
     }
 
     private static RecentOperations recent(long kept, long dropped) {
-        WriteReply reply = new WriteReply(WriteReply.Kind.DELETED, RowStamp.NONE, 0, 0);
+        WriteReply reply = new WriteReply(WriteReply.Kind.DELETED, RowStamp.NONE, 0, 0, 0);
         RecentOperations.Entry recorded = new RecentOperations.Entry(OperationId.of(kept, 0, 0), 1, 2, reply);
         return new RecentOperations(List.of(recorded), OperationId.of(dropped, 0, 0));
     }

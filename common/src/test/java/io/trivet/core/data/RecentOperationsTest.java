@@ -27,7 +27,7 @@ class RecentOperationsTest {
         List<RecentOperations.Entry> all = new ArrayList<>();
         for (long time : times) {
             all.add(new RecentOperations.Entry(
-                    id(time), 1, 2, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 0)));
+                    id(time), 1, 2, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 0, 9)));
         }
         return all;
     }
@@ -122,7 +122,7 @@ class RecentOperationsTest {
 
     private static RecentOperations.Entry extremeEntry(OperationId id, WriteReply.Kind kind) {
         RowStamp etag = new RowStamp(Ballot.of(Ballot.MAX_EPOCH, Ballot.MAX_ROUND, Ballot.MAX_WORKER), Long.MIN_VALUE);
-        return new RecentOperations.Entry(id, -1, Integer.MIN_VALUE, new WriteReply(kind, etag, Long.MAX_VALUE, -7));
+        return new RecentOperations.Entry(id, -1, Integer.MIN_VALUE, new WriteReply(kind, etag, Long.MAX_VALUE, -7, 9));
     }
 
     @Test

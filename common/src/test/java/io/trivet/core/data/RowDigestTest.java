@@ -64,7 +64,7 @@ class RowDigestTest {
 
     @Test
     void everyFieldOfARecentOperationCounts() {
-        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 1);
+        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 1, 0);
         OperationId id = TestRows.SOME_ID;
         RecentOperations.Entry one = new RecentOperations.Entry(id, 1, 1, reply);
         RecentOperations.Entry two = new RecentOperations.Entry(TestRows.OLDER_ID, 1, 1, reply);
@@ -77,13 +77,15 @@ class RowDigestTest {
                 List.of(new RecentOperations.Entry(id, 2, 1, reply)),
                 List.of(new RecentOperations.Entry(id, 1, 2, reply)),
                 List.of(new RecentOperations.Entry(
-                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, TestRows.stamp(1, 1), 1, 1))),
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, TestRows.stamp(1, 1), 1, 1, 0))),
                 List.of(new RecentOperations.Entry(
-                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 2, 1))),
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 2, 1, 0))),
                 List.of(new RecentOperations.Entry(
-                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 2)))));
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 1, 1))),
+                List.of(new RecentOperations.Entry(
+                        id, 1, 1, new WriteReply(WriteReply.Kind.CREATED, RowStamp.NONE, 1, 2, 0)))));
         for (WriteReply.Kind kind : EnumSet.complementOf(EnumSet.of(WriteReply.Kind.CREATED))) {
-            lists.add(List.of(new RecentOperations.Entry(id, 1, 1, new WriteReply(kind, RowStamp.NONE, 1, 1))));
+            lists.add(List.of(new RecentOperations.Entry(id, 1, 1, new WriteReply(kind, RowStamp.NONE, 1, 1, 0))));
         }
         Set<Long> digests = new HashSet<>();
         lists.forEach(list -> digests.add(with(new RecentOperations(list, OperationId.NONE))));

@@ -31,7 +31,7 @@ public final class TestRows {
     }
 
     private static KeyState state(KeyState.Content content, RowStamp etag) {
-        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, etag, 7, -1);
+        WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, etag, 7, -1, 0);
         RecentOperations recent =
                 new RecentOperations(List.of(new RecentOperations.Entry(SOME_ID, 42, -9, reply)), OLDER_ID);
         return new KeyState(

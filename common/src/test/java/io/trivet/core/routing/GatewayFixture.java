@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
 /** A gateway with workers 0, 1 and 2, whose responses the test controls. Worker 0 is the preferred leader. */
 final class GatewayFixture implements WorkerClient {
     static final WriteReply CREATED =
-            new WriteReply(WriteReply.Kind.CREATED, new RowStamp(Ballot.of(1, 1, 0), 1), 1, 0);
-    static final WriteReply DECLINED = new WriteReply(WriteReply.Kind.PRECONDITION_FAILED, RowStamp.NONE, 0, 0);
+            new WriteReply(WriteReply.Kind.CREATED, new RowStamp(Ballot.of(1, 1, 0), 1), 1, 0, 0);
+    static final WriteReply DECLINED = new WriteReply(WriteReply.Kind.PRECONDITION_FAILED, RowStamp.NONE, 0, 0, 0);
     static final long ATTEMPT_TIMEOUT = GatewaySettings.Attempts.DEFAULTS.maxMillis();
     static final long FAILOVER_TIMEOUT = ATTEMPT_TIMEOUT + GatewaySettings.Attempts.DEFAULTS.failoverExtraMillis();
     static final long TIMEOUT = GatewaySettings.DEFAULTS.defaultTimeoutMillis();

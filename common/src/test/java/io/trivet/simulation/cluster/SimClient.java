@@ -44,11 +44,13 @@ final class SimClient {
     private final class PendingOperation {
         private final RandomOperations.Choice choice;
         private final int number;
+        private final long fencingNumberBefore;
         private boolean ended;
         private int submissions;
 
         PendingOperation(RandomOperations.Choice choice) {
             this.choice = choice;
+            this.fencingNumberBefore = cluster.fencing().highest(choice.key());
             this.number = cluster.beginOperation(choice.key(), choice.action(), choice.condition());
         }
     }
@@ -80,6 +82,9 @@ final class SimClient {
         }
         cluster.trace().add(() -> "client " + operation.number + " receives " + result);
         cluster.digest().addClientResult(operation.number, result);
+        cluster.fencing()
+                .check(operation.choice.key(), operation.fencingNumberBefore, result)
+                .ifPresent(cluster.invariants()::report);
         if (result instanceof GatewayResult.Unknown && operation.choice.action() instanceof Operation.Action.Get) {
             cluster.invariants().report("a read ends as unknown: " + operation.choice);
         }

@@ -38,6 +38,7 @@ final class SimCluster {
     private final SimNetwork network;
     private final SimLatency latency;
     private final RunTrace trace;
+    private final FencingCheck fencing = new FencingCheck();
     private final Invariants invariants = new Invariants();
     private final RunDigest digest = new RunDigest(time);
     private final RunCounters counters = new RunCounters();
@@ -188,6 +189,10 @@ final class SimCluster {
 
     SimGateway pickGateway(SeededRandom random) {
         return random.pick(gateways);
+    }
+
+    FencingCheck fencing() {
+        return fencing;
     }
 
     int beginOperation(Bytes key, Operation.Action action, Precondition condition) {

@@ -18,7 +18,7 @@ public sealed interface CallResult {
     }
 
     static CallResult wrote(WriteReply.Kind kind, RowStamp etag, long version, long number) {
-        return new Wrote(new WriteReply(kind, etag, version, number));
+        return new Wrote(new WriteReply(kind, etag, version, number, 0));
     }
 
     static CallResult found(Optional<Row> row) {

@@ -53,6 +53,16 @@ final class ExactlyOnceMutants {
                             .replace("stepBefore + changes + 1", "stepBefore + 1")
                             .replace("stepBefore + changes", "stepBefore + 1")),
             Mutant.of(
+                    "a purge forgets the fencing number",
+                    in("PurgeWatermark").replace("clock.merge(state.clock())", "clock")),
+            Mutant.of(
+                    "a retry gets the current fencing number",
+                    in("IdempotencyCheck")
+                            .replace(
+                                    "Done(reply)",
+                                    "Done(new WriteReply(reply.kind(), reply.etag(), reply.version(),"
+                                            + " reply.counter(), state.fencingNumber()))")),
+            Mutant.of(
                     "R1: a new row does not inherit the purge watermark",
                     in("WriteBatchApplier")
                             .insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),

@@ -41,6 +41,8 @@ final class MutantsTest {
                 "F6: a restamp is abandoned halfway",
                 "F7: a key is evicted while a write is pending",
                 "a read is not confirmed",
+                "a purge forgets the fencing number",
+                "a retry gets the current fencing number",
                 "F3: ids are looked up only for retries",
                 "R7: a recorded decline raises the version",
                 "F14: the stamp is used as the ETag",

@@ -19,7 +19,7 @@ class WireFormatTest {
     @Test
     void batchesKeepTheirBytes() {
         assertHash(
-                "7cdefe2bb1bc2b43",
+                "e76afc74c117f08e",
                 Stream.generate(() -> MessageBatchCodecTest.encode(samples.batch(8)))
                         .limit(1_000));
     }

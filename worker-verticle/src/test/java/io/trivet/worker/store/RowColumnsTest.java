@@ -141,7 +141,7 @@ class RowColumnsTest {
     void manyRecentOperations() {
         List<RecentOperations.Entry> operations = new ArrayList<>();
         for (int i = 0; i < 128; i++) {
-            WriteReply reply = new WriteReply(WriteReply.Kind.values()[i % 9], stamp(i / 10, i), i, i * 1_000L);
+            WriteReply reply = new WriteReply(WriteReply.Kind.values()[i % 9], stamp(i / 10, i), i, i * 1_000L, 0);
             operations.add(new RecentOperations.Entry(SOME_ID, i, -i, reply));
         }
         assertRoundTrip(row(

@@ -60,7 +60,7 @@ class IdempotencyCheckTest {
         key.send(WRITE, false);
         key.chosen(1);
         Operation other = operation(5, put("other"), Precondition.NONE);
-        assertEquals(new WriteReply(Kind.ANOTHER_REQUEST, etag(1), 1, 0), reply(key.send(other, true)));
+        assertEquals(new WriteReply(Kind.ANOTHER_REQUEST, etag(1), 1, 0, 0), reply(key.send(other, true)));
         assertFalse(key.changed());
     }
 

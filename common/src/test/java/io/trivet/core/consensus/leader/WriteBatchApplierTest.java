@@ -28,11 +28,15 @@ class WriteBatchApplierTest {
     private final WriteBatchFixture key = new WriteBatchFixture();
 
     private static WriteReply reply(Kind kind, long etagStep, long version) {
-        return new WriteReply(kind, etag(etagStep), version, 0);
+        return new WriteReply(kind, etag(etagStep), version, 0, kind.isDecline() ? 0 : etagStep);
+    }
+
+    private static WriteReply deleted(long fencingNumber) {
+        return new WriteReply(Kind.DELETED, RowStamp.NONE, 0, 0, fencingNumber);
     }
 
     private static WriteReply absent(Kind kind) {
-        return new WriteReply(kind, RowStamp.NONE, 0, 0);
+        return new WriteReply(kind, RowStamp.NONE, 0, 0, 0);
     }
 
     @Test
@@ -40,7 +44,7 @@ class WriteBatchApplierTest {
         assertEquals(reply(Kind.CREATED, 1, 1), key.apply(put("a")));
         assertEquals(reply(Kind.REPLACED, 2, 2), key.apply(put("b")));
         assertEquals(reply(Kind.REPLACED, 3, 3), key.apply(put("b")));
-        assertEquals(absent(Kind.DELETED), key.apply(DELETE));
+        assertEquals(deleted(4), key.apply(DELETE));
         assertEquals(reply(Kind.CREATED, 5, 1), key.apply(put("c")));
         Row row = key.row();
         assertEquals(etag(5), row.stamp());
@@ -64,7 +68,7 @@ class WriteBatchApplierTest {
         key.apply(put("b"));
         assertEquals(etag(2), key.chosen(1).stamp());
         assertEquals(reply(Kind.REPLACED, 3, 3), key.apply(put("c")));
-        assertEquals(absent(Kind.DELETED), key.apply(DELETE));
+        assertEquals(deleted(4), key.apply(DELETE));
         Row tombstone = key.chosen(1);
         assertTrue(tombstone.isTombstone());
         assertEquals(etag(4), tombstone.stamp());
@@ -74,7 +78,7 @@ class WriteBatchApplierTest {
     @Test
     void aTouchKeepsTheEtagAndMovesTheVersion() {
         key.apply(put("a"));
-        assertEquals(reply(Kind.TOUCHED, 1, 2), key.apply(new Operation.Action.Touch(500)));
+        assertEquals(new WriteReply(Kind.TOUCHED, etag(1), 2, 0, 2), key.apply(new Operation.Action.Touch(500)));
         Row row = key.row();
         assertEquals(etag(2), row.stamp());
         assertEquals(etag(1), row.state().etag());
@@ -157,8 +161,8 @@ class WriteBatchApplierTest {
 
     @Test
     void anIncrementOfAnAbsentKeyCountsFromZero() {
-        assertEquals(new WriteReply(Kind.CREATED, etag(1), 1, -5), key.apply(new Operation.Action.Increment(-5)));
-        assertEquals(new WriteReply(Kind.REPLACED, etag(2), 2, 2), key.apply(new Operation.Action.Increment(7)));
+        assertEquals(new WriteReply(Kind.CREATED, etag(1), 1, -5, 1), key.apply(new Operation.Action.Increment(-5)));
+        assertEquals(new WriteReply(Kind.REPLACED, etag(2), 2, 2, 2), key.apply(new Operation.Action.Increment(7)));
         assertEquals(
                 new KeyState.Content.Value(Bytes.utf8("2"), "text/plain"),
                 key.row().state().content());
