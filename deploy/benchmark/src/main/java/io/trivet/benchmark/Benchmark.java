@@ -132,7 +132,7 @@ public final class Benchmark {
         systems.startIfNeeded(subjects, List.of(Subject.POSTGRES), () -> PostgresBaseline.start(context));
         systems.startIfNeeded(subjects, List.of(Subject.ROUTE), () -> HttpBaseline.start(context, bytes));
         systems.startIfNeeded(subjects, List.of(Subject.ETCD, Subject.ETCD_GRPC), () -> EtcdSystem.start(context));
-        systems.startIfNeeded(subjects, List.of(Subject.TRIVET), () -> startTrivet(context));
+        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> startTrivet(context));
     }
 
     private Map<String, String> machineInfo(WorkDirectory directory) {
@@ -141,7 +141,7 @@ public final class Benchmark {
         facts.put("workers", Integer.toString(options.workers()));
         facts.put("Trivet TLS", options.tls().description());
         facts.put("wrk", MachineInfo.version("wrk", "-v"));
-        if (plan.subjects().contains(Subject.ETCD)) {
+        if (plan.subjects().contains(Subject.ETCD) || plan.subjects().contains(Subject.ETCD_GRPC)) {
             facts.put("etcd", MachineInfo.version("etcd", "--version"));
         }
         if (plan.subjects().contains(Subject.POSTGRES)) {

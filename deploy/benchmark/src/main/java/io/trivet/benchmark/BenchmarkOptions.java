@@ -40,7 +40,7 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
             "--port",
             "--tls",
             "--workers");
-    private static final Set<String> FLAGS = Set.of("--quick", "--full", "--trivet-only", "--help", "-h");
+    private static final Set<String> FLAGS = Set.of("--quick", "--full", "--clients", "--trivet-only", "--help", "-h");
     /** The batched upsert of the PostgreSQL baseline needs 64 distinct keys. */
     private static final int MIN_KEYS = 64;
 
@@ -59,6 +59,7 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
 
                 Presets:
                   --quick              10,000 keys, 100 bytes, 16 and 64 connections, no recovery (6 minutes)
+                  --clients            the Java client beside wrk, plain HTTP from Java, and jetcd (6 minutes)
                   (default)            the measurements for the performance targets (about 25 minutes)
                   --full               put, get and mix with 1 to 256 connections, 10,000 and 1,000,000 keys,
                                        and values of 100 bytes and 10 kB (hours)
@@ -72,8 +73,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                   --keys LIST          key counts, such as 10000,1000000; heal uses the first (135000)
                   --values LIST        value sizes in bytes, such as 100,10000
                   --seconds N          length of each measurement, after one second of warm-up (5)
-                  --warm-up N          seconds of JIT warm-up for each workload (40; with --quick 20)
-                  --rounds N           repetitions of each measurement (3; with --quick 1)
+                  --warm-up N          seconds of JIT warm-up for each workload (40; short presets: 20)
+                  --rounds N           repetitions of each measurement (3; short presets: 1)
                   --json FILE          results of all rounds (deploy/benchmark/target/bench.json)
                   --html FILE          report with a chart (deploy/benchmark/target/bench.html)
                   --data DIR           directory for temporary data; must be on a disk (/var/tmp)
@@ -108,8 +109,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
     }
 
     private void validate() {
-        if (flags.containsAll(Set.of("--quick", "--full"))) {
-            throw UserError.usage("--quick and --full cannot be combined.");
+        if (Stream.of("--clients", "--quick", "--full").filter(flags::contains).count() > 1) {
+            throw UserError.usage("--clients, --quick and --full cannot be combined.");
         }
         Stream.<Runnable>of(
                         this::plan,
@@ -127,7 +128,14 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
         return flags.contains("--help") || flags.contains("-h");
     }
 
+    private boolean isShort() {
+        return preset() == Preset.QUICK || preset() == Preset.CLIENTS;
+    }
+
     private Preset preset() {
+        if (flags.contains("--clients")) {
+            return Preset.CLIENTS;
+        }
         return flags.contains("--quick") ? Preset.QUICK : flags.contains("--full") ? Preset.FULL : Preset.DEFAULT;
     }
 
@@ -136,9 +144,9 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                 preset(), only(), connections(), keyCounts(), valueSizes(), flags.contains("--trivet-only")));
     }
 
-    /** The recovery benchmark is too slow for {@code --quick}, unless {@code --only} names it. */
+    /** The recovery benchmark is too slow for the short presets, unless {@code --only} names it. */
     boolean includesRecovery() {
-        return only().contains("heal") && (values.containsKey("--only") || preset() != Preset.QUICK);
+        return only().contains("heal") && (values.containsKey("--only") || !isShort());
     }
 
     /** By default, each of four workers holds about 100,000 rows. */
@@ -202,11 +210,11 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
 
     /** Returns the JIT warm-up time for each workload, spent before the first round. */
     Duration warmUp() {
-        return Duration.ofSeconds(number("--warm-up", 1, 600).orElse(preset() == Preset.QUICK ? 20 : 40));
+        return Duration.ofSeconds(number("--warm-up", 1, 600).orElse(isShort() ? 20 : 40));
     }
 
     int rounds() {
-        return number("--rounds", 1, 100).orElse(preset() == Preset.QUICK ? 1 : 3);
+        return number("--rounds", 1, 100).orElse(isShort() ? 1 : 3);
     }
 
     /** Returns the controller's port. The workers use the following ports. */

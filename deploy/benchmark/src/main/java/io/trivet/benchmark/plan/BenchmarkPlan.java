@@ -47,7 +47,7 @@ public record BenchmarkPlan(List<Group> groups) {
             boolean trivetOnly) {
         private boolean includes(Measurement measurement) {
             return workloads.contains(measurement.workload().group())
-                    && (!trivetOnly || measurement.subject() == Subject.TRIVET);
+                    && (!trivetOnly || Subject.OF_TRIVET.contains(measurement.subject()));
         }
 
         private List<Sweep> sweeps() {
@@ -62,9 +62,14 @@ public record BenchmarkPlan(List<Group> groups) {
         private List<Sweep> customSweeps() {
             List<Integer> counts = keyCounts.isEmpty() ? List.of(DataSet.DEFAULT.keys()) : keyCounts;
             List<Integer> sizes = valueSizes.isEmpty() ? List.of(DataSet.DEFAULT.valueBytes()) : valueSizes;
-            List<Integer> presetConnections = preset.sweeps().get(0).connections();
+            Sweep first = preset.sweeps().get(0);
             return counts.stream()
-                    .flatMap(count -> sizes.stream().map(size -> Sweep.of(new DataSet(count, size), presetConnections)))
+                    .flatMap(count -> sizes.stream()
+                            .map(size -> new Sweep(
+                                    new DataSet(count, size),
+                                    first.workloads(),
+                                    first.connections(),
+                                    first.subjects())))
                     .toList();
         }
     }
@@ -72,7 +77,8 @@ public record BenchmarkPlan(List<Group> groups) {
     public static BenchmarkPlan of(Selection selection) {
         List<Group> groups = new ArrayList<>();
         for (Sweep sweep : selection.sweeps()) {
-            Stream<Measurement> extras = groups.isEmpty() ? extras(sweep.data()) : Stream.empty();
+            Stream<Measurement> extras =
+                    groups.isEmpty() && selection.preset() != Preset.CLIENTS ? extras(sweep.data()) : Stream.empty();
             groups.add(new Group(
                     sweep.data(),
                     Stream.concat(sweep.measurements(), extras)
@@ -109,6 +115,12 @@ public record BenchmarkPlan(List<Group> groups) {
     /** A predefined set of measurements, which individual options can override. */
     public enum Preset {
         QUICK(List.of(Sweep.of(DataSet.DEFAULT, List.of(16, 64)))),
+        /** Compares the client library with wrk, plain HTTP from Java, and jetcd. */
+        CLIENTS(List.of(new Sweep(
+                DataSet.DEFAULT,
+                List.of(Workload.PUT, Workload.GET),
+                List.of(1, 64, 256),
+                List.of(Subject.TRIVET, Subject.TRIVET_HTTP, Subject.TRIVET_CLIENT, Subject.ETCD_GRPC)))),
         /** Covers the performance targets. */
         DEFAULT(List.of(
                 Sweep.of(DataSet.DEFAULT, List.of(1, 64, 256)),

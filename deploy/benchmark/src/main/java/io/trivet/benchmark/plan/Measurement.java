@@ -1,5 +1,7 @@
 package io.trivet.benchmark.plan;
 
+import java.util.List;
+
 /** One combination of workload, data set, connection count and system. It is measured once in each round. */
 public record Measurement(Workload workload, DataSet data, int connections, Subject subject) {
     public Measurement withSubject(Subject other) {
@@ -19,10 +21,15 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
     /** A measured system and the API used to reach it. The constant names appear in the JSON results. */
     public enum Subject {
         TRIVET("Trivet", true),
+        TRIVET_HTTP("Java, HTTP", true),
+        TRIVET_CLIENT("Java client", true),
         ETCD("etcd, JSON", false),
         ETCD_GRPC("etcd, gRPC", true),
         POSTGRES("PostgreSQL", false),
         ROUTE("vertx-web", true);
+
+        /** The ways to reach Trivet: wrk, plain HTTP from Java, and the client library. */
+        public static final List<Subject> OF_TRIVET = List.of(TRIVET, TRIVET_HTTP, TRIVET_CLIENT);
 
         private final String title;
         private final boolean needsJitWarmUp;

@@ -108,11 +108,20 @@ public record HtmlResults(BenchmarkResults results) {
         private static final int BAR_HEIGHT = 16;
         private static final int TITLE_HEIGHT = 26;
         private static final Map<Subject, String> COLOURS = Map.of(
-                Subject.TRIVET, "#2f6f4f",
-                Subject.ETCD, "#7aa6c2",
-                Subject.ETCD_GRPC, "#41729f",
-                Subject.POSTGRES, "#b08968",
-                Subject.ROUTE, "#999999");
+                Subject.TRIVET,
+                "#2f6f4f",
+                Subject.TRIVET_HTTP,
+                "#9cc5a1",
+                Subject.TRIVET_CLIENT,
+                "#49a078",
+                Subject.ETCD,
+                "#7aa6c2",
+                Subject.ETCD_GRPC,
+                "#41729f",
+                Subject.POSTGRES,
+                "#b08968",
+                Subject.ROUTE,
+                "#999999");
 
         String svg() {
             StringBuilder bars = new StringBuilder();

@@ -3,11 +3,14 @@ package io.trivet.benchmark.system;
 import io.trivet.benchmark.load.ExternalTool;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
+import io.trivet.benchmark.load.JavaClientLoad;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
 import io.trivet.deploy.local.LocalCluster;
 import io.trivet.deploy.local.TlsMode;
 import io.trivet.deploy.tools.Cancellation;
@@ -17,6 +20,7 @@ import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -43,6 +47,7 @@ public final class TrivetSystem implements SystemUnderTest {
     private final Path dataDirectory;
     private final int port;
     private final int workers;
+    private TrivetClient client;
 
     private TrivetSystem(BenchmarkContext context, String localScript, int port, int workers) {
         this.context = context;
@@ -107,8 +112,29 @@ public final class TrivetSystem implements SystemUnderTest {
         return workers;
     }
 
+    /** Creates the client on demand, so that its background requests do not disturb other measurements. */
+    private TrivetClient client() {
+        if (client == null) {
+            HttpAccess access = context.http().access();
+            HttpClientOptions http = access.clientOptions();
+            client = TrivetClient.create(
+                    context.vertx(),
+                    new TrivetClientOptions()
+                            .addAddress(access.url(port))
+                            .setToken(access.token().orElse(null))
+                            .setSslOptions(http.isSsl() ? http.getSslOptions() : null));
+        }
+        return client;
+    }
+
     @Override
     public Load createLoad(Measurement measurement, int round) {
+        if (measurement.subject() != Measurement.Subject.TRIVET) {
+            JavaClientLoad.Store store = measurement.subject() == Measurement.Subject.TRIVET_CLIENT
+                    ? JavaClientLoad.library(client())
+                    : JavaClientLoad.plainHttp(context.http(), workerPorts());
+            return new JavaClientLoad(store, measurement, context.cancellation());
+        }
         return measurement.workload() == Workload.HOT
                 ? new HotKeyLoad(
                         new TrivetCounter(context.http()),
@@ -198,6 +224,9 @@ public final class TrivetSystem implements SystemUnderTest {
 
     @Override
     public void close() {
+        if (client != null) {
+            client.close();
+        }
         if (Files.exists(dataDirectory)) {
             // Use a new cancellation, so that the cluster is stopped even after Ctrl-C.
             runLocal(new Cancellation(), "down");

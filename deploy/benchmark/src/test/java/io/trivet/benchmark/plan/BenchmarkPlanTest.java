@@ -24,7 +24,16 @@ class BenchmarkPlanTest {
                 List.of(DataSet.DEFAULT),
                 plan.groups().stream().map(BenchmarkPlan.Group::data).toList());
         assertEquals(3 * 2 * 3 + 7, plan.count());
-        assertEquals(Set.of(Subject.values()), plan.subjects());
+        assertEquals(
+                Set.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC, Subject.POSTGRES, Subject.ROUTE),
+                plan.subjects());
+    }
+
+    @Test
+    void clientsPresetComparesOnlyClients() {
+        BenchmarkPlan plan = BenchmarkPlan.of(selection(Preset.CLIENTS));
+        assertEquals(
+                Set.of(Subject.TRIVET, Subject.TRIVET_HTTP, Subject.TRIVET_CLIENT, Subject.ETCD_GRPC), plan.subjects());
     }
 
     @Test
