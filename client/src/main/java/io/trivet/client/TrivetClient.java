@@ -103,6 +103,22 @@ public interface TrivetClient {
     /** Returns one page of keys in byte order. Each key is as fresh as a read, but a page is not a snapshot. */
     Future<KeyPage> list(String prefix, ListOptions options);
 
+    /** Watches the keys that start with the prefix, with their values. */
+    default Future<KeyWatch> watch(String prefix) {
+        return watch(prefix, new WatchOptions());
+    }
+
+    /** Watches the keys that start with the prefix. The watch covers every change after the future has completed. */
+    Future<KeyWatch> watch(String prefix, WatchOptions options);
+
+    /** Loads the keys that start with the prefix into a local map that stays current. */
+    default Future<KeyView> view(String prefix) {
+        return view(prefix, new ViewOptions());
+    }
+
+    /** Loads a view with other limits. The client's timeout applies to the connection and to each page of keys. */
+    Future<KeyView> view(String prefix, ViewOptions options);
+
     /** Returns an empty batch, which sends many operations in few requests. */
     Batch batch();
 

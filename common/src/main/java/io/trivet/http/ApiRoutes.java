@@ -102,7 +102,7 @@ final class ApiRoutes {
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         routes.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
-                .withParameters("prefix", "values", "since"));
+                .withParameters("prefix", "values", "since", "heartbeat"));
     }
 
     private void addJsonApi() {

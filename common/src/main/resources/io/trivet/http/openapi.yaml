@@ -293,6 +293,11 @@ paths:
           in: query
           description: The same as Last-Event-ID, for clients that cannot send that header
           schema: { type: string }
+        - name: heartbeat
+          in: query
+          description: Also send a comment at this interval, from 500ms to 30s, so that you notice a silent node sooner
+          schema: { type: string }
+          example: 1s
         - name: Last-Event-ID
           in: header
           description: Resume after this event id, which may come from any node

@@ -3,11 +3,15 @@ package io.trivet.client.impl;
 import io.trivet.client.Batch;
 import io.trivet.client.KeyPage;
 import io.trivet.client.KeyValue;
+import io.trivet.client.KeyView;
+import io.trivet.client.KeyWatch;
 import io.trivet.client.ListOptions;
 import io.trivet.client.ReadOptions;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
+import io.trivet.client.ViewOptions;
+import io.trivet.client.WatchOptions;
 import io.trivet.client.WriteOptions;
 import io.trivet.client.WriteResult;
 import io.vertx.core.Future;
@@ -69,6 +73,20 @@ public final class ClusterClient implements TrivetClient {
     @Override
     public Future<KeyPage> list(String prefix, ListOptions options) {
         return dispatcher.call("list", KeyRequests.list(prefix, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<KeyWatch> watch(String prefix, WatchOptions options) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : new WatchStream(dispatcher, prefix, options).start();
+    }
+
+    @Override
+    public Future<KeyView> view(String prefix, ViewOptions options) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : new LiveView(dispatcher, prefix, options).start();
     }
 
     @Override

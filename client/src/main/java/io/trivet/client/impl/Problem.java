@@ -14,7 +14,7 @@ import io.vertx.core.json.JsonObject;
  */
 record Problem(int status, String type, String detail, JsonObject fields) {
     static final String UNREACHABLE = "unreachable";
-    private static final String UNEXPECTED = "unexpected-response";
+    static final String UNEXPECTED = "unexpected-response";
     private static final String URN = "urn:trivet:problem:";
 
     static Problem local(String type, String detail) {

@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.watch.WatchEvent;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.vertx.core.buffer.Buffer;
@@ -41,6 +42,18 @@ final class EventStreamGroup {
 
     void opened(EventStream stream) {
         open.add(stream);
+    }
+
+    /** Sends keep-alive comments at this interval while the stream is open. */
+    void keepAlive(EventStream stream, long millis) {
+        scheduler.schedule(millis, () -> {
+            if (stream.isWritable()) {
+                stream.onEvent(new WatchEvent.KeepAlive());
+            }
+            if (open.contains(stream)) {
+                keepAlive(stream, millis);
+            }
+        });
     }
 
     void closed(EventStream stream) {

@@ -12,6 +12,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ListParameters;
+import io.trivet.http.service.RequestFieldParser;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -40,9 +41,11 @@ public final class WatchEndpoint implements Endpoint {
                         .map(ListParameters::parseValuesFlag)
                         .orElse(false));
         request.caller().requireList(filter.prefix());
+        Optional<Long> heartbeat = request.query().get("heartbeat").map(RequestFieldParser::heartbeatMillis);
         EventStream stream = new EventStream(encoder, streams, watchService.backlogBytes());
         stream.subscribed(
                 watchService.watchers().watch(filter, since(request), stream).orElseThrow(WatchEndpoint::cannotWatch));
+        heartbeat.ifPresent(millis -> streams.keepAlive(stream, millis));
         return Future.succeededFuture(ApiResponse.stream("text/event-stream", stream));
     }
 

@@ -89,6 +89,10 @@ public final class RequestFieldParser {
                 "wait", text, MIN_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS, "such as 30s, between 100ms and 30s");
     }
 
+    public static long heartbeatMillis(String text) {
+        return parseDuration("heartbeat", text, 500, MAX_TIMEOUT_MILLIS, "such as 1s, between 500ms and 30s");
+    }
+
     private static long parseDuration(String name, String text, long min, long max, String range) {
         Matcher matcher = DURATION.matcher(text);
         long millis = matcher.matches() ? toMillis(Long.parseLong(matcher.group(1)), matcher.group(2)) : -1;

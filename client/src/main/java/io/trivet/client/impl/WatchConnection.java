@@ -1,0 +1,168 @@
+package io.trivet.client.impl;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.parsetools.RecordParser;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+
+/** Reads server-sent events from one node, only on demand. It fails when the node is silent or no longer ready. */
+final class WatchConnection {
+    static final long HEARTBEAT_MILLIS = 500;
+    private static final long TICK_MILLIS = 250;
+    private static final int TICKS_PER_PROBE = 20;
+    private static final int MAX_LINE_BYTES = 256 << 10;
+
+    private final CallDispatcher client;
+    private final RemoteNode node;
+
+    private final Future<HttpClientResponse> response;
+    private final long timer;
+    private final Queue<Frame> frames = new ArrayDeque<>();
+    private Frame partial = Frame.EMPTY;
+    private Promise<Void> waiting;
+    private Throwable failure;
+    private long patienceMillis;
+    private long ticks;
+    private long silentTicks;
+
+    /** One event. Missing fields are empty. */
+    record Frame(String name, String data, String id) {
+        static final Frame EMPTY = new Frame("", "", "");
+    }
+
+    WatchConnection(CallDispatcher client, RemoteNode node, String uri, long patienceMillis) {
+        this.client = client;
+        this.node = node;
+        this.patienceMillis = patienceMillis;
+        timer = client.context().setPeriodic(TICK_MILLIS, id -> onTick());
+        response = client.openStream(node, uri);
+        response.onComplete(this::onHead, this::close);
+    }
+
+    void setPatience(long millis) {
+        patienceMillis = millis;
+    }
+
+    /** Returns the HTTP status, or 0 if there is no response. */
+    int status() {
+        return response.succeeded() ? response.result().statusCode() : 0;
+    }
+
+    /** Returns the events that have arrived. The caller removes them. */
+    Queue<Frame> frames() {
+        return frames;
+    }
+
+    /** Completes when {@link #frames} is not empty. An HTTP error fails with a {@link NotDoneException}. */
+    Future<Void> awaitFrames() {
+        if (!frames.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        if (failure != null) {
+            return Future.failedFuture(failure);
+        }
+        waiting = Promise.promise();
+        Future<Void> arrived = waiting.future();
+        if (response.succeeded()) {
+            response.result().resume();
+        }
+        return arrived;
+    }
+
+    private void onHead(HttpClientResponse head) {
+        silentTicks = 0;
+        head.exceptionHandler(this::close);
+        if (head.statusCode() == 200
+                && String.valueOf(head.getHeader("content-type")).startsWith("text/event-stream")) {
+            RecordParser lines = RecordParser.newDelimited("\n", this::onLine)
+                    .maxRecordSize(MAX_LINE_BYTES)
+                    .exceptionHandler(this::close);
+            head.handler(chunk -> {
+                lines.handle(chunk);
+                onChunk();
+            });
+            head.endHandler(end -> close(new IOException("the node ended the stream")));
+        } else {
+            readError(head);
+        }
+        head.resume();
+    }
+
+    private void readError(HttpClientResponse head) {
+        Buffer body = Buffer.buffer();
+        Runnable reject = () -> {
+            Problem problem = Problem.of(head.statusCode(), body);
+            close(
+                    problem.isRetryable() && problem.fields().isEmpty()
+                            ? new IOException(problem.detail())
+                            : problem.toNotDone());
+        };
+        head.endHandler(end -> reject.run()).handler(chunk -> {
+            if (body.appendBuffer(chunk).length() > MAX_LINE_BYTES) {
+                reject.run();
+            }
+        });
+    }
+
+    private void onLine(Buffer bytes) {
+        String line = bytes.toString().strip();
+        String value = line.substring(line.indexOf(':') + 1).strip();
+        if (line.startsWith("event:")) {
+            partial = new Frame(value, partial.data, partial.id);
+        } else if (line.startsWith("data:")) {
+            partial = new Frame(partial.name, value, partial.id);
+        } else if (line.startsWith("id:")) {
+            partial = new Frame(partial.name, partial.data, value);
+        } else if (line.isEmpty() && !partial.equals(Frame.EMPTY) && failure == null) {
+            frames.add(partial);
+            partial = Frame.EMPTY;
+        }
+    }
+
+    private void onChunk() {
+        silentTicks = 0;
+        if (!frames.isEmpty()) {
+            response.result().pause();
+            wakeReader(null);
+        }
+    }
+
+    private void wakeReader(Throwable cause) {
+        Promise<Void> reader = waiting;
+        waiting = null;
+        if (reader != null) {
+            reader.complete(null, cause);
+        }
+    }
+
+    /** Silence is counted in ticks, so that a pause of this process does not count against the node. */
+    private void onTick() {
+        if (waiting != null && ++silentTicks * TICK_MILLIS > patienceMillis) {
+            node.suspect();
+            close(new IOException("no response"));
+        } else if (++ticks % TICKS_PER_PROBE == 0 && !client.options().isLoadBalancer()) {
+            // A node that is cut off from the cluster still sends keep-alive comments.
+            node.probe().onSuccess(answered -> {
+                if (answered
+                        && !node.isReady()
+                        && client.nodes().choose(null, List.of(node)).isReady()) {
+                    close(new IOException("the node is not ready"));
+                }
+            });
+        }
+    }
+
+    void close(Throwable cause) {
+        if (failure == null) {
+            failure = cause;
+            client.context().owner().cancelTimer(timer);
+            response.onSuccess(head -> head.request().connection().close());
+            wakeReader(cause);
+        }
+    }
+}
