@@ -95,9 +95,9 @@ final class RetryingCall<T> {
         }
         if (client.options().isLoadBalancer()) {
             // A probe would reach any node. Only another connection can get past a paused node.
-            boolean quick = request.kind != NodeRequest.Kind.SLOW && now >= waitUntil;
-            if (quick
-                    && age >= patience << Math.min(open.size(), 2)
+            boolean late = now - Math.max(attempt.startedAt, waitUntil) >= patience << Math.min(open.size(), 2);
+            if (late
+                    && request.kind != NodeRequest.Kind.SLOW
                     && !attempt.node.poolFor(request).isExhausted()) {
                 send();
             }
