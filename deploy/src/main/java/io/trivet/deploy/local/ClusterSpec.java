@@ -30,7 +30,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
         this(Workers.first(workers), controllers, port, TlsMode.OFF);
     }
 
-    private ClusterSpec(Workers workers, int controllers, int port, TlsMode tls) {
+    ClusterSpec(Workers workers, int controllers, int port, TlsMode tls) {
         this(workers, replicasFor(workers), controllers, port, tls);
     }
 

@@ -52,7 +52,8 @@ final class DisposableCluster implements AutoCloseable {
                         : cache.get("bootstrapped-" + spec.bootstrapId(), target -> bootstrap(empty, target)));
         JsonObject description = new JsonObject();
         for (NodeProcess node : nodes) {
-            JsonObject json = new JsonObject()
+            JsonObject json = cluster.security()
+                    .clientCredentials()
                     .put("url", node.address())
                     .put("log", node.log().toString());
             cluster.postgresOf(node.name())
@@ -79,6 +80,9 @@ final class DisposableCluster implements AutoCloseable {
     }
 
     private void startOn(Path database) {
+        cluster.security()
+                .prepareCertificates(nodes.stream().map(NodeProcess::spec).toList());
+        cluster.security().prepareToken();
         nodes.forEach(node -> cluster.postgresOf(node.name())
                 .ifPresent(postgres ->
                         PostgresServer.in(database).copyTo(postgres.server().home())));

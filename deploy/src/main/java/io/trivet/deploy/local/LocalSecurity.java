@@ -115,6 +115,11 @@ final class LocalSecurity {
         }
     }
 
+    /** Returns the authority's file and the token, if clients need them. */
+    JsonObject clientCredentials() {
+        return mode.usesHttps() ? JsonObject.of("ca", authorities.toString(), "token", readToken()) : new JsonObject();
+    }
+
     UserError unusableToken(String reason) {
         return new UserError(reason + " Put an operator's token into " + tokenFile
                 + ", or get a new token with 'down' and then 'up --secure'.");

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param controllers zero for a single worker, which then needs a database that is already bootstrapped
  * @param realistic whether to keep the settings that only make a test slower
  */
-record TestKitSpec(int workers, int controllers, boolean realistic, JsonObject settings) {
+record TestKitSpec(int workers, int controllers, boolean realistic, boolean secure, JsonObject settings) {
     private static final int FEW_PARTITIONS = 16;
 
     static TestKitSpec fromJson(JsonObject json) {
@@ -25,15 +25,17 @@ record TestKitSpec(int workers, int controllers, boolean realistic, JsonObject s
                 json.getInteger("workers"),
                 json.getInteger("controllers"),
                 json.getBoolean("realistic"),
+                json.getBoolean("secure", false),
                 json.getJsonObject("settings"));
     }
 
     ClusterSpec onPort(int port) {
-        return new ClusterSpec(workers, Math.max(1, controllers), port);
+        return new ClusterSpec(
+                ClusterSpec.Workers.first(workers), Math.max(1, controllers), port, secure ? TlsMode.ALL : TlsMode.OFF);
     }
 
     TestKitSpec withController() {
-        return new TestKitSpec(workers, 1, realistic, settings);
+        return new TestKitSpec(workers, 1, realistic, secure, settings);
     }
 
     Optional<String> token() {

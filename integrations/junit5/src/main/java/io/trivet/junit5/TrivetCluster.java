@@ -118,6 +118,8 @@ public final class TrivetCluster implements AutoCloseable {
     /** Returns new options with the addresses and the token of this cluster. */
     public TrivetClientOptions clientOptions() {
         TrivetClientOptions options = new TrivetClientOptions().setAddresses(urls());
+        options.setCaPath(describe("w1").getString("ca"))
+                .setToken(describe("w1").getString("token"));
         token.ifPresent(options::setToken);
         return options;
     }

@@ -17,6 +17,7 @@ public final class TrivetClusterOptions {
     private int workers = 1;
     private int controllers;
     private boolean realistic;
+    private boolean secure;
 
     /** Creates the options for a single worker. */
     public TrivetClusterOptions() {}
@@ -54,12 +55,19 @@ public final class TrivetClusterOptions {
         return this;
     }
 
+    /** Requires HTTPS and a token. {@link TrivetCluster#clientOptions} has the authority and an operator's token. */
+    public TrivetClusterOptions setSecure(boolean secure) {
+        this.secure = secure;
+        return this;
+    }
+
     /** Returns a snapshot, which is equal for options that describe the same cluster. */
     JsonObject toJson() {
         return new JsonObject()
                 .put("workers", workers)
                 .put("controllers", workers > 1 ? Math.max(1, controllers) : controllers)
                 .put("realistic", realistic)
+                .put("secure", secure)
                 .put("settings", new JsonObject(new TreeMap<>(settings)));
     }
 
