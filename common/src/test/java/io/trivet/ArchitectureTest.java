@@ -56,7 +56,8 @@ final class ArchitectureTest {
     private static List<String> upwardDependencies(List<String> order) throws IOException {
         List<String> found = new ArrayList<>();
         for (Path file : productFiles()) {
-            int position = order.indexOf(packageOf(file));
+            // A library's interface creates its implementation, so these two packages use each other.
+            int position = order.indexOf(packageOf(file).replaceFirst("\\.impl$", ""));
             findAll(file, USED_PACKAGE).stream()
                     .filter(used -> order.indexOf(used) < position)
                     .distinct()

@@ -65,7 +65,7 @@ final class CrowdClients {
     }
 
     /** The results of one {@link #burst}. */
-    record Burst(ResponseTimes first, ResponseTimes all, ResponseTimes batches, Set<Integer> served) {}
+    record Burst(MeasuredTimes first, MeasuredTimes all, MeasuredTimes batches, Set<Integer> served) {}
 
     CrowdClients(Vertx vertx) {
         this.vertx = vertx;
@@ -73,11 +73,11 @@ final class CrowdClients {
     }
 
     /** Returns the results of the batch's operations. */
-    Future<ResponseTimes> firstImport(NodeUnderTest node) {
+    Future<MeasuredTimes> firstImport(NodeUnderTest node) {
         return send(node, HttpMethod.POST, "/v1/batch", values.batchOfPuts("import/", 1_000, 100))
                 .map(answer -> {
                     assertEquals(200, answer.status, "the first batch");
-                    ResponseTimes results = new ResponseTimes();
+                    MeasuredTimes results = new MeasuredTimes();
                     answer.body
                             .toJsonObject()
                             .getJsonArray("results")
@@ -95,8 +95,8 @@ final class CrowdClients {
         return written;
     }
 
-    Future<ResponseTimes> readOneValue(List<NodeUnderTest> nodes) {
-        ResponseTimes answers = new ResponseTimes();
+    Future<MeasuredTimes> readOneValue(List<NodeUnderTest> nodes) {
+        MeasuredTimes answers = new MeasuredTimes();
         return each(CLIENTS, i -> counted(read(nodes.get(i % nodes.size()), "shared0"), answers))
                 .map(answers);
     }
@@ -122,7 +122,7 @@ final class CrowdClients {
 
     /** All clients start together and send continuously. After a rejection they wait as long as Retry-After asks. */
     Future<Burst> burst(List<NodeUnderTest> nodes, Duration time) {
-        Burst burst = new Burst(new ResponseTimes(), new ResponseTimes(), new ResponseTimes(), new HashSet<>());
+        Burst burst = new Burst(new MeasuredTimes(), new MeasuredTimes(), new MeasuredTimes(), new HashSet<>());
         long end = System.nanoTime() + time.toNanos();
         Future<?> batchers = each(
                 BATCHES,
@@ -221,7 +221,7 @@ final class CrowdClients {
         return Future.all(IntStream.range(0, count).mapToObj(client).toList());
     }
 
-    private static Future<Answer> counted(Future<Answer> answered, ResponseTimes answers) {
+    private static Future<Answer> counted(Future<Answer> answered, MeasuredTimes answers) {
         return answered.onSuccess(answer -> answers.add(answer.status, answer.millis));
     }
 
@@ -247,7 +247,7 @@ final class CrowdClients {
                             .compose(response -> receive(response, () -> (System.nanoTime() - startNanos) / 1_000_000));
                 })
                 .otherwise(
-                        failure -> new Answer(ResponseTimes.NO_ANSWER, Buffer.buffer(failure.toString()), NO_VALUE, 0));
+                        failure -> new Answer(MeasuredTimes.NO_ANSWER, Buffer.buffer(failure.toString()), NO_VALUE, 0));
     }
 
     private Future<Answer> receive(HttpClientResponse response, LongSupplier millis) {

@@ -61,14 +61,14 @@ class CrowdTest {
     }
 
     private void importOnColdCluster() {
-        ResponseTimes results = await(() -> crowd.firstImport(nodes.get(0)));
+        MeasuredTimes results = await(() -> crowd.firstImport(nodes.get(0)));
         walk.log("The 1,000 puts of the first batch: %s.", results);
         // If the machine stalls, the 64 operations in flight may time out.
         assertTrue(results.count(200) > 0 && results.count(504) <= 64, "the first import");
     }
 
     private void readOneValue() {
-        ResponseTimes answers = await(() -> crowd.readOneValue(nodes));
+        MeasuredTimes answers = await(() -> crowd.readOneValue(nodes));
         walk.log("%d clients read the same value: %s.", CrowdClients.CLIENTS, answers);
         answers.assertOnly(200, 503);
     }

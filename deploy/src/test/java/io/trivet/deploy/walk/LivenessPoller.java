@@ -12,7 +12,7 @@ final class LivenessPoller implements AutoCloseable {
 
     private final ClientEventLoop loop = new ClientEventLoop();
     private final WalkHttpClient http = new WalkHttpClient(loop.vertx(), 32, TIMEOUT_MILLIS);
-    private final ResponseTimes live = new ResponseTimes();
+    private final MeasuredTimes live = new MeasuredTimes();
     private final AtomicLong heap = new AtomicLong();
     private final AtomicLong retained = new AtomicLong();
     private final AtomicLong budget = new AtomicLong();
@@ -25,7 +25,7 @@ final class LivenessPoller implements AutoCloseable {
         long startNanos = System.nanoTime();
         http.send(node, WalkHttpClient.Request.get("/health/live"))
                 .map(WalkHttpClient.Answer::status)
-                .otherwise(ResponseTimes.NO_ANSWER)
+                .otherwise(MeasuredTimes.NO_ANSWER)
                 .onSuccess(status -> live.add(status, (System.nanoTime() - startNanos) / 1_000_000));
         // A failure only loses one sample.
         http.send(node, WalkHttpClient.Request.get("/metrics")).onSuccess(metrics -> {

@@ -38,7 +38,7 @@ final class UnretriedLoad {
 
     private final ClientEventLoop loop;
     private final List<Client> clients = new ArrayList<>();
-    private final ResponseTimes times = new ResponseTimes();
+    private final MeasuredTimes times = new MeasuredTimes();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile HttpAccess access;
 

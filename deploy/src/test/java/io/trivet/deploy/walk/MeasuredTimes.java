@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Collects response times by HTTP status. Every 2xx status counts as 200. */
-final class ResponseTimes {
+final class MeasuredTimes {
     /** The status of a request whose connection failed. */
     static final int NO_ANSWER = 0;
 
