@@ -20,7 +20,7 @@ final class ArchitectureTest {
     private static final Path ARCHITECTURE = ROOT.resolve("docs/explanation/architecture.md");
 
     /** Starts only at an import or at a qualified name in code, so that names in strings and comments do not count. */
-    private static final String USED_PACKAGE = "^(?!\\s*(?:\\*|/[*/]))[^\"\\n]*?\\bio\\.trivet\\.([a-z.]+)\\.[A-Z]";
+    private static final String USED_PACKAGE = "^(?!\\s*(?:\\*|/[*/]))[^\"\\n]*?\\bio\\.trivet\\.([a-z0-9.]+)\\.[A-Z]";
 
     @Test
     void theDocumentListsEveryPackage() throws IOException {
@@ -67,7 +67,7 @@ final class ArchitectureTest {
     }
 
     private static List<String> packagesFromTopToBottom() throws IOException {
-        return findAll(ARCHITECTURE, "^\\| `([a-z.]+)` \\|");
+        return findAll(ARCHITECTURE, "^\\| `([a-z0-9.]+)` \\|");
     }
 
     private static List<Path> productFiles() throws IOException {
