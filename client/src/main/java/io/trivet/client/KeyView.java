@@ -33,7 +33,7 @@ public interface KeyView {
     KeyView onConnectionChange(Handler<Boolean> listener);
 
     /**
-     * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} if access is denied, or with
+     * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} on denied access, or with
      * the type {@code view-too-large} if the keys exceed the {@link ViewOptions}.
      */
     Future<Void> ended();

@@ -82,7 +82,7 @@ final class WatchLoop {
                 .toString();
     }
 
-    /** Completes within the client's timeout, once a node reports every later change. Any thread may call this method. */
+    /** Completes within the client's timeout, once a node reports every later change. Safe on any thread. */
     Future<Void> start(ContextInternal caller) {
         Closeable hook = done -> {
             close();
@@ -189,7 +189,7 @@ final class WatchLoop {
                 type == Type.PUT ? new StoredValue(json) : null);
     }
 
-    /** A reset before {@code ready} needs no action, because {@code ready} then says that the stream has not resumed. */
+    /** A reset before {@code ready} needs no action, because {@code ready} then reports the gap too. */
     private Future<Void> handleControl(Frame frame) {
         Future<Void> handled = switch (frame.name()) {
             case "ready" -> onReady(new JsonObject(frame.data()).getBoolean("resumed"));
