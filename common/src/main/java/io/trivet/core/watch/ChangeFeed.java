@@ -31,6 +31,7 @@ public final class ChangeFeed {
 
     private final Scheduler scheduler;
     private final Limits limits;
+    private final WatchedKeyExpiry expiry;
     private final Map<Integer, WatchedPartition> watched = new TreeMap<>();
     private final Map<String, WaitingPoll> waiting = new TreeMap<>();
     private Supplier<Optional<LaneReplicas>> replicas = Optional::empty;
@@ -40,6 +41,7 @@ public final class ChangeFeed {
     public ChangeFeed(Scheduler scheduler, Limits limits) {
         this.scheduler = scheduler;
         this.limits = limits;
+        this.expiry = new WatchedKeyExpiry(scheduler, () -> replicas.get(), limits);
     }
 
     private static final class WatchedPartition {
@@ -60,6 +62,7 @@ public final class ChangeFeed {
     }
 
     public void onChosen(int partition, Bytes key, Row row) {
+        expiry.onChosen(partition, key, row);
         if (!watched.isEmpty()) {
             record(partition, key, row);
         }
@@ -89,6 +92,7 @@ public final class ChangeFeed {
     }
 
     public void onLeadershipEnded(int partition) {
+        expiry.onLeadershipEnded(partition);
         if (watched.remove(partition) != null) {
             scheduleFlush();
         }
@@ -102,6 +106,7 @@ public final class ChangeFeed {
 
     /** Returns the changes after the polled positions. A caller's new long poll ends its previous one. */
     public Future<ChangeBatch> poll(String caller, ChangePoll poll) {
+        poll.prefixes().ifPresent(prefixes -> expiry.setPrefixes(caller, prefixes));
         return poll.isLongPoll() ? longPoll(caller, poll) : pollNow(poll);
     }
 

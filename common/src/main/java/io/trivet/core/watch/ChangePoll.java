@@ -1,6 +1,7 @@
 package io.trivet.core.watch;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A gateway's request to a lane for the changes in partitions that the lane leads.
@@ -8,8 +9,14 @@ import java.util.List;
  * @param positions at most one per partition
  * @param waitMillis how long the lane waits for a change. With 0 it does not wait, and also reports unchanged
  *     partitions.
+ * @param prefixes the keys that must expire on time; empty if the gateway's earlier prefixes still apply
  */
-public record ChangePoll(List<PartitionPosition> positions, boolean includeValues, long waitMillis) {
+public record ChangePoll(
+        List<PartitionPosition> positions, boolean includeValues, long waitMillis, Optional<PrefixSet> prefixes) {
+    public ChangePoll(List<PartitionPosition> positions, boolean includeValues, long waitMillis) {
+        this(positions, includeValues, waitMillis, Optional.empty());
+    }
+
     /** The position up to which the gateway knows a partition's changes. */
     public record PartitionPosition(int partition, WatchPosition position) {}
 

@@ -25,6 +25,8 @@ final class ChangePoller {
     private final Map<Integer, WatchPosition> positions = new TreeMap<>();
     private final Map<String, OpenPoll> openPolls = new HashMap<>();
     private boolean includeValues;
+    private PrefixSet prefixes = PrefixSet.EMPTY;
+    private boolean mustSendPrefixes;
 
     private record OpenPoll(List<Integer> partitions, boolean includeValues) {}
 
@@ -45,6 +47,16 @@ final class ChangePoller {
         includeValues = wanted;
     }
 
+    PrefixSet prefixes() {
+        return prefixes;
+    }
+
+    /** The next refresh sends the prefixes to all lanes. The polls that follow a response leave them out. */
+    void sendPrefixes(PrefixSet watched) {
+        mustSendPrefixes |= !watched.isEmpty() || !prefixes.isEmpty();
+        prefixes = watched;
+    }
+
     /** Forgets all positions and ignores outstanding responses. The next refresh starts from the present. */
     void stop() {
         openPolls.clear();
@@ -63,20 +75,24 @@ final class ChangePoller {
         }
         openPolls.keySet().retainAll(byLane.keySet());
         byLane.forEach((address, led) -> {
-            if (!new OpenPoll(led, includeValues).equals(openPolls.get(address))) {
-                poll(address, led);
+            if (mustSendPrefixes || !new OpenPoll(led, includeValues).equals(openPolls.get(address))) {
+                poll(address, led, Optional.of(prefixes));
             }
         });
+        mustSendPrefixes = false;
     }
 
-    private void poll(String address, List<Integer> partitions) {
+    private void poll(String address, List<Integer> partitions, Optional<PrefixSet> watched) {
         OpenPoll poll = new OpenPoll(partitions, includeValues);
         openPolls.put(address, poll);
         List<PartitionPosition> from = partitions.stream()
                 .map(partition ->
                         new PartitionPosition(partition, positions.getOrDefault(partition, WatchPosition.NONE)))
                 .toList();
-        source.poll(address, new ChangePoll(from, includeValues, LONG_POLL_MILLIS), LONG_POLL_MILLIS + GRACE_MILLIS)
+        source.poll(
+                        address,
+                        new ChangePoll(from, includeValues, LONG_POLL_MILLIS, watched),
+                        LONG_POLL_MILLIS + GRACE_MILLIS)
                 .onComplete(response -> onResponse(address, poll, response));
     }
 
@@ -96,7 +112,7 @@ final class ChangePoller {
         if (gone) {
             openPolls.remove(address);
         } else {
-            poll(address, led);
+            poll(address, led, Optional.empty());
         }
     }
 

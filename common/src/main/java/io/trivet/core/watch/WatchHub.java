@@ -19,6 +19,7 @@ import java.util.Set;
  * watcher and stops a while after the last one has left.
  */
 public final class WatchHub {
+    static final long PREFIX_RENEWAL_MILLIS = 4_000;
     private static final long CHECKPOINT_INTERVAL_MILLIS = 1_000;
     private static final long LINGER_MILLIS = 30_000;
 
@@ -37,6 +38,8 @@ public final class WatchHub {
     private long recoveredInVersion;
     private long nextCheckpointAt;
     private long nextKeepAliveAt;
+    private long nextPrefixRenewalAt;
+    private boolean hasNewPrefix;
     private long idleSince;
 
     /** The watcher limit of a hub, and the interval between its keep-alive events. */
@@ -66,6 +69,7 @@ public final class WatchHub {
         WatchSession session = new WatchSession(filter, listener, usable, since.isPresent() && usable.isEmpty());
         sessions.computeIfAbsent(filter, first -> new LinkedHashSet<>()).add(session);
         watcherCount++;
+        hasNewPrefix |= filter.timelyExpiry() && !poller.prefixes().matches(filter.prefix());
         updateIncludeValues();
         start(map.get());
         return Optional.of(new SessionSubscription(session, map.get()));
@@ -119,6 +123,7 @@ public final class WatchHub {
     private void start(ClusterMap map) {
         if (!running) {
             running = true;
+            nextPrefixRenewalAt = scheduler.nowMillis();
             recoveredInVersion = map.recoveredInVersion();
             nextCheckpointAt = scheduler.nowMillis() + CHECKPOINT_INTERVAL_MILLIS;
             nextKeepAliveAt = scheduler.nowMillis() + settings.keepAliveMillis();
@@ -135,6 +140,7 @@ public final class WatchHub {
         }
         scheduler.schedule(ChangePoller.REFRESH_INTERVAL_MILLIS, this::tick);
         checkForRecovery();
+        updatePrefixes();
         poller.refresh();
         catchUp.onTick(allSessions());
         completeCoverageWaits();
@@ -160,6 +166,24 @@ public final class WatchHub {
             hasGap = true;
             allSessions().forEach(WatchSession::requireReset);
         }
+    }
+
+    /** An unused prefix stays until the next renewal, because each new prefix costs the leaders a query. */
+    private void updatePrefixes() {
+        if (scheduler.nowMillis() >= nextPrefixRenewalAt) {
+            nextPrefixRenewalAt = scheduler.nowMillis() + PREFIX_RENEWAL_MILLIS;
+            poller.sendPrefixes(watchedPrefixes());
+        } else if (hasNewPrefix) {
+            poller.sendPrefixes(poller.prefixes().plus(watchedPrefixes()));
+        }
+        hasNewPrefix = false;
+    }
+
+    private PrefixSet watchedPrefixes() {
+        return new PrefixSet(sessions.keySet().stream()
+                .filter(WatchFilter::timelyExpiry)
+                .map(WatchFilter::prefix)
+                .toList());
     }
 
     private void sendToAll(WatchEvent event) {

@@ -65,7 +65,7 @@ public final class LongPollEndpoint implements Endpoint {
                 absenceIsChange);
         WatchHub.Subscription subscription = watchService
                 .watchers()
-                .watch(new WatchFilter(key, false), Optional.empty(), poll::onEvent)
+                .watch(new WatchFilter(key, false, false), Optional.empty(), poll::onEvent)
                 .orElseThrow(WatchEndpoint::cannotWatch);
         Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.cancel());
         request.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
@@ -77,7 +77,7 @@ public final class LongPollEndpoint implements Endpoint {
 
     /**
      * One waiting request. It reads the key again whenever the key may have changed. It also reads at the expiry time,
-     * because the leader reports an expiry only after it has looked at the key.
+     * which makes the leader delete the key. For one key, that is cheaper than a query in every partition.
      */
     static final class LongPoll {
         private static final int NOT_MODIFIED = 304;

@@ -1,7 +1,10 @@
 package io.trivet.transport.message;
 
+import static io.trivet.core.codec.ByteReader.require;
+
 import io.trivet.core.codec.ByteReader;
 import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.Change.Kind;
 import io.trivet.core.watch.Change.Metadata;
@@ -9,6 +12,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
+import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
 import java.util.List;
 
@@ -25,13 +29,22 @@ public final class WatchCodec {
         out.writeList(poll.positions(), WatchCodec::writePartitionPosition);
         out.writeBoolean(poll.includeValues());
         out.writeVarint(poll.waitMillis());
+        out.writeOptional(poll.prefixes(), (to, set) -> to.writeList(set.prefixes(), ByteWriter::writeBytes));
     }
 
     public static ChangePoll readRequest(ByteReader in) {
         return new ChangePoll(
                 in.readList(MIN_PARTITION_POSITION_BYTES, WatchCodec::readPartitionPosition),
                 in.readBoolean(),
-                in.readVarint(Integer.MAX_VALUE));
+                in.readVarint(Integer.MAX_VALUE),
+                in.readOptional(WatchCodec::readPrefixes));
+    }
+
+    private static PrefixSet readPrefixes(ByteReader in) {
+        List<Bytes> prefixes = in.readList(1, ByteReader::readBytes);
+        PrefixSet set = new PrefixSet(prefixes);
+        require(set.prefixes().equals(prefixes), "prefixes that are unsorted, nested or too large");
+        return set;
     }
 
     private static void writePartitionPosition(ByteWriter out, PartitionPosition entry) {

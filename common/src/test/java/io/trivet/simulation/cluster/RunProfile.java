@@ -89,6 +89,31 @@ public record RunProfile(
                         ids, cachedKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
     }
 
+    /** Runs that purge tombstones need their sweeps, and a sweep would hide a late expiry. */
+    boolean canCheckExpiry() {
+        return load.expiry() && settings.times().retention().purgeGraceMillis() > 1_000;
+    }
+
+    RunProfile withRareSweeps() {
+        ConsensusSettings.Times old = settings.times();
+        ConsensusSettings.Maintenance pace = old.maintenance();
+        ConsensusSettings.Maintenance rare = new ConsensusSettings.Maintenance(
+                pace.intervalMillis(),
+                pace.firstComparisons(),
+                pace.comparisons(),
+                new ConsensusSettings.Cooldown(600_000, 600_000));
+        ConsensusSettings.Times times = new ConsensusSettings.Times(
+                old.resendMillis(),
+                old.maxResendMillis(),
+                old.hedgeMillis(),
+                old.prepareTimeoutMillis(),
+                old.quorumTimeoutMillis(),
+                old.probeTimeoutMillis(),
+                rare,
+                old.retention());
+        return new RunProfile(kind, shape, network, faults, load, new ConsensusSettings(times, settings.limits()));
+    }
+
     GatewaySettings gateway() {
         return new GatewaySettings(
                 700,

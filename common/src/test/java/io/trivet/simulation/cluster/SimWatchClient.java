@@ -37,6 +37,7 @@ final class SimWatchClient {
     private Optional<SimWatchHub> hub = Optional.empty();
     private int connection;
     private int gateway;
+    private boolean stopped;
 
     SimWatchClient(SimCluster cluster, SeededRandom random, int number) {
         this.cluster = cluster;
@@ -56,8 +57,16 @@ final class SimWatchClient {
         maybeReconnect();
     }
 
+    void stop() {
+        stopped = true;
+        subscription.ifPresent(WatchHub.Subscription::cancel);
+    }
+
     /** Reconnects if the connection was lost, and sometimes at random. */
     private void maybeReconnect() {
+        if (stopped) {
+            return;
+        }
         cluster.time().schedule(20 + random.below(300), this::maybeReconnect);
         triggerElections();
         boolean lost = !node().time().isAlive()

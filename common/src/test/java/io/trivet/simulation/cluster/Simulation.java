@@ -25,7 +25,8 @@ public final class Simulation {
     private Simulation(long seed, RunOptions options) {
         this.seed = seed;
         this.random = new SeededRandom(seed);
-        this.profile = RunProfile.of(random, options.operations());
+        RunProfile drawn = RunProfile.of(random, options.operations());
+        this.profile = options.watched() && drawn.canCheckExpiry() ? drawn.withRareSweeps() : drawn;
         SeededRandom world = random.fork();
         this.watchWorkload =
                 options.watched() ? Optional.of(new WatchWorkload(new SeededRandom(~seed))) : Optional.empty();
@@ -84,7 +85,8 @@ public final class Simulation {
                 .or(this::checkKeysReadable)
                 .or(this::checkWatchersConverge)
                 .or(this::checkReplicasConverge)
-                .or(this::checkLinearizability);
+                .or(this::checkLinearizability)
+                .or(this::checkWatchedKeysExpire);
     }
 
     private void runUntil(long limit, BooleanSupplier done) {
@@ -107,6 +109,17 @@ public final class Simulation {
     private Optional<String> checkWatchersConverge() {
         watchWorkload.ifPresent(present -> runUntil(cluster.time().now() + 20_000, present::isDone));
         return cluster.invariants().violation().or(() -> watchWorkload.flatMap(WatchWorkload::difference));
+    }
+
+    private Optional<String> checkWatchedKeysExpire() {
+        if (watchWorkload.isEmpty() || !profile.canCheckExpiry()) {
+            return Optional.empty();
+        }
+        watchWorkload.get().stop();
+        WatchedExpiryCheck check = new WatchedExpiryCheck(cluster, random.fork());
+        check.start();
+        runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);
+        return cluster.invariants().violation().or(check::violation);
     }
 
     private Optional<String> checkReplicasConverge() {

@@ -31,6 +31,10 @@ final class WatchWorkload {
         }
     }
 
+    void stop() {
+        clients.forEach(SimWatchClient::stop);
+    }
+
     boolean isDone() {
         return difference().isEmpty();
     }

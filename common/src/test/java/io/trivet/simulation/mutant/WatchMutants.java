@@ -4,7 +4,7 @@ import static io.trivet.simulation.mutant.SourcePatch.in;
 
 import java.util.List;
 
-/** Bugs that make watchers see a change too early, or miss it. */
+/** Bugs that make watchers see a change too early, too late, or never. */
 final class WatchMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -33,7 +33,23 @@ final class WatchMutants {
                     10_000,
                     in("ChangeFeed")
                             .replace("scanning && leader.isVerified()", "scanning")
-                            .remove("&& leader.isVerified()")));
+                            .remove("&& leader.isVerified()")),
+            Mutant.of(
+                    "expiries from before a watch are not loaded",
+                    200,
+                    in("ExpirySchedule").replace("unloaded.plus(added)", "unloaded")),
+            Mutant.of(
+                    "expiries of new writes are not scheduled",
+                    200,
+                    in("ChangeFeed").remove("expiry.onChosen(partition, key, row);")),
+            Mutant.of(
+                    "expiries that do not fit are forgotten",
+                    200,
+                    in("ExpirySchedule").remove("markIncompleteFrom(byTime.last());")),
+            Mutant.of(
+                    "expiries stay with the former leader",
+                    200,
+                    in("ChangeFeed").remove("expiry.onLeadershipEnded(partition);")));
 
     private WatchMutants() {}
 }

@@ -77,6 +77,11 @@ final class ScriptedDatabase {
         }
 
         @Override
+        public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+            return fenced(() -> rows.earliestExpiries(partition, prefixes, limit));
+        }
+
+        @Override
         public Future<Void> checkFence() {
             return checksFenceOnConfirm ? fenced(() -> null) : Future.succeededFuture();
         }

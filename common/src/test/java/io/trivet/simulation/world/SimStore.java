@@ -87,6 +87,11 @@ public final class SimStore implements ReplicaStorage {
     }
 
     @Override
+    public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        return query(partition, database -> database.rows().earliestExpiries(partition, prefixes, limit));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         if (failure.isPresent() || options.fenceOnConfirm()) {
             return ask(confirmations, new SimCall<>(database -> null, false));

@@ -1,5 +1,6 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
@@ -9,12 +10,14 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
 import io.trivet.transport.message.ProtocolSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -61,7 +64,10 @@ public final class MessageBatchSamples extends ProtocolSamples {
         return new ChangePoll(
                 listOf(4, () -> new ChangePoll.PartitionPosition(partition(), position())),
                 random.nextBoolean(),
-                natural());
+                natural(),
+                random.nextBoolean()
+                        ? Optional.empty()
+                        : Optional.of(new PrefixSet(listOf(3, () -> Bytes.utf8("p" + natural())))));
     }
 
     private ChangeBatch changes() {

@@ -158,6 +158,12 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     @Override
+    public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        requireOwn(partition);
+        return unlessFailed(() -> queries.expiries(new ExpiryQuery.Request(partition, prefixes, limit)));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return unlessFailed(queries::checkFence);
     }

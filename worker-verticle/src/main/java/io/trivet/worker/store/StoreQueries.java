@@ -1,6 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
@@ -24,12 +25,14 @@ final class StoreQueries {
     private static final ReadQuery READ = new ReadQuery();
     private static final DigestQuery DIGESTS = new DigestQuery();
     private static final RowSummaryQuery PAGE = new RowSummaryQuery();
+    private static final ExpiryQuery EXPIRIES = new ExpiryQuery();
     private static final ListQuery LIST = new ListQuery();
     private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
 
     static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql());
 
-    static final List<String> SCAN_STATEMENTS = List.of(DIGESTS.sql(), PAGE.sql(), LIST.sql(), LOAD_STATES.sql());
+    static final List<String> SCAN_STATEMENTS =
+            List.of(DIGESTS.sql(), PAGE.sql(), EXPIRIES.sql(), LIST.sql(), LOAD_STATES.sql());
 
     private static final int UNBATCHED = 1;
     private static final int MAX_KEYS_PER_READ = 256;
@@ -40,6 +43,7 @@ final class StoreQueries {
     private final QueryQueue<ReadQuery.Keys, ReadQuery.Found> reads;
     private final QueryQueue<Integer, List<Long>> digests;
     private final QueryQueue<RowSummaryQuery.Request, ReplicaResponse.KeyPage> pages;
+    private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
     private final QueryQueue<ListQuery.Request, PostgresStore.ListPage> lists;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
 
@@ -58,6 +62,7 @@ final class StoreQueries {
         int scanTimeoutSeconds = timeoutSeconds * SCAN_TIMEOUT_FACTOR;
         digests = queue(scanner, DIGESTS, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
         pages = queue(scanner, PAGE, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
+        expiries = queue(scanner, EXPIRIES, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
         lists = queue(scanner, LIST, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
         stateLoads =
                 queue(scanner, LOAD_STATES, Integer.MAX_VALUE, request -> 0, scanTimeoutSeconds, context, onFailure);
@@ -120,6 +125,10 @@ final class StoreQueries {
         return pages.submit(request);
     }
 
+    Future<List<ReplicaStorage.KeyExpiry>> expiries(ExpiryQuery.Request request) {
+        return expiries.submit(request);
+    }
+
     Future<PostgresStore.ListPage> list(ListQuery.Request request) {
         return lists.submit(request);
     }
@@ -138,6 +147,6 @@ final class StoreQueries {
     }
 
     void failAll(StoreException cause) {
-        List.of(fenceChecks, reads, digests, pages, lists, stateLoads).forEach(queue -> queue.failAll(cause));
+        List.of(fenceChecks, reads, digests, pages, expiries, lists, stateLoads).forEach(queue -> queue.failAll(cause));
     }
 }

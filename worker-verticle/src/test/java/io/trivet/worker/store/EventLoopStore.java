@@ -39,6 +39,11 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     @Override
+    public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        return loop.onLoop(() -> store.earliestExpiries(partition, prefixes, limit));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return loop.onLoop(store::checkFence);
     }

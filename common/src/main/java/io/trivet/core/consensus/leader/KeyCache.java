@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -112,6 +113,11 @@ public final class KeyCache {
                 .filter(queue -> !queue.chosenRow().isStoredLocally() || queue.hasTasks())
                 .map(KeyQueue::key)
                 .toList();
+    }
+
+    /** Visits the chosen rows that the local replica may lack. */
+    public void forEachUnstoredRow(BiConsumer<Bytes, Row> visitor) {
+        notStoredLocally().forEach(queue -> queue.chosenRow().row().ifPresent(row -> visitor.accept(queue.key(), row)));
     }
 
     List<KeyQueue> all() {

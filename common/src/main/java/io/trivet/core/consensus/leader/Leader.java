@@ -82,6 +82,12 @@ public final class Leader {
         return cache.get(key).rewrite(change);
     }
 
+    /** Deletes the key's value if it has expired, and returns the row that is chosen afterwards. */
+    public Future<Optional<Row>> expire(Bytes key) {
+        KeyQueue queue = cache.get(key);
+        return queue.expire().map(done -> queue.chosenRow().row());
+    }
+
     /** Succeeds when a quorum, asked after this call, has confirmed the ballot. */
     public Future<Void> confirmLeadership() {
         return phase == Phase.ENDED

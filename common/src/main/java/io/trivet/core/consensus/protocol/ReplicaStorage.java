@@ -6,6 +6,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,9 @@ public interface ReplicaStorage {
 
     /** Returns a page of keys, as described for {@link ReplicaRequest.ListKeys}. */
     Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit);
+
+    /** Returns the values under these prefixes that expire first, earliest first. The prefixes must not overlap. */
+    Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit);
 
     /** Succeeds when a query that started after this call finds that this connection still holds the fence. */
     Future<Void> checkFence();
@@ -67,6 +71,12 @@ public interface ReplicaStorage {
         public static Write removal(int partition, Bytes key, RowStamp stamp) {
             return new Write(partition, Optional.empty(), false, List.of(), Optional.of(new Removal(key, stamp)));
         }
+    }
+
+    /** The wall-clock time at which a key expires. */
+    record KeyExpiry(Bytes key, long expiresAt) {
+        public static final Comparator<KeyExpiry> EARLIEST_FIRST =
+                Comparator.comparingLong(KeyExpiry::expiresAt).thenComparing(KeyExpiry::key);
     }
 
     /** Removes the key's row if it has exactly this stamp. */

@@ -12,6 +12,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
@@ -144,6 +145,11 @@ public final class LaneReplicas {
     /** Resigns gracefully. The caller must then ask the other worker to lead. */
     public Future<Void> transferLeadership(int partition, int to) {
         return replica(partition).transferLeadership(to);
+    }
+
+    /** See {@link ReplicaStorage#earliestExpiries}. The rows may not be chosen. */
+    public Future<List<ReplicaStorage.KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        return storage.earliestExpiries(partition, prefixes, limit);
     }
 
     public Optional<Leader> activeLeader(int partition) {

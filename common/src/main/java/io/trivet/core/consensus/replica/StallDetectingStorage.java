@@ -109,6 +109,11 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        return reportFailure(storage.earliestExpiries(partition, prefixes, limit));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return reportFailure(storage.checkFence());
     }

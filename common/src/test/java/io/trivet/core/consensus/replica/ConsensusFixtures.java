@@ -199,6 +199,11 @@ public final class ConsensusFixtures {
         }
 
         @Override
+        public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+            return later(storage.earliestExpiries(partition, prefixes, limit));
+        }
+
+        @Override
         public Future<Void> checkFence() {
             return later(storage.checkFence());
         }

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,16 @@ public final class InMemoryRows {
     /** The limit is at least 2. Otherwise a first page with only the empty key would repeat forever. */
     public ReplicaResponse.KeyPage listKeys(int partition, int bucket, Bytes after, int limit) {
         return partition(partition).listKeys(bucket, after, Math.max(2, limit));
+    }
+
+    public List<ReplicaStorage.KeyExpiry> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        return listKeys(partition, -1, Bytes.EMPTY, Integer.MAX_VALUE).keys().stream()
+                .filter(row -> !row.tombstone() && row.expiresAt() != KeyState.NEVER)
+                .filter(row -> prefixes.stream().anyMatch(row.key()::startsWith))
+                .map(row -> new ReplicaStorage.KeyExpiry(row.key(), row.expiresAt()))
+                .sorted(ReplicaStorage.KeyExpiry.EARLIEST_FIRST)
+                .limit(limit)
+                .toList();
     }
 
     private Optional<InMemoryPartition> stored(int partition) {

@@ -43,6 +43,11 @@ public final class InMemoryStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
+        return Future.succeededFuture(rows.earliestExpiries(partition, prefixes, limit));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return Future.succeededFuture();
     }

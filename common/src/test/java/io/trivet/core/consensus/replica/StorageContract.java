@@ -16,6 +16,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -62,6 +63,31 @@ public abstract class StorageContract {
                 entries.stream().map(entry -> Optional.of(entry.row())).toList());
         expected.add(20, Optional.empty());
         assertEquals(expected, await(store().read(P, keys)));
+    }
+
+    @Test
+    void findsTheEarliestExpiriesUnderPrefixes() {
+        commit(expiring("a/1", 30), expiring("a/2", 10), expiring("a0", 1), expiring("c", 20));
+        commit(expiring("a/never", KeyState.NEVER), tombstone("a/gone", 1, 1));
+        List<Bytes> prefixes = List.of(Bytes.utf8("a/"), Bytes.utf8("c"));
+        assertEquals(
+                List.of(
+                        new ReplicaStorage.KeyExpiry(Bytes.utf8("a/2"), 10),
+                        new ReplicaStorage.KeyExpiry(Bytes.utf8("c"), 20)),
+                await(store().earliestExpiries(P, prefixes, 2)));
+        assertEquals(
+                4, await(store().earliestExpiries(P, List.of(Bytes.EMPTY), 9)).size());
+        assertEquals(List.of(), await(store().earliestExpiries(P, List.of(Bytes.utf8("b")), 9)));
+    }
+
+    private static Row.Entry expiring(String key, long at) {
+        Row row = entry(key, 1, 1, "v").row();
+        KeyState state = row.state();
+        return new Row.Entry(
+                Bytes.utf8(key),
+                new Row(
+                        row.stamp(),
+                        new KeyState(state.content(), state.etag(), 1, at, 0, state.clock(), state.recent())));
     }
 
     @Test

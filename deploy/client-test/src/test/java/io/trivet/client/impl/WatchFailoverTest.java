@@ -51,6 +51,8 @@ class WatchFailoverTest {
                 .anyMatch(event -> event.entry() != null && event.entry().text().equals(LARGE)));
         client.delete("a b/old").await();
         await(() -> events.contains(new KeyEvent(Type.DELETE, "a b/old", null)));
+        client.touch("a b/large", Duration.ofMillis(200)).await();
+        await(() -> events.contains(new KeyEvent(Type.EXPIRE, "a b/large", null)));
     }
 
     @Test

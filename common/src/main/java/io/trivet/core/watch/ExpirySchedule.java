@@ -1,0 +1,129 @@
+package io.trivet.core.watch;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ReplicaStorage.KeyExpiry;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Holds the earliest expiries among the watched keys of one verified leader, and deletes those keys on time.
+ *
+ * <p>An entry only says when to look at a key, and the key's queue decides. So an entry may be early, but never late.
+ */
+final class ExpirySchedule {
+    private final int partition;
+    private final Leader leader;
+    private final int capacity;
+    private final Map<Bytes, KeyExpiry> byKey = new HashMap<>();
+    private final TreeSet<KeyExpiry> byTime = new TreeSet<>(KeyExpiry.EARLIEST_FIRST);
+    private PrefixSet watched;
+    private PrefixSet unloaded;
+    /** Keys that expire at this time or later may be missing, because they did not fit. */
+    private long completeUntil = KeyState.NEVER;
+
+    private boolean expiring;
+
+    ExpirySchedule(int partition, Leader leader, int capacity, PrefixSet watched) {
+        this.partition = partition;
+        this.leader = leader;
+        this.capacity = capacity;
+        this.watched = watched;
+        this.unloaded = watched;
+    }
+
+    void setWatched(PrefixSet all, PrefixSet added) {
+        watched = all;
+        unloaded = unloaded.beyond(all).isEmpty() ? unloaded.plus(added) : all;
+        byTime.removeIf(entry -> !all.matches(entry.key()) && byKey.remove(entry.key(), entry));
+    }
+
+    void onChosen(Bytes key, Row row) {
+        remove(key);
+        add(key, row);
+    }
+
+    private void add(Bytes key, Row row) {
+        if (row.state().expiresAt() != KeyState.NEVER && !row.isTombstone()) {
+            add(new KeyExpiry(key, row.state().expiresAt()));
+        }
+    }
+
+    /** The earlier time wins, because a write may have overtaken the result of a query. */
+    private void add(KeyExpiry entry) {
+        KeyExpiry known = byKey.get(entry.key());
+        if (!watched.matches(entry.key()) || known != null && known.expiresAt() <= entry.expiresAt()) {
+            return;
+        }
+        remove(entry.key());
+        byKey.put(entry.key(), entry);
+        byTime.add(entry);
+        if (byTime.size() > capacity) {
+            markIncompleteFrom(byTime.last());
+            remove(byTime.last().key());
+        }
+    }
+
+    private void remove(Bytes key) {
+        KeyExpiry known = byKey.remove(key);
+        if (known != null) {
+            byTime.remove(known);
+        }
+    }
+
+    private void markIncompleteFrom(KeyExpiry entry) {
+        completeUntil = Math.min(completeUntil, entry.expiresAt());
+    }
+
+    /** Reads the expiries of new prefixes, or of all prefixes once a missing key may be due. */
+    Future<Void> loadIfNeeded(LaneReplicas replicas, long wallClockMillis) {
+        if (completeUntil <= wallClockMillis && !expiring) {
+            completeUntil = KeyState.NEVER;
+            unloaded = watched;
+        }
+        if (unloaded.isEmpty() || leader.hasEnded()) {
+            return Future.succeededFuture();
+        }
+        List<Bytes> prefixes = unloaded.prefixes();
+        unloaded = PrefixSet.EMPTY;
+        // Take these rows first. Otherwise a row that is stored during the query could be missed in both places.
+        leader.cache().forEachUnstoredRow(this::add);
+        return replicas.earliestExpiries(partition, prefixes, capacity + 1)
+                .onSuccess(found -> {
+                    found.forEach(this::add);
+                    if (found.size() > capacity) {
+                        markIncompleteFrom(found.get(capacity));
+                    }
+                })
+                .onFailure(cause -> unloaded = watched)
+                .mapEmpty();
+    }
+
+    void expireDue(long wallClockMillis) {
+        if (expiring || byTime.isEmpty() || byTime.first().expiresAt() > wallClockMillis) {
+            return;
+        }
+        List<Bytes> due = byTime.stream()
+                .takeWhile(entry -> entry.expiresAt() <= wallClockMillis)
+                .map(KeyExpiry::key)
+                .toList();
+        due.forEach(this::remove);
+        expiring = true;
+        FutureSequence.forEachInBatches(due, this::expire)
+                .onFailure(cause -> unloaded = watched)
+                .onComplete(done -> expiring = false);
+    }
+
+    private Future<Void> expire(Bytes key) {
+        return leader.expire(key)
+                .onSuccess(row -> row.ifPresent(chosen -> add(key, chosen)))
+                .mapEmpty();
+    }
+}

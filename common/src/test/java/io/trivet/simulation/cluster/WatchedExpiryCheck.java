@@ -1,0 +1,115 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchFilter;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks on a healed cluster that watched keys expire within a second, although nobody reads or sweeps them. Keys are
+ * written and touched before and after the watch starts. In some runs all leaders then resign.
+ */
+final class WatchedExpiryCheck {
+    static final long DURATION_MILLIS = 13_000;
+    private static final int KEYS = 8;
+    private static final long LIMIT_MILLIS = 1_000;
+    /** By this time, the gateways have dropped the prefixes of earlier watchers. */
+    private static final long WATCH_AT = 6_000;
+
+    private final SimCluster cluster;
+    private final SeededRandom random;
+    private final Set<Bytes> reported = new HashSet<>();
+    private final List<Bytes> unreported = new ArrayList<>();
+    private boolean reset;
+
+    WatchedExpiryCheck(SimCluster cluster, SeededRandom random) {
+        this.cluster = cluster;
+        this.random = random;
+    }
+
+    void start() {
+        watch("other/");
+        for (int i = 0; i < KEYS; i++) {
+            Bytes key = Bytes.utf8("lease/" + i);
+            cluster.time().schedule(WATCH_AT - 1_000 + random.below(2_000), () -> write(key));
+        }
+        cluster.time().schedule(WATCH_AT, () -> watch("lease/"));
+        if (random.oneIn(2)) {
+            cluster.time().schedule(WATCH_AT + 1_200, this::replaceLeaders);
+        }
+    }
+
+    private void watch(String prefix) {
+        cluster.pickGateway(random)
+                .hub()
+                .hub()
+                .watch(new WatchFilter(Bytes.utf8(prefix), false), Optional.empty(), event -> {
+                    reset |= event instanceof WatchEvent.Reset || event instanceof WatchEvent.Gap;
+                    if (event instanceof WatchEvent.Changed changed) {
+                        changed.changes().stream()
+                                .filter(change -> change.kind() == Change.Kind.EXPIRE)
+                                .forEach(change -> reported.add(change.key()));
+                    }
+                });
+    }
+
+    private void write(Bytes key) {
+        long ttl = random.between(3_500, 4_500);
+        Future<GatewayResult> written = random.oneIn(2)
+                ? put(key, ttl)
+                : put(key, random.oneIn(2) ? 1_000 : 60_000)
+                        .compose(first -> submit(key, new Operation.Action.Touch(ttl)));
+        written.onSuccess(result -> {
+            if (result instanceof GatewayResult.Done done && !done.reply().isDecline()) {
+                cluster.time().schedule(ttl + LIMIT_MILLIS, () -> checkExpired(key));
+            }
+        });
+    }
+
+    private Future<GatewayResult> put(Bytes key, long ttl) {
+        return submit(key, new Operation.Action.Put(key, "", ttl));
+    }
+
+    private Future<GatewayResult> submit(Bytes key, Operation.Action action) {
+        return cluster.pickGateway(random).submit(GatewayRequest.of(key, action));
+    }
+
+    /** Simulated workers need a request to elect a leader. */
+    private void replaceLeaders() {
+        cluster.workers().stream()
+                .flatMap(worker -> worker.process().stream())
+                .flatMap(process -> process.lanes().stream())
+                .forEach(lane -> lane.replicas().ifPresent(replicas -> replicas.resign("the check needs a failover")));
+        for (int i = 0; i < 2 * KEYS; i++) {
+            submit(Bytes.utf8("absent/" + i), new Operation.Action.Get());
+        }
+    }
+
+    private void checkExpired(Bytes key) {
+        int partition = cluster.gateways().get(0).map().orElseThrow().partitionOf(key.array());
+        if (cluster.invariants()
+                .newestChosenRow(partition, key)
+                .filter(row -> !row.isTombstone())
+                .isPresent()) {
+            cluster.invariants().report("watch: " + key + " still exists a second after its expiry");
+        } else if (!reported.contains(key)) {
+            unreported.add(key);
+        }
+    }
+
+    /** The tiny change buffers may overflow. A reset then replaces the events. */
+    Optional<String> violation() {
+        return unreported.isEmpty() || reset
+                ? Optional.empty()
+                : Optional.of("watch: the expiry of " + unreported + " was not reported within a second");
+    }
+}
