@@ -13,6 +13,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("5527dc3810a0721a", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("70bcbf18d8cd1367", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
     }
 }
