@@ -3,6 +3,7 @@ package io.trivet.client;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A key with its value and metadata. Two instances are equal if they have the same key, ETag and expiry. */
 public interface KeyValue {
@@ -35,6 +36,9 @@ public interface KeyValue {
 
     /** Returns 1 for a new key, and one more with each change. The version starts again after a deletion. */
     long version();
+
+    /** Returns the {@link WriteResult#fencingNumber()} of the last change. Lists and watches do not report it. */
+    OptionalLong fencingNumber();
 
     /** Returns the time of the last write, to the second or better. Reads in a batch do not report it. */
     Optional<Instant> modifiedAt();

@@ -122,9 +122,40 @@ public interface TrivetClient {
     /** Returns an empty batch, which sends many operations in few requests. */
     Batch batch();
 
+    /** Returns the lock with this name and a lease of 15 s. */
+    default TrivetLock lock(String name) {
+        return lock(name, new LockOptions());
+    }
+
+    /** Returns the lock with this name. An invalid name or option gives an {@link IllegalArgumentException}. */
+    TrivetLock lock(String name, LockOptions options);
+
+    /** Returns a lock that admits up to {@code permits} holders, with a lease of 15 s. */
+    default TrivetLock semaphore(String name, int permits) {
+        return semaphore(name, permits, new LockOptions());
+    }
+
+    /**
+     * Returns a lock that admits several holders.
+     *
+     * @param permits from 1 to 1,000; if clients disagree, the highest number limits the holders
+     */
+    TrivetLock semaphore(String name, int permits, LockOptions options);
+
+    /** Returns the election with this name and a lease of 15 s. */
+    default LeaderElection election(String name) {
+        return election(name, new LockOptions());
+    }
+
+    /** Returns the election with this name. */
+    LeaderElection election(String name, LockOptions options);
+
     /** Returns the cluster's status and the admin commands. */
     TrivetAdmin admin();
 
-    /** Closes all connections. Calls in progress fail with the type {@code closed}, as not done or unknown. */
+    /**
+     * Releases all locks within the timeout, and closes all connections. Calls in progress fail with the type {@code
+     * closed}, as not done or unknown.
+     */
     Future<Void> close();
 }

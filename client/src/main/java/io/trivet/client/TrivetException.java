@@ -19,6 +19,7 @@ public abstract sealed class TrivetException extends RuntimeException
      * Returns the server's problem type without its prefix, such as {@code key-not-allowed}. The client adds {@code
      * unreachable}, {@code client-overloaded}, {@code no-token}, {@code unexpected-response}, {@code
      * response-too-large}, {@code skipped} and {@code closed}.
+     * Locks add {@code lock-timeout}, {@code lease-expired} and {@code cancelled}.
      */
     public String type() {
         return type;

@@ -8,9 +8,10 @@ import java.util.Optional;
  * @param created whether the key was absent before
  * @param etag the opaque name of the value, for {@link WriteOptions#setIfMatch}
  * @param version 1 for a new key, and one more with each change
+ * @param fencingNumber grows with each change of this key, even across deletion and expiry
  * @param replicas present with {@link WriteOptions#setAcksAll}
  */
-public record WriteResult(boolean created, String etag, long version, Optional<Replicas> replicas) {
+public record WriteResult(boolean created, String etag, long version, long fencingNumber, Optional<Replicas> replicas) {
     /**
      * The progress of a write's replication.
      *

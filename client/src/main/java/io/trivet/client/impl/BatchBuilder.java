@@ -56,6 +56,7 @@ final class BatchBuilder implements Batch {
                 result.getInteger("status") == 201,
                 result.getString("etag"),
                 result.getLong("version"),
+                result.getLong("fencing_number"),
                 Optional.empty());
     }
 

@@ -91,6 +91,16 @@ final class CallDispatcher {
         return context.owner().promise();
     }
 
+    /** Moves a result to the caller's context, unless the client is closed and Vert.x may be closed too. */
+    <T> Future<T> forCaller(Future<T> result) {
+        if (isClosed()) {
+            return result;
+        }
+        Promise<T> moved = callerPromise();
+        result.onComplete(moved);
+        return moved.future();
+    }
+
     /** Returns the deadline of a call that starts now. A null timeout means the client's timeout. */
     long deadline(Duration timeout) {
         return ResponseTimes.now() + OptionsCheck.timeoutMillis(timeout == null ? options.getTimeout() : timeout);

@@ -5,11 +5,14 @@ import io.trivet.client.KeyPage;
 import io.trivet.client.KeyValue;
 import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
+import io.trivet.client.LeaderElection;
 import io.trivet.client.ListOptions;
+import io.trivet.client.LockOptions;
 import io.trivet.client.ReadOptions;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
+import io.trivet.client.TrivetLock;
 import io.trivet.client.ViewOptions;
 import io.trivet.client.WatchOptions;
 import io.trivet.client.WriteOptions;
@@ -23,10 +26,12 @@ import java.util.Optional;
 /** Implements {@link TrivetClient}. It reads all arguments on the caller's thread, so callers can reuse them. */
 public final class ClusterClient implements TrivetClient {
     private final CallDispatcher dispatcher;
+    private final LockManager locks;
 
     /** Use {@link TrivetClient#create(Vertx, TrivetClientOptions)} instead. */
     public ClusterClient(Vertx vertx, TrivetClientOptions options) {
         dispatcher = new CallDispatcher(vertx, new TrivetClientOptions(options));
+        locks = new LockManager(this, dispatcher);
     }
 
     @Override
@@ -95,12 +100,27 @@ public final class ClusterClient implements TrivetClient {
     }
 
     @Override
+    public TrivetLock lock(String name, LockOptions options) {
+        return new QueuedLock(locks, LockSpec.of("lock", name, 1, options));
+    }
+
+    @Override
+    public TrivetLock semaphore(String name, int permits, LockOptions options) {
+        return new QueuedLock(locks, LockSpec.of("semaphore", name, permits, options));
+    }
+
+    @Override
+    public LeaderElection election(String name, LockOptions options) {
+        return new LockElection(locks, LockSpec.of("election", name, 1, options));
+    }
+
+    @Override
     public TrivetAdmin admin() {
         return new AdminRequests(dispatcher);
     }
 
     @Override
     public Future<Void> close() {
-        return dispatcher.close();
+        return locks.releaseAllAndClose();
     }
 }

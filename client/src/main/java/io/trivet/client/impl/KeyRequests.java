@@ -125,7 +125,8 @@ final class KeyRequests {
     private static WriteResult written(NodeResponse response) {
         Optional<WriteResult.Replicas> replicas =
                 Optional.ofNullable(response.headers().get("trivet-replicas")).map(KeyRequests::replicas);
-        return new WriteResult(response.status() == 201, response.etag(), response.version(), replicas);
+        return new WriteResult(
+                response.status() == 201, response.etag(), response.version(), response.fencingNumber(), replicas);
     }
 
     private static WriteResult.Replicas replicas(String fraction) {

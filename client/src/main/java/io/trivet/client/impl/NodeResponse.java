@@ -13,6 +13,7 @@ import java.util.Optional;
 record NodeResponse(int status, MultiMap headers, Buffer body) {
     private static final CharSequence REPLICA = HttpHeaders.createOptimized("trivet-replica");
     private static final CharSequence VERSION = HttpHeaders.createOptimized("trivet-version");
+    static final CharSequence FENCING_NUMBER = HttpHeaders.createOptimized("trivet-fencing-number");
 
     /** Returns the worker that decided the operation, or null if the operation reached none. */
     String replica() {
@@ -30,6 +31,10 @@ record NodeResponse(int status, MultiMap headers, Buffer body) {
 
     long version() {
         return Long.parseLong(require(VERSION));
+    }
+
+    long fencingNumber() {
+        return Long.parseLong(require(FENCING_NUMBER));
     }
 
     String require(CharSequence header) {

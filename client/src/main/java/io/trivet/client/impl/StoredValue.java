@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A key as a node reported it. Times are parsed on demand, because few callers need them. */
 final class StoredValue implements KeyValue {
@@ -17,6 +18,7 @@ final class StoredValue implements KeyValue {
     private final String contentType;
     private final String etag;
     private final long version;
+    private final long fencingNumber;
     private final String modifiedAt;
     private final String expiresAt;
 
@@ -28,6 +30,7 @@ final class StoredValue implements KeyValue {
         contentType = response.headers().get(HttpHeaders.CONTENT_TYPE);
         etag = response.etag();
         version = response.version();
+        fencingNumber = response.headers().contains(NodeResponse.FENCING_NUMBER) ? response.fencingNumber() : 0;
         modifiedAt = response.headers().get(HttpHeaders.LAST_MODIFIED);
         expiresAt = response.headers().get("trivet-expires-at");
     }
@@ -40,6 +43,7 @@ final class StoredValue implements KeyValue {
         contentType = json.getString("type");
         etag = Objects.requireNonNull(json.getString("etag"), "the ETag is missing");
         version = json.getLong("version");
+        fencingNumber = json.getLong("fencing_number", 0L);
         modifiedAt = json.getString("modified_at");
         expiresAt = json.getString("expires_at");
     }
@@ -86,6 +90,11 @@ final class StoredValue implements KeyValue {
     @Override
     public long version() {
         return version;
+    }
+
+    @Override
+    public OptionalLong fencingNumber() {
+        return fencingNumber == 0 ? OptionalLong.empty() : OptionalLong.of(fencingNumber);
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param after the last key of the previous page, or empty for the first page
  */
 public record ListParameters(Bytes after, int limit, boolean values) {
-    /** Distinguishes a page token from a plain key, and lets the format change later. */
+    /** Distinguishes a page token from a plain key, and must stay supported: the Java client's locks build it. */
     private static final byte TOKEN_VERSION = 1;
 
     public static ListParameters of(QueryParameters query, int defaultLimit, int maxLimit) {

@@ -1,0 +1,79 @@
+package io.trivet.client.impl;
+
+import io.trivet.client.WriteOptions;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One request's place among the waiters of a lock. The queue gives the order, and has no part in exclusion. */
+final class WaiterQueue {
+    /** A waiter must call {@link #predecessor} this often, which keeps the ticket key alive. */
+    static final long REFRESH_MILLIS = 30_000;
+
+    private static final Duration TICKET_TTL = Duration.ofMillis(4 * REFRESH_MILLIS);
+
+    private final LockStore store;
+    private final LockSpec spec;
+    private final Consumer<KeyLease> onJoined;
+    private KeyLease place;
+    private boolean first;
+    private long refreshedAt;
+
+    WaiterQueue(LockStore store, LockSpec spec, Consumer<KeyLease> onJoined) {
+        this.store = store;
+        this.spec = spec;
+        this.onJoined = onJoined;
+    }
+
+    /** Reads the ticket key first, because a list has to ask every worker. */
+    Future<Boolean> isEmpty() {
+        return store.get(spec.ticketKey())
+                .compose(tickets -> tickets.isEmpty()
+                        ? Future.succeededFuture(true)
+                        : store.keys(spec.waiterPrefix(), 1).map(List::isEmpty));
+    }
+
+    /** Joins the queue if necessary, and returns the key of the waiter directly ahead. */
+    Future<Optional<String>> predecessor() {
+        return keepPlace()
+                .compose(queued -> first
+                        ? Future.succeededFuture(Optional.empty())
+                        : store.nextKey(spec.waiterPrefix(), place.key()).map(ahead -> {
+                            first = ahead.isEmpty();
+                            return ahead;
+                        }));
+    }
+
+    private Future<?> keepPlace() {
+        if (place == null || !place.isHeld()) {
+            return takeTicket().compose(this::join);
+        }
+        return ResponseTimes.now() - refreshedAt > REFRESH_MILLIS / 2 ? takeTicket() : Future.succeededFuture();
+    }
+
+    private Future<Long> takeTicket() {
+        return store.put(spec.ticketKey(), Buffer.buffer(), new WriteOptions().setTtl(TICKET_TTL))
+                .map(written -> {
+                    refreshedAt = ResponseTimes.now();
+                    return written.fencingNumber();
+                });
+    }
+
+    private Future<Void> join(long ticket) {
+        return store.claim(spec, spec.waiterKey(ticket), 0).map(claimed -> {
+            // Only a recovery from a lost quorum can repeat a ticket.
+            place = claimed.orElseThrow(() -> Problem.local("unavailable", "Another waiter has the same ticket.")
+                    .toNotDone());
+            first = false;
+            onJoined.accept(place);
+            return null;
+        });
+    }
+
+    Future<Void> leave() {
+        return place == null ? Future.succeededFuture() : place.end();
+    }
+}
