@@ -1,0 +1,81 @@
+package io.trivet.client;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.junit5.TrivetCluster;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+
+/** Gives lock tests their clients. Long leases keep a slow machine from causing losses. */
+@Timeout(120)
+abstract class LockFixture {
+    static final Duration MINUTE = Duration.ofMinutes(1);
+    static final LockOptions LONG = new LockOptions().setLease(Duration.ofHours(1));
+    static final LockOptions SHORT = new LockOptions().setLease(Duration.ofSeconds(1));
+
+    TrivetCluster cluster;
+    TrivetClient client;
+    private final List<TrivetClient> others = new ArrayList<>();
+
+    @BeforeEach
+    void connect(TrivetCluster shared, TrivetClient first) {
+        cluster = shared;
+        client = first;
+    }
+
+    @AfterEach
+    void closeClients() {
+        others.forEach(other -> other.close().await());
+    }
+
+    TrivetClient newClient() {
+        return newClient(cluster.clientOptions());
+    }
+
+    TrivetClient newClient(TrivetClientOptions options) {
+        TrivetClient other = TrivetClient.create(cluster.vertx(), options);
+        others.add(other);
+        return other;
+    }
+
+    /** Returns the keys that contain the text. */
+    List<KeyValue> keys(String text) {
+        return client.list("").await().entries().stream()
+                .filter(entry -> entry.key().contains(text))
+                .toList();
+    }
+
+    void awaitWaiters(int count) {
+        awaitTrue(() -> keys(".waiter.").size() == count);
+    }
+
+    /** Ends before a waiter's periodic attempt, which would hide a missed event. */
+    static Lease granted(LockRequest request) {
+        return request.lease().timeout(25, TimeUnit.SECONDS).await();
+    }
+
+    static Future<String> lossOf(Lease lease) {
+        return Future.future(loss -> lease.onLost(loss::complete));
+    }
+
+    static String refusal(Future<?> call) {
+        return assertThrows(NotDoneException.class, call::await).type();
+    }
+
+    static void awaitTrue(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + MINUTE.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() < deadline, "The condition did not become true.");
+            LockSupport.parkNanos(10_000_000);
+        }
+    }
+}
