@@ -101,12 +101,31 @@ quietly() {
 }
 
 maven() {
-  cd "$root" && exec ./mvnw -B -q -pl deploy -am package -DskipTests
+  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package -DskipTests
 }
 
 # Escapes a text for use in a regular expression.
 as_pattern() {
   printf '%s\n' "$1" | sed 's/[][\.*^$+?(){}|]/\\&/g'
+}
+
+# build_module MODULE STAMP: the caller must hold the lock.
+build_module() {
+  local module=$1 stamp=$2
+  if ! "$java" --list-modules | grep -q '^jdk.compiler'; then
+    echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer," \
+      "or point JAVA_HOME to it." >&2
+    exit 2
+  fi
+  # Take the timestamp before the build, so that edits during the build trigger another one.
+  touch "$stamp.new"
+  : >"$log"
+  if ! quietly "Building Trivet (the first build needs a network and a few minutes)" maven "$module"; then
+    tail -n 30 "$log" >&2
+    echo "The build failed. The full output is in $log." >&2
+    exit 2
+  fi
+  mv "$stamp.new" "$stamp"
 }
 
 build() {
@@ -118,20 +137,7 @@ build() {
         "Stop it first, for example with 'deploy/local down'." >&2
       exit 2
     fi
-    if ! "$java" --list-modules | grep -q '^jdk.compiler'; then
-      echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer," \
-        "or point JAVA_HOME to it." >&2
-      exit 2
-    fi
-    # Take the timestamp before the build, so that edits during the build trigger another one.
-    touch "$stamp.new"
-    : >"$log"
-    if ! quietly "Building Trivet (the first build needs a network and a few minutes)" maven; then
-      tail -n 30 "$log" >&2
-      echo "The build failed. The full output is in $log." >&2
-      exit 2
-    fi
-    mv "$stamp.new" "$stamp"
+    build_module deploy "$stamp"
   fi
   release_lock
 }

@@ -45,7 +45,7 @@ public final class RecoverEndpoint implements Endpoint {
         request.audit().ifPresent(audit -> audit.setWorkers(names.namesOf(lost)));
         String clusterId = map.clusterId().toString();
         if (!clusterId.equalsIgnoreCase(body.confirm)) {
-            // deploy/local prints this text up to "Nothing was changed."
+            // deploy/local and "trivet recover" print this text up to "Nothing was changed."
             String detail = describeLoss(map, lost)
                     + " Nothing was changed. To proceed, repeat the request with \"confirm\": \"" + clusterId
                     + "\", which is the id of this cluster.";

@@ -1,0 +1,81 @@
+package io.trivet.cli;
+
+import io.trivet.client.OutcomeUnknownException;
+import io.trivet.client.TrivetException;
+import java.util.Map;
+
+/** Ends a command with a message and an exit code. Scripts depend on the codes, so never change them. */
+final class CliFailure extends RuntimeException {
+    static final int LOCAL = 1;
+    static final int USAGE = 2;
+    static final int NOT_FOUND = 3;
+    static final int CONDITION_FAILED = 4;
+    static final int NOT_DONE = 5;
+    static final int UNKNOWN = 6;
+    static final int LOCK_LOST = 7;
+    static final int NOT_READY = 8;
+    static final int CANNOT_RUN = 127;
+    static final int CLOSED_PIPE = 141;
+
+    private static final Map<String, String> CLIENT_OPTIONS = Map.of(
+            "addresses",
+            "--url (TRIVET_URL)",
+            "token",
+            "--token-file (TRIVET_TOKEN)",
+            "caPath",
+            "--cacert (TRIVET_CACERT)",
+            "certPath",
+            "--cert (TRIVET_CERT)",
+            "keyPath",
+            "--key (TRIVET_KEY)",
+            "timeout",
+            "--timeout",
+            "ifMatch",
+            "--if-match",
+            "contentType",
+            "--content-type",
+            "lease",
+            "--lease",
+            "prefix",
+            "--prefix");
+
+    private final int exitCode;
+
+    CliFailure(int exitCode, String message) {
+        super(message);
+        this.exitCode = exitCode;
+    }
+
+    static CliFailure usage(String message) {
+        return new CliFailure(USAGE, message);
+    }
+
+    static CliFailure of(TrivetException failure) {
+        if (failure instanceof OutcomeUnknownException unknown) {
+            String retry = unknown.idempotencyKey()
+                    .map(key -> " To retry safely, add: --idempotency-key " + key)
+                    .orElse("");
+            return new CliFailure(UNKNOWN, failure.getMessage() + retry);
+        }
+        int code = switch (failure.type()) {
+            case "no-such-key", "no-such-worker" -> NOT_FOUND;
+            case "precondition-failed", "lock-timeout" -> CONDITION_FAILED;
+            default -> NOT_DONE;
+        };
+        String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";
+        return new CliFailure(code, failure.getMessage() + hint);
+    }
+
+    /** Replaces the Java client's names of options with the names on the command line. */
+    static CliFailure ofClientOption(IllegalArgumentException invalid) {
+        String message = String.valueOf(invalid.getMessage());
+        for (Map.Entry<String, String> option : CLIENT_OPTIONS.entrySet()) {
+            message = message.replace("'" + option.getKey() + "'", option.getValue());
+        }
+        return usage(message);
+    }
+
+    int exitCode() {
+        return exitCode;
+    }
+}

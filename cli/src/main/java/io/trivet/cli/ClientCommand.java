@@ -1,0 +1,50 @@
+package io.trivet.cli;
+
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** A command that calls a cluster. It has a client for as long as it runs. */
+@Command(
+        footerHeading = "%nExamples:%n",
+        parameterListHeading = "%n",
+        optionListHeading = "%nOptions:%n",
+        sortOptions = false,
+        abbreviateSynopsis = true)
+abstract class ClientCommand {
+    @Mixin
+    SharedOptions shared;
+
+    StandardStreams streams;
+    Vertx vertx;
+    TrivetClient client;
+
+    /** Returns the exit code, or throws a {@link CliFailure} or a failure of the client. */
+    abstract int run();
+
+    final int execute(CliRuntime runtime, Map<String, String> environment, StandardStreams streams) {
+        TrivetClientOptions options = shared.toClientOptions(environment);
+        this.streams = streams;
+        vertx = runtime.vertx();
+        client = TrivetClient.create(vertx, options);
+        try {
+            return run();
+        } finally {
+            client.close().await();
+        }
+    }
+
+    /** Reports a change. Without JSON, a script gets only the exit code. */
+    final int done(JsonObject result, String message) {
+        if (shared.json()) {
+            streams.printJson(result);
+        } else {
+            streams.tellPerson(PrintableText.line(message));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,41 @@
+package io.trivet.cli;
+
+import io.trivet.client.KeyValue;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+
+/** Formats a key with its value. The JSON has the same field names as a list of the HTTP API. */
+final class EntryFormat {
+    private EntryFormat() {}
+
+    static JsonObject json(KeyValue entry) {
+        JsonObject json = JsonObject.of("key", entry.key());
+        if (entry.hasValue()) {
+            json.put(
+                    "value",
+                    isText(entry)
+                            ? JsonObject.of("text", entry.text())
+                            : JsonObject.of(
+                                    "base64",
+                                    Base64.getEncoder()
+                                            .encodeToString(entry.value().getBytes())));
+        }
+        json.put("size", entry.size())
+                .put("type", entry.contentType())
+                .put("etag", entry.etag())
+                .put("version", entry.version());
+        entry.expiresAt().ifPresent(time -> json.put("expires_at", time.toString()));
+        return json;
+    }
+
+    static String text(KeyValue entry) {
+        return isText(entry) ? entry.text() : "(" + entry.size() + " bytes of binary data)";
+    }
+
+    private static boolean isText(KeyValue entry) {
+        return Arrays.equals(
+                entry.text().getBytes(StandardCharsets.UTF_8), entry.value().getBytes());
+    }
+}

@@ -1,0 +1,196 @@
+package io.trivet.cli;
+
+import io.trivet.client.KeyValue;
+import io.trivet.client.WriteOptions;
+import io.trivet.client.WriteResult;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for a single key. */
+final class KeyCommands {
+    private KeyCommands() {}
+
+    abstract static class OnKey extends ClientCommand {
+        @Parameters(index = "0", paramLabel = "KEY", description = "Up to 1,024 bytes of UTF-8.")
+        String key;
+
+        CliFailure notFound() {
+            return new CliFailure(CliFailure.NOT_FOUND, "The key '" + PrintableText.line(key) + "' does not exist.");
+        }
+    }
+
+    abstract static class Write extends OnKey {
+        @Option(
+                names = "--if-match",
+                paramLabel = "ETAG",
+                description = "Requires this ETag. '*' requires that the key exists.")
+        private String ifMatch;
+
+        @Option(
+                names = "--idempotency-key",
+                paramLabel = "UUID",
+                description = "Repeats a write whose outcome was unknown.")
+        private UUID idempotencyKey;
+
+        WriteOptions options() {
+            // A shell removes the quotes of an ETag that was pasted.
+            boolean bare = ifMatch != null && ifMatch.matches("[\\w-]+");
+            return new WriteOptions()
+                    .setIfMatch(bare ? '"' + ifMatch + '"' : ifMatch)
+                    .setIdempotencyKey(idempotencyKey);
+        }
+    }
+
+    @Command(
+            description = {
+                "Prints the value of a key.",
+                "A file or a pipe gets the exact bytes, without a final line feed."
+            },
+            footer = {
+                "  trivet get greeting",
+                "  trivet get logo > logo.png",
+                "  trivet get greeting -o json | jq -r .etag"
+            })
+    static final class Get extends OnKey {
+        @Override
+        int run() {
+            KeyValue entry = client.get(key).await().orElseThrow(this::notFound);
+            if (shared.json()) {
+                streams.printJson(EntryFormat.json(entry));
+            } else if (streams.outputIsTerminal()) {
+                streams.printUnescaped(
+                        PrintableText.lines(EntryFormat.text(entry)).replaceFirst("\n\\z", ""));
+            } else {
+                streams.write(entry.value().getBytes());
+            }
+            return 0;
+        }
+    }
+
+    @Command(
+            description = "Stores a value from an argument, a file or standard input.",
+            footer = {
+                "  trivet put greeting hello",
+                "  trivet put logo --file logo.png --content-type image/png",
+                "  date | trivet put started --ttl 1h --if-absent",
+                "  trivet put flags -- --verbose"
+            })
+    static final class Put extends Write {
+        /** The highest MAX_VALUE_SIZE that a node can have. */
+        private static final int MAX_MIB = 2;
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "VALUE",
+                description = "The value. Default: standard input.")
+        private String value;
+
+        @Option(names = "--if-absent", description = "Requires that the key does not exist.")
+        private boolean ifAbsent;
+
+        @Option(
+                names = {"-f", "--file"},
+                paramLabel = "FILE",
+                description = "Reads the value from a file; - is standard input.")
+        private File file;
+
+        @Option(
+                names = "--ttl",
+                paramLabel = "TIME",
+                converter = DurationArgument.class,
+                description = "Lets the key expire, for example after 30s or 7d.")
+        private Duration ttl;
+
+        @Option(
+                names = "--content-type",
+                paramLabel = "TYPE",
+                description = "Default: text/plain for an argument, otherwise application/octet-stream.")
+        private String contentType;
+
+        @Override
+        int run() {
+            WriteOptions options =
+                    options().setTtl(ttl).setContentType(contentType).setIfNoneMatch(ifAbsent ? "*" : null);
+            if (value != null && file != null) {
+                throw CliFailure.usage("Give either VALUE or --file, not both.");
+            }
+            if (ifAbsent && options.getIfMatch() != null) {
+                throw CliFailure.usage("Give either --if-absent or --if-match, not both.");
+            }
+            WriteResult result =
+                    (value == null ? client.put(key, readValue(), options) : client.put(key, value, options)).await();
+            return done(
+                    JsonObject.of(
+                            "key",
+                            key,
+                            "created",
+                            result.created(),
+                            "etag",
+                            result.etag(),
+                            "version",
+                            result.version()),
+                    (result.created() ? "Created '" : "Replaced '") + key + "'.");
+        }
+
+        private Buffer readValue() {
+            if (file == null && streams.inputIsTerminal()) {
+                throw CliFailure.usage("The value is missing. Give it as an argument, with --file, or through a pipe.");
+            }
+            boolean piped = file == null || file.getPath().equals("-");
+            // Without the buffer, Java 17 tries to seek, which fails on a named pipe.
+            try (InputStream in = piped ? streams.input() : new BufferedInputStream(new FileInputStream(file))) {
+                byte[] bytes = in.readNBytes((MAX_MIB << 20) + 1);
+                if (bytes.length > MAX_MIB << 20) {
+                    throw new CliFailure(
+                            CliFailure.NOT_DONE, "The value is larger than " + MAX_MIB + " MiB. Nothing was changed.");
+                }
+                return Buffer.buffer(bytes);
+            } catch (IOException failure) {
+                throw CliFailure.usage("Cannot read the value: " + failure.getMessage() + ". Nothing was changed.");
+            }
+        }
+    }
+
+    @Command(
+            description = "Deletes a key.",
+            footer = {"  trivet delete greeting", "  trivet delete greeting --if-match \"$etag\""})
+    static final class Delete extends Write {
+        @Override
+        int run() {
+            if (!client.delete(key, options()).await()) {
+                throw notFound();
+            }
+            return done(JsonObject.of("key", key, "deleted", true), "Deleted '" + key + "'.");
+        }
+    }
+
+    @Command(
+            description = {"Adds to a counter, and prints the sum.", "An absent key counts as 0."},
+            footer = {"  trivet increment visits", "  trivet increment stock -5"})
+    static final class Increment extends Write {
+        @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "A 64-bit integer. Default: 1.")
+        private long amount = 1;
+
+        @Override
+        int run() {
+            long sum = client.increment(key, amount, options()).await();
+            if (shared.json()) {
+                streams.printJson(JsonObject.of("key", key, "value", sum));
+            } else {
+                streams.printFields(Long.toString(sum));
+            }
+            return 0;
+        }
+    }
+}

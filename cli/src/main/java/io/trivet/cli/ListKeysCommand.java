@@ -1,0 +1,73 @@
+package io.trivet.cli;
+
+import io.trivet.client.KeyPage;
+import io.trivet.client.KeyValue;
+import io.trivet.client.ListOptions;
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints each page as it arrives, so that a list of any length needs little memory. */
+@Command(
+        description = "Lists keys in byte order, one on each line.",
+        footer = {"  trivet list config/ --values", "  trivet list tmp/ -0 | xargs -0 -n 1 trivet delete --"})
+final class ListKeysCommand extends ClientCommand {
+    private static final int PAGE_KEYS = 1_000;
+
+    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of the keys. Default: all keys.")
+    private String prefix = "";
+
+    @Option(names = "--values", description = "Also prints the values.")
+    private boolean values;
+
+    @Option(names = "--limit", paramLabel = "N", description = "Stops after this many keys.")
+    private long limit = Long.MAX_VALUE;
+
+    @Option(
+            names = {"-0", "--null"},
+            description = "Prints exact keys that end with a NUL byte.")
+    private boolean exact;
+
+    @Override
+    int run() {
+        if (limit < 1) {
+            throw CliFailure.usage("--limit must be at least 1.");
+        }
+        if (exact && (values || shared.json() || streams.outputIsTerminal())) {
+            throw CliFailure.usage("--null needs a pipe or a file, and cannot be combined with --values or JSON.");
+        }
+        ListOptions options = new ListOptions().setValues(values);
+        long left = limit;
+        do {
+            KeyPage page = client.list(prefix, options.setLimit((int) Math.min(left, PAGE_KEYS)))
+                    .await();
+            page.entries().forEach(this::print);
+            left -= page.entries().size();
+            options.setAfter(page.next().orElse(null));
+        } while (left > 0 && options.getAfter() != null);
+        return 0;
+    }
+
+    private void print(KeyValue entry) {
+        if (exact) {
+            printExact(entry.key());
+        } else if (shared.json()) {
+            streams.printJson(EntryFormat.json(entry));
+        } else if (values) {
+            streams.printFields(entry.key(), EntryFormat.text(entry));
+        } else {
+            streams.printFields(entry.key());
+        }
+    }
+
+    private void printExact(String key) {
+        // The reader would take the rest of such a key for another key, even one outside the prefix.
+        if (key.indexOf(0) >= 0) {
+            throw new CliFailure(
+                    CliFailure.LOCAL,
+                    "The key '" + PrintableText.line(key) + "' contains a NUL byte. Use --output json.");
+        }
+        streams.write((key + '\0').getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,133 @@
+package io.trivet.cli;
+
+import io.trivet.client.Lease;
+import io.trivet.client.LockOptions;
+import io.trivet.client.TrivetException;
+import io.trivet.client.TrivetLock;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Holds a lock for as long as a child process runs. */
+@Command(
+        customSynopsis = "trivet lock [OPTIONS] NAME -- COMMAND...",
+        description = {
+            "Runs a command while holding a lock.",
+            "The command gets TRIVET_FENCING_NUMBER, and you get its exit code. If the lock",
+            "is lost, the command and its descendants are stopped, and the exit code is 7."
+        },
+        footer = {
+            "  trivet lock nightly -- ./backup.sh --full",
+            "  trivet lock nightly --wait 0 -- sh -c 'echo $TRIVET_FENCING_NUMBER'"
+        })
+final class LockCommand extends ClientCommand {
+    private final CompletableFuture<Integer> interrupted = new CompletableFuture<>();
+    private SupervisedCommand child;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
+    private String name;
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
+    private List<String> command;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = DurationArgument.class,
+            description = "Gives up after this time, with exit code 4. Default: no limit.")
+    private Duration wait;
+
+    @Option(
+            names = "--lease",
+            paramLabel = "TIME",
+            converter = DurationArgument.class,
+            description = "How long a dead holder blocks others. Default: 15s.")
+    private Duration leaseLength = Duration.ofSeconds(15);
+
+    @Option(
+            names = "--kill-after",
+            paramLabel = "TIME",
+            converter = DurationArgument.class,
+            description = "The time between TERM and KILL. Default: a tenth of the lease.")
+    private Duration killAfter;
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the lock's keys. Default: locks/.")
+    private String prefix = "locks/";
+
+    @Override
+    int run() {
+        List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+        int separator = arguments.indexOf("--");
+        if (separator < 0 || separator >= arguments.size() - command.size()) {
+            throw CliFailure.usage("Put -- before the command, so that trivet does not take the command's options.");
+        }
+        String owner = System.getProperty("user.name") + ", process "
+                + ProcessHandle.current().pid();
+        TrivetLock lock = client.lock(
+                name, new LockOptions().setLease(leaseLength).setPrefix(prefix).setOwner(owner));
+        ProcessSignal.handleAll(this::onSignal);
+        Future<Lease> acquired = wait == null ? acquireWithoutLimit(lock) : lock.acquire(wait);
+        CompletableFuture.anyOf(
+                        interrupted,
+                        acquired.otherwiseEmpty().toCompletionStage().toCompletableFuture())
+                .join();
+        synchronized (this) {
+            if (interrupted.isDone()) {
+                // Closing the client leaves the lock's queue.
+                return interrupted.join();
+            }
+            child = new SupervisedCommand(command, acquired.await().fencingNumber());
+        }
+        return supervise(acquired.result());
+    }
+
+    /** The first attempt has a timeout, so that a wrong URL does not look like a busy lock. */
+    private Future<Lease> acquireWithoutLimit(TrivetLock lock) {
+        return lock.tryAcquire().compose(lease -> {
+            if (lease.isPresent()) {
+                return Future.succeededFuture(lease.get());
+            }
+            vertx.executeBlocking(Executors.callable(() -> streams.tellPerson("Waiting for the lock '" + name + "'.")));
+            return lock.request().lease();
+        });
+    }
+
+    private synchronized void onSignal(ProcessSignal signal) {
+        if (child == null) {
+            interrupted.complete(signal.exitCode());
+        } else if (!signal.name().equals("INT") || !streams.inputIsTerminal()) {
+            // A terminal sends Ctrl-C to the command too, and many programs skip their cleanup at a second INT.
+            child.send(signal);
+        }
+    }
+
+    private int supervise(Lease lease) {
+        CompletableFuture<String> lost = new CompletableFuture<>();
+        lease.onLost(lost::complete);
+        CompletableFuture<Integer> exit = child.exitCode();
+        CompletableFuture.anyOf(exit, lost).join();
+        boolean held = lease.isHeld();
+        child.stop(killAfter == null ? leaseLength.dividedBy(10) : killAfter);
+        if (!held) {
+            throw new CliFailure(
+                    CliFailure.LOCK_LOST,
+                    lost.getNow("The lock is lost.") + " The command has ended, and its work may be incomplete.");
+        }
+        try {
+            lease.release().await();
+        } catch (TrivetException failure) {
+            streams.tell("The lock may stay taken until its lease expires. " + failure.getMessage());
+        }
+        return exit.join();
+    }
+}

@@ -1,0 +1,194 @@
+package io.trivet.cli;
+
+import io.trivet.certs.CertsCommand;
+import io.trivet.client.TrivetException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Parses the arguments, runs one command, and turns its failure into a message and an exit code. */
+@Command(
+        name = "trivet",
+        description = "Reads and writes the keys of a Trivet cluster, and manages its workers.",
+        customSynopsis = "trivet COMMAND [OPTIONS] [ARGUMENTS]",
+        mixinStandardHelpOptions = true,
+        commandListHeading = "%nCommands:%n",
+        footer = {
+            "%nExamples:",
+            "  export TRIVET_URL=http://localhost:8000",
+            "  trivet put greeting hello",
+            "  trivet get greeting",
+            "  trivet lock nightly -- ./backup.sh",
+            "  trivet put --help",
+            "%nExit codes:",
+            "  0 done           3 not found          6 outcome unknown",
+            "  1 local failure  4 condition failed   7 lock lost",
+            "  2 wrong usage    5 not done           8 cluster not ready"
+        })
+public final class TrivetCli {
+    private final StandardStreams streams;
+    private final Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+
+    TrivetCli(StandardStreams streams) {
+        this.streams = streams;
+        commands.put("get", KeyCommands.Get::new);
+        commands.put("put", KeyCommands.Put::new);
+        commands.put("delete", KeyCommands.Delete::new);
+        commands.put("increment", KeyCommands.Increment::new);
+        commands.put("list", ListKeysCommand::new);
+        commands.put("watch", WatchKeysCommand::new);
+        commands.put("lock", LockCommand::new);
+        commands.put("status", StatusCommands.Status::new);
+        commands.put("workers", StatusCommands.Workers::new);
+        commands.put("drain", WorkerCommands.Drain::new);
+        commands.put("undrain", WorkerCommands.Undrain::new);
+        commands.put("remove", WorkerCommands.Remove::new);
+        commands.put("rebalance", WorkerCommands.Rebalance::new);
+        commands.put("recover", WorkerCommands.Recover::new);
+    }
+
+    public static void main(String[] arguments) {
+        CliRuntime.configureLibraries();
+        int code;
+        try (CliRuntime runtime = CliRuntime.start()) {
+            code = new TrivetCli(StandardStreams.ofProcess()).run(runtime, System.getenv(), List.of(arguments));
+        }
+        System.exit(code);
+    }
+
+    int run(CliRuntime runtime, Map<String, String> environment, List<String> arguments) {
+        try {
+            requireUtf8(arguments);
+            CommandLine parser = parse(withCommandFirst(arguments));
+            if (CommandLine.printHelpIfRequested(parser.getParseResult())) {
+                return 0;
+            }
+            List<CommandLine> path = parser.getParseResult().asCommandLineList();
+            Object command = path.get(path.size() - 1).getCommand();
+            return command instanceof ClientCommand remote
+                    ? remote.execute(runtime, environment, streams)
+                    : parser.getExecutionStrategy().execute(parser.getParseResult());
+        } catch (ParameterException wrong) {
+            streams.tell(wrong.getMessage());
+            if (wrong instanceof UnmatchedArgumentException unmatched
+                    && !unmatched.getSuggestions().isEmpty()) {
+                streams.tell("Did you mean '" + unmatched.getSuggestions().get(0) + "'?");
+            }
+            streams.tell("See '" + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
+            return CliFailure.USAGE;
+        } catch (TrivetException failure) {
+            return report(CliFailure.of(failure));
+        } catch (IllegalArgumentException invalid) {
+            return report(CliFailure.ofClientOption(invalid));
+        } catch (CliFailure failure) {
+            return report(failure);
+        }
+    }
+
+    private int report(CliFailure failure) {
+        if (failure.exitCode() != CliFailure.CLOSED_PIPE) {
+            streams.tell(failure.getMessage());
+        }
+        return failure.exitCode();
+    }
+
+    /** Java replaces bytes that it cannot decode, which would silently change a key or a value. */
+    private static void requireUtf8(List<String> arguments) {
+        for (String argument : arguments) {
+            if (argument.indexOf('\uFFFD') >= 0) {
+                throw CliFailure.usage("An argument is not valid UTF-8, or the locale C.UTF-8 is missing."
+                        + " Pass a binary value with --file.");
+            }
+        }
+    }
+
+    /** Allows the shared options before the command, as in "trivet --url URL get KEY". */
+    private List<String> withCommandFirst(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return List.of("--help");
+        }
+        int position = 0;
+        while (position < arguments.size() && arguments.get(position).startsWith("-")) {
+            OptionSpec option =
+                    CommandSpec.forAnnotatedObject(new SharedOptions()).findOption(arguments.get(position));
+            position += option == null ? 1 : 1 + option.arity().min();
+        }
+        List<String> ordered = new ArrayList<>(arguments);
+        if (position < arguments.size() && commands.containsKey(arguments.get(position))) {
+            ordered.add(0, ordered.remove(position));
+        }
+        return ordered;
+    }
+
+    /** Builds only the command that runs, because picocli needs several milliseconds for each command. */
+    private CommandLine parse(List<String> arguments) {
+        Supplier<Object> command = commands.get(arguments.get(0));
+        CommandLine parser = command == null
+                ? allCommands()
+                : new CommandLine(command.get()).setCommandName("trivet " + arguments.get(0));
+        parser.setExpandAtFiles(false)
+                .setOverwrittenOptionsAllowed(true)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setColorScheme(CommandLine.Help.defaultColorScheme(streams.hasColours() ? Ansi.ON : Ansi.OFF))
+                .setOut(streams.outputWriter())
+                .setErr(streams.errorWriter())
+                .parseArgs(arguments
+                        .subList(command == null ? 0 : 1, arguments.size())
+                        .toArray(new String[0]));
+        return parser;
+    }
+
+    private CommandLine allCommands() {
+        CommandLine root = new CommandLine(this);
+        String version = TrivetCli.class.getPackage().getImplementationVersion();
+        root.getCommandSpec().version("trivet " + Objects.requireNonNullElse(version, "(not packaged)"));
+        commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
+        return root.addSubcommand(new CertsCommand())
+                .addSubcommand(new Completion())
+                .addSubcommand(new HelpCommand());
+    }
+
+    @Command(
+            name = "completion",
+            description = "Prints the completion script for bash or zsh.",
+            footer = {"%nExamples:", "  source <(trivet completion bash)", "  source <(trivet completion zsh)"})
+    static final class Completion implements Runnable {
+        @Spec
+        private CommandSpec spec;
+
+        @Option(
+                names = {"-h", "--help"},
+                usageHelp = true,
+                description = "Shows this help.")
+        private boolean help;
+
+        @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
+        private String shell;
+
+        @Override
+        public void run() {
+            if (!List.of("bash", "zsh").contains(shell)) {
+                throw new ParameterException(spec.commandLine(), "SHELL must be bash or zsh.");
+            }
+            // The same script serves both shells.
+            spec.commandLine()
+                    .getOut()
+                    .println(AutoComplete.bash("trivet", spec.root().commandLine()));
+        }
+    }
+}

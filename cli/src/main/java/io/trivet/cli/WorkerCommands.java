@@ -1,0 +1,113 @@
+package io.trivet.cli;
+
+import io.trivet.client.NotDoneException;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The admin commands, which change the workers that hold replicas. */
+final class WorkerCommands {
+    private WorkerCommands() {}
+
+    abstract static class OnWorker extends MovingCommand {
+        @Parameters(paramLabel = "WORKER", description = "A name from 'trivet workers'.")
+        String worker;
+    }
+
+    @Command(
+            description = "Moves all replicas away from a worker.",
+            footer = {"  trivet drain w4 && trivet remove w4", "  trivet drain w4 --wait 0"})
+    static final class Drain extends OnWorker {
+        @Override
+        Future<JsonObject> send() {
+            return client.admin().drain(worker);
+        }
+
+        @Override
+        int remaining(JsonObject cluster) {
+            return StatusCommands.objects(cluster, "nodes")
+                    .filter(node -> worker.equals(node.getString("name")) || worker.equals(node.getString("number")))
+                    .mapToInt(node ->
+                            Math.max(node.getInteger("replicas", 0), node.getBoolean("map_voter", false) ? 1 : 0))
+                    .max()
+                    .orElseGet(() -> super.remaining(cluster));
+        }
+    }
+
+    @Command(description = "Allows replicas on a drained worker again.", footer = "  trivet undrain w4")
+    static final class Undrain extends OnWorker {
+        @Override
+        Future<JsonObject> send() {
+            return client.admin().undrain(worker);
+        }
+    }
+
+    @Command(description = "Removes a worker that is drained or down, for good.", footer = "  trivet remove w4")
+    static final class Remove extends OnWorker {
+        @Override
+        Future<JsonObject> send() {
+            return client.admin().remove(worker);
+        }
+    }
+
+    @Command(
+            description = "Rebuilds the replicas of workers that are down, without delay.",
+            footer = "  trivet rebalance")
+    static final class Rebalance extends MovingCommand {
+        @Override
+        Future<JsonObject> send() {
+            return client.admin().rebalance();
+        }
+    }
+
+    @Command(
+            description = {
+                "Continues after a lost quorum. This can lose data.",
+                "Describes the loss first, and asks for your confirmation."
+            },
+            footer = {"  trivet recover w1 w2", "  trivet recover w1 w2 --confirm \"$cluster_id\""})
+    static final class Recover extends MovingCommand {
+        @Parameters(arity = "1..*", paramLabel = "WORKER", description = "The workers that are lost for good.")
+        private List<String> lost;
+
+        @Option(
+                names = "--confirm",
+                paramLabel = "ID",
+                description = "Accepts the loss without a question. Takes the cluster id.")
+        private String clusterId;
+
+        @Override
+        Future<JsonObject> send() {
+            try {
+                return Future.succeededFuture(
+                        client.admin().recover(lost, clusterId).await());
+            } catch (NotDoneException refusal) {
+                if (!refusal.type().equals("not-confirmed")) {
+                    throw refusal;
+                }
+                return client.admin().recover(lost, askForConfirmation(refusal));
+            }
+        }
+
+        private String askForConfirmation(NotDoneException refusal) {
+            String id = refusal.problem().getString("confirm");
+            if (clusterId != null) {
+                throw new CliFailure(
+                        CliFailure.NOT_DONE,
+                        "--confirm is not the id of this cluster. Nothing was changed. Check the URL.");
+            }
+            // The end of the server's text explains the confirmation over HTTP.
+            streams.tell(refusal.getMessage().split(" Nothing was changed\\.")[0]);
+            if (!streams.inputIsTerminal()) {
+                throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + id);
+            }
+            if (!streams.ask("Type 'recover' to go on: ").equals("recover")) {
+                throw new CliFailure(CliFailure.NOT_DONE, "Cancelled. Nothing was changed.");
+            }
+            return id;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.trivet.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.client.TrivetClient;
+import io.trivet.junit5.TrivetCluster;
+import io.trivet.junit5.TrivetExtension;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the launcher script, for everything that needs a real process. */
+@ExtendWith(TrivetExtension.class)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class CliProcessTest {
+    private final String url;
+    private Process process;
+
+    @TempDir
+    Path home;
+
+    CliProcessTest(TrivetCluster cluster) {
+        url = cluster.url("w1");
+    }
+
+    /** Installs a "java" that uses the class path of the tests, and that fails to create a class archive. */
+    @BeforeEach
+    void install() throws IOException {
+        Path bin = Files.createDirectory(home.resolve("bin"));
+        Files.createDirectory(home.resolve("lib"));
+        Files.copy(Path.of("../../cli/src/main/bin/trivet"), bin.resolve("trivet"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(bin.resolve("java"), """
+            #!/usr/bin/env bash
+            [[ $* = *TrivetCli* ]] && exec "$REAL_JAVA/bin/java" "${@/*trivet-cli.jar/$CLASSPATH}"
+            """);
+        assertTrue(bin.resolve("java").toFile().setExecutable(true));
+    }
+
+    @AfterEach
+    void stop() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+
+    private BufferedReader start(String arguments) throws IOException {
+        // Unlike that of Java's own pipe, the output of cat ends only when every writer has ended.
+        Files.writeString(
+                home.resolve("run"), "set -o pipefail; bin/trivet --timeout 30s " + arguments + " 2>&1 | cat");
+        ProcessBuilder builder = new ProcessBuilder("bash", "run").directory(home.toFile());
+        builder.environment().keySet().retainAll(Set.of("PATH"));
+        builder.environment()
+                .putAll(Map.of(
+                        "TRIVET_URL",
+                        url,
+                        "LC_ALL",
+                        "C",
+                        "JAVA_HOME",
+                        home.toString(),
+                        "REAL_JAVA",
+                        System.getProperty("java.home"),
+                        "CLASSPATH",
+                        System.getProperty("java.class.path")));
+        process = builder.start();
+        return process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void lockPassesStreamsSignalsAndTheExitCode(TrivetClient client) throws Exception {
+        BufferedReader out =
+                start("lock grün -- sh -c 'trap \"exit 42\" TERM; sleep 300 & echo € $LC_ALL $TRIVET_FENCING_NUMBER;"
+                        + " read signal; kill -s $signal $PPID; wait'");
+        String line = out.readLine();
+        assertTrue(line.matches("€ C \\d+"), line);
+        assertTrue(client.lock("grün").tryAcquire().await().isEmpty());
+        process.outputWriter().append("TERM\n").flush();
+        assertEquals(42, process.waitFor());
+        assertTrue(client.lock("grün").tryAcquire().await().isPresent());
+    }
+
+    @Test
+    void aLostLockStopsDescendantsThatIgnoreTerm(TrivetCluster cluster) throws Exception {
+        BufferedReader out = start("lock a --lease 6s -- sh -c '(trap \"\" TERM; echo started; sleep 300) & wait'");
+        assertEquals("started", out.readLine());
+        cluster.clear();
+        assertEquals(7, process.waitFor());
+    }
+
+    @Test
+    void aClosedPipeEndsAWatchSilently(TrivetClient client) throws Exception {
+        client.put("a", "x".repeat(500_000)).await();
+        start("watch --existing 2>errors | true");
+        assertEquals(141, process.waitFor());
+        assertEquals("", Files.readString(home.resolve("errors")));
+    }
+}

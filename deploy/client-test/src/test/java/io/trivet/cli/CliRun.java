@@ -1,0 +1,36 @@
+package io.trivet.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** The result of a command that has run inside the test's JVM. */
+record CliRun(int code, byte[] bytes, String err) {
+    static final CliRuntime RUNTIME = CliRuntime.start();
+
+    static CliRun of(String url, String terminals, byte[] input, String line) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = new TrivetCli(new StandardStreams(new ByteArrayInputStream(input), out, err, terminals, false))
+                .run(RUNTIME, Map.of("TRIVET_URL", url), List.of(line.split(" ")));
+        return new CliRun(code, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
+    }
+
+    CliRun exits(int expected) {
+        assertEquals(expected, code, err);
+        return this;
+    }
+
+    String out() {
+        return new String(exits(0).bytes, StandardCharsets.UTF_8);
+    }
+
+    JsonObject json() {
+        return new JsonObject(out());
+    }
+}
