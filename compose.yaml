@@ -53,7 +53,9 @@ x-settings: &settings
   TRIVET_CLUSTER_CERTS: /secrets/certs/node
   # HTTP is open unless you set a token, so all ports are published only on 127.0.0.1.
   TRIVET_HTTP_AUTH: "off"
-  TRIVET_TOKEN: ${TRIVET_TOKEN:-}
+  TRIVET_OPERATOR_TOKEN: ${TRIVET_OPERATOR_TOKEN:-}
+  # A client's token protects nothing. If you set only that token, the nodes refuse to start instead of being open.
+  TRIVET_TOKEN: ${TRIVET_TOKEN:+set}
 
 services:
   # Creates the certificates and the password, and exits. No other service mounts the key of the certificate authority.

@@ -4,7 +4,8 @@ x-settings: &settings
   TRIVET_HTTP_CERTS: /secrets/certs/node
   TRIVET_USERS_FILE: /secrets/users/users.json
   TRIVET_HTTP_AUTH: ""
-  # Otherwise a user's token in your shell would become an operator's token that never expires.
+  # Users replace the shared token.
+  TRIVET_OPERATOR_TOKEN: ""
   TRIVET_TOKEN: ""
 
 x-volumes: &volumes ["users:/secrets/users:ro"]

@@ -18,7 +18,7 @@ detect_cluster() {
   project=$(docker inspect -f '{{index .Config.Labels "com.docker.compose.project"}}' "$controller")
   # The token may be set in .env, which only Compose reads.
   TRIVET_TOKEN=${TRIVET_TOKEN:-$(docker inspect -f '{{range .Config.Env}}{{println .}}{{end}}' "$controller" |
-    sed -n 's/^TRIVET_TOKEN=//p')}
+    sed -n 's/^TRIVET_OPERATOR_TOKEN=//p')}
 }
 
 # A running container without a network counts as isolated.

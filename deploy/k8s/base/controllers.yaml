@@ -42,7 +42,7 @@ spec:
               valueFrom: {configMapKeyRef: {name: settings, key: MORE_HOSTS}}
             - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local
-            - name: TRIVET_TOKEN
+            - name: TRIVET_OPERATOR_TOKEN
               valueFrom: {secretKeyRef: {name: trivet, key: token}}
             # These workers store the cluster map. Scaling down removes the lowest numbers last.
             - {name: TRIVET_MAP_VOTERS, value: "worker-0,worker-1,worker-2"}

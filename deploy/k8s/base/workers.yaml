@@ -64,7 +64,7 @@ spec:
               valueFrom: {configMapKeyRef: {name: settings, key: MORE_HOSTS}}
             - name: TRIVET_ALLOWED_HOSTS
               value: $(MORE_HOSTS),localhost,trivet,trivet.$(NAMESPACE),trivet.$(NAMESPACE).svc,trivet.$(NAMESPACE).svc.cluster.local,$(TRIVET_NAME).workers,$(TRIVET_NAME).workers.$(NAMESPACE),$(TRIVET_NAME).workers.$(NAMESPACE).svc,$(TRIVET_NAME).workers.$(NAMESPACE).svc.cluster.local
-            - name: TRIVET_TOKEN
+            - name: TRIVET_OPERATOR_TOKEN
               valueFrom: {secretKeyRef: {name: trivet, key: token}}
             - name: TRIVET_POSTGRES_PASSWORD
               valueFrom: {secretKeyRef: {name: trivet, key: postgres-password}}

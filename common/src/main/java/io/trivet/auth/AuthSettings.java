@@ -13,10 +13,16 @@ import java.util.Optional;
  *
  * @param token the bearer token of one operator
  * @param off allows a node without users to listen beyond loopback
+ * @param ignoredClientToken whether {@code TRIVET_TOKEN} is set, perhaps in the belief that it protects the node
  */
-public record AuthSettings(Optional<String> token, Optional<Path> usersFile, Optional<OidcSettings> oidc, boolean off) {
+public record AuthSettings(
+        Optional<String> token,
+        Optional<Path> usersFile,
+        Optional<OidcSettings> oidc,
+        boolean off,
+        boolean ignoredClientToken) {
     public static final AuthSettings DEFAULTS =
-            new AuthSettings(Optional.empty(), Optional.empty(), Optional.empty(), false);
+            new AuthSettings(Optional.empty(), Optional.empty(), Optional.empty(), false, false);
 
     private static final Setting<Optional<String>> TOKEN = Setting.optional(
                     "TOKEN",
@@ -46,6 +52,7 @@ public record AuthSettings(Optional<String> token, Optional<Path> usersFile, Opt
                 configuration.get(TOKEN),
                 configuration.get(USERS_FILE),
                 OidcSettings.read(configuration),
-                configuration.get(HTTP_AUTH).isPresent());
+                configuration.get(HTTP_AUTH).isPresent(),
+                configuration.ignoredClientToken());
     }
 }

@@ -60,6 +60,14 @@ public final class NodeAuthentication {
         if (authenticator.isEnabled() && settings.off()) {
             LOG.info("HTTP_AUTH=off is ignored, because a token or users are configured");
         }
+        if (!authenticator.isEnabled() && settings.ignoredClientToken()) {
+            String problem = "TRIVET_TOKEN is set, but it is only for clients and does not protect this node."
+                    + " To require a token, set TRIVET_OPERATOR_TOKEN. Otherwise unset TRIVET_TOKEN.";
+            if (!isLoopback(host)) {
+                throw new InvalidSettingsException(List.of(problem));
+            }
+            LOG.warn(problem);
+        }
         if (isLoopback(host)) {
             return;
         }
@@ -67,7 +75,7 @@ public final class NodeAuthentication {
             if (!settings.off()) {
                 throw new InvalidSettingsException(List.of("HTTP_HOST is " + host
                         + ", so other machines could read and change all keys without a token."
-                        + " Set TOKEN, or set USERS_FILE to a file from 'deploy/users add'."
+                        + " Set TOKEN (TRIVET_OPERATOR_TOKEN), or set USERS_FILE to a file from 'deploy/users add'."
                         + " To serve everyone, set HTTP_AUTH=off."));
             }
             LOG.warn("HTTP_AUTH is off: everyone who reaches the HTTP port can read and change all keys");

@@ -22,9 +22,15 @@ public final class Configuration {
 
     private static final int MAX_TYPOS = 3;
 
-    private final Map<String, String> values;
+    /** These belong to the command line. In particular, a client's token must never become an operator's token. */
+    private static final Set<String> CLIENT_VARIABLES =
+            Set.of("TRIVET_URL", "TRIVET_TOKEN", "TRIVET_CACERT", "TRIVET_CERT", "TRIVET_KEY", "TRIVET_FENCING_NUMBER");
 
-    private Configuration(Map<String, String> values) {
+    private final Map<String, String> values;
+    private final boolean ignoredClientToken;
+
+    private Configuration(Map<String, String> values, boolean ignoredClientToken) {
+        this.ignoredClientToken = ignoredClientToken;
         this.values = new TreeMap<>(values);
     }
 
@@ -45,6 +51,11 @@ public final class Configuration {
         return setting.defaultValue()
                 .orElseThrow(
                         () -> new IllegalStateException("required setting is not in any group: " + setting.name()));
+    }
+
+    /** Returns whether the environment has a {@code TRIVET_TOKEN}. */
+    public boolean ignoredClientToken() {
+        return ignoredClientToken;
     }
 
     /** Returns the explicitly set values for logging, with secrets masked. */
@@ -118,7 +129,8 @@ public final class Configuration {
             readJson(json);
             readEnvironment(environment);
             known.values().forEach(this::check);
-            Configuration configuration = new Configuration(values);
+            Configuration configuration = new Configuration(
+                    values, !environment.getOrDefault("TRIVET_TOKEN", "").isBlank());
             groups.forEach(group -> group.rules().forEach(rule -> check(rule, configuration)));
             if (!problems.isEmpty()) {
                 throw new InvalidSettingsException(problems);
@@ -144,8 +156,9 @@ public final class Configuration {
 
         private void readEnvironment(Map<String, String> environment) {
             for (String variable : new TreeSet<>(environment.keySet())) {
-                if (variable.startsWith(PREFIX)) {
-                    String name = variable.substring(PREFIX.length());
+                if (variable.startsWith(PREFIX) && !CLIENT_VARIABLES.contains(variable)) {
+                    String name =
+                            variable.equals("TRIVET_OPERATOR_TOKEN") ? "TOKEN" : variable.substring(PREFIX.length());
                     if (known.containsKey(name)) {
                         put(name, environment.get(variable));
                     } else {

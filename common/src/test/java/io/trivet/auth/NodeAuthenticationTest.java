@@ -34,8 +34,13 @@ final class NodeAuthenticationTest {
 
     /** Returns whether the started node serves requests without credentials. */
     private static boolean isOpen(String host, JsonObject json) throws TimeoutException {
+        return isOpen(host, json, Map.of());
+    }
+
+    private static boolean isOpen(String host, JsonObject json, Map<String, String> environment)
+            throws TimeoutException {
         AuthSettings settings =
-                AuthSettings.read(Configuration.read(json.put("NAME", "w1"), Map.of(), ServerSettings.groupsWith()));
+                AuthSettings.read(Configuration.read(json.put("NAME", "w1"), environment, ServerSettings.groupsWith()));
         NodeAuthentication node = new NodeAuthentication(VERTX, settings, Optional.empty());
         node.start(host, false).await(20, TimeUnit.SECONDS);
         return node.authenticator().authenticate(new Credentials.None()).succeeded();
@@ -53,6 +58,15 @@ final class NodeAuthenticationTest {
         assertThrows(InvalidSettingsException.class, () -> isOpen(host, JsonObject.of()));
         assertTrue(isOpen(host, JsonObject.of("HTTP_AUTH", "off")));
         assertFalse(isOpen(host, JsonObject.of("HTTP_AUTH", "off", "TOKEN", "secret")));
+    }
+
+    @Test
+    void aClientsTokenIsNotTheNodesToken() throws TimeoutException {
+        Map<String, String> client = Map.of("TRIVET_TOKEN", "secret", "TRIVET_URL", "http://a", "TRIVET_CACERT", "b");
+        assertTrue(isOpen("127.0.0.1", JsonObject.of(), client));
+        assertThrows(
+                InvalidSettingsException.class, () -> isOpen("0.0.0.0", JsonObject.of("HTTP_AUTH", "off"), client));
+        assertFalse(isOpen("0.0.0.0", JsonObject.of(), Map.of("TRIVET_OPERATOR_TOKEN", "a", "TRIVET_TOKEN", "b")));
     }
 
     @Test

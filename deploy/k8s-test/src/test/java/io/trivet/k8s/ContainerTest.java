@@ -112,13 +112,15 @@ final class ContainerTest {
     void leaveSendsTheToken() throws Exception {
         statuses.add(204);
         assertEquals(
-                0, start(Map.of("TRIVET_TOKEN", "secret"), "leave", "60", "0").waitFor());
+                0,
+                start(Map.of("TRIVET_OPERATOR_TOKEN", "secret"), "leave", "60", "0")
+                        .waitFor());
         assertEquals("POST /v1/leave [Bearer secret]", requests.remove());
     }
 
     @Test
     void leaveSendsAGeneratedTokenIfTheNodeHasOnlyUsers() throws Exception {
-        Map<String, String> environment = new HashMap<>(fakeJava("printf %s \"$TRIVET_TOKEN\""));
+        Map<String, String> environment = new HashMap<>(fakeJava("printf %s \"$TRIVET_OPERATOR_TOKEN\""));
         assertEquals("", output(start(environment, "run", "worker")));
 
         environment.put("TRIVET_USERS_FILE", "users.json");

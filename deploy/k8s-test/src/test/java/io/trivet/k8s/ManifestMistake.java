@@ -154,7 +154,7 @@ record ManifestMistake(String problem, String overlay, String original, String r
                 minikube("does not use the mounted certificate", "mountPath: /secrets/certs/node", "mountPath: /certs"),
                 minikube("can read the authority's key", "secretName: trivet-certs", "secretName: trivet-authority"),
                 minikube("Service trivet targets port http, which issuer", "name: trivet-issuer", "name: trivet"),
-                production("has no token", "name: TRIVET_TOKEN", "name: TOKEN"),
+                production("has no token", "name: TRIVET_OPERATOR_TOKEN", "name: TOKEN"),
                 new ManifestMistake(
                         "exactly one writer",
                         "complete",

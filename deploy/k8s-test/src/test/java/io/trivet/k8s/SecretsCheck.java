@@ -32,7 +32,7 @@ final class SecretsCheck implements ManifestCheck {
             Map<String, String> settings = SettingsCheck.environment(manifests, node);
             checkMounts(node, settings, problems);
             checkScheme(manifests, node, settings.containsKey("TRIVET_HTTP_CERTS") ? "https" : "http", problems);
-            problems.require(settings.containsKey("TRIVET_TOKEN"), "%s has no token", node.name());
+            problems.require(settings.containsKey("TRIVET_OPERATOR_TOKEN"), "%s has no token", node.name());
         }
     }
 
