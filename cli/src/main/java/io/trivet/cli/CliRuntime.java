@@ -20,6 +20,7 @@ final class CliRuntime implements AutoCloseable {
         System.setProperty("vertx.disableDnsResolver", "true");
         System.setProperty("io.netty.jfr.enabled", "false");
         System.setProperty("io.netty.noUnsafe", "true");
+        System.setProperty("io.netty.ignoreMaxDirectMemorySize", "true");
         System.setProperty("io.netty.leakDetection.level", "disabled");
         System.setProperty("io.netty.machineId", "00:00:00:00:00:01");
         System.setProperty("io.netty.processId", "1");

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Holds a lock for as long as a child process runs. */
+/** Holds a lock while a child process runs. */
 @Command(
         customSynopsis = "trivet lock [OPTIONS] NAME -- COMMAND...",
         description = {

@@ -38,7 +38,8 @@ public final class StartupTraining {
         request.response()
                 .putHeader("ETag", "\"a\"")
                 .putHeader("Content-Type", "text/plain")
-                .putHeader("Trivet-Version", "1").putHeader("Trivet-Replica", "w1")
+                .putHeader("Trivet-Version", "1")
+                .putHeader("Trivet-Replica", "w1")
                 .putHeader("Trivet-Fencing-Number", "1")
                 .putHeader("Last-Modified", "Thu, 01 Jan 2026 00:00:00 GMT")
                 .end(request.path().equals("/v1/kv") ? "{\"keys\":[]}" : "1");

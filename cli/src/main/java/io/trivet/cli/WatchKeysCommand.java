@@ -44,10 +44,14 @@ final class WatchKeysCommand extends ClientCommand {
                 .await();
         Iterator<KeyEvent> events = watch.blockingStream().iterator();
         long left = limit;
-        while (left > 0 && events.hasNext()) {
-            KeyEvent event = events.next();
-            print(event);
-            left -= event.isChange() ? 1 : 0;
+        try {
+            while (left > 0 && events.hasNext()) {
+                KeyEvent event = events.next();
+                print(event);
+                left -= event.isChange() ? 1 : 0;
+            }
+        } finally {
+            watch.close();
         }
         return 0;
     }
