@@ -58,6 +58,13 @@ class ListQueryTest {
     }
 
     @Test
+    void aForgedPageTokenCannotLeaveThePrefix() {
+        store(0, entry("b", 1, 1, "secret"), entry("m/1", 1, 1, "v"), entry("z", 1, 1, "secret"));
+        assertEquals(List.of("m/1"), keys(list("m/", "a", 10)));
+        assertEquals(List.of(), keys(list("m/", "y", 10)));
+    }
+
+    @Test
     void comparesPrefixesAsBytes() {
         Row row = entry("", 1, 1, "v").row();
         Bytes highest = Bytes.of(new byte[] {'a', -1, -1});
