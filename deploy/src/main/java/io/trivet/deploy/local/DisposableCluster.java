@@ -91,7 +91,13 @@ final class DisposableCluster implements AutoCloseable {
 
     private void startAll() {
         try {
-            starter().startAndAwaitReady(List.copyOf(nodes));
+            if (nodes.size() == 1) {
+                starter().startWithoutWaiting(List.copyOf(nodes));
+                requests.electLeaders(nodes.get(0));
+                starter().awaitReady(List.copyOf(nodes));
+            } else {
+                starter().startAndAwaitReady(List.copyOf(nodes));
+            }
             requests.awaitHealthy(nodes.size());
         } catch (UserError e) {
             // The log files are about to be deleted. The message already has the log of a node that has exited.

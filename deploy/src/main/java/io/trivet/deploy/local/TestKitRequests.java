@@ -23,6 +23,15 @@ record TestKitRequests(ClusterApiClient api, Cancellation cancellation) {
                 () -> api.fetchFromEachNode(path).findFirst().map(json -> json.getString("leader")));
     }
 
+    /** A list makes every partition elect its leader at once. An idle partition would wait for two seconds. */
+    void electLeaders(ManagedProcess onlyNode) {
+        await(
+                onlyNode.name() + " does not serve requests",
+                () -> onlyNode.isRunning()
+                        ? api.fetchFromEachNode("/v1/kv?limit=1&timeout=200ms").findFirst()
+                        : Optional.of(new JsonObject()));
+    }
+
     /** Waits until the given number of nodes see all workers up and all partitions available. */
     void awaitHealthy(int nodes) {
         await(
