@@ -63,6 +63,10 @@ public final class TrivetClusterOptions {
 
     /** Returns a snapshot, which is equal for options that describe the same cluster. */
     JsonObject toJson() {
+        if (!settings.containsKey("TOKEN")
+                && (settings.containsKey("USERS_FILE") || settings.containsKey("OIDC_ISSUER"))) {
+            throw new IllegalArgumentException("The test kit needs access to a cluster with users. Also set TOKEN.");
+        }
         return new JsonObject()
                 .put("workers", workers)
                 .put("controllers", workers > 1 ? Math.max(1, controllers) : controllers)
