@@ -5,6 +5,7 @@ import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.http.HttpApi;
 import io.trivet.http.NodeTelemetry;
@@ -226,15 +227,18 @@ public final class GatewayServer {
                         .average()
                         .orElse(0),
                 (reads, millis) -> search.find(
-                        cluster.map().orElseThrow(),
-                        partitions().limit(reads).boxed().toList(),
-                        millis));
+                        newestMap(), partitions().limit(reads).boxed().toList(), millis));
         health.addReadinessCheck("cluster", () -> membership.notReadyReason().or(warmUp::notReadyReason));
         warmUp.start();
     }
 
     private IntStream partitions() {
-        return IntStream.range(0, cluster.map().orElseThrow().partitions().size());
+        return IntStream.range(0, newestMap().partitions().size());
+    }
+
+    /** A single worker is in its cluster before its first heartbeat, while {@link ClusterStateView} has no map yet. */
+    private ClusterMap newestMap() {
+        return membership.maps().newest().orElseThrow();
     }
 
     /** Stops accepting requests, and gives running requests a short time to finish. */
