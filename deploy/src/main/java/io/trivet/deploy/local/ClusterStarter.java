@@ -166,6 +166,8 @@ final class ClusterStarter {
     static String logTail(ManagedProcess process) {
         try {
             List<String> lines = new String(Files.readAllBytes(process.log()), StandardCharsets.UTF_8)
+                    // A whole stack trace would push its message out of the last lines.
+                    .replaceAll("(\n\tat .*+)(?:\n\tat .*+)++", "$1")
                     .lines()
                     .toList();
             return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
