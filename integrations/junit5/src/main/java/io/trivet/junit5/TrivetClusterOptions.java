@@ -63,7 +63,8 @@ public final class TrivetClusterOptions {
 
     /** Returns a snapshot, which is equal for options that describe the same cluster. */
     JsonObject toJson() {
-        if (!settings.containsKey("TOKEN")
+        if (!secure
+                && !settings.containsKey("TOKEN")
                 && (settings.containsKey("USERS_FILE") || settings.containsKey("OIDC_ISSUER"))) {
             throw new IllegalArgumentException("The test kit needs access to a cluster with users. Also set TOKEN.");
         }
