@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,11 +70,11 @@ abstract class LockFixture {
         return assertThrows(NotDoneException.class, call::await).type();
     }
 
-    static void awaitTrue(BooleanSupplier condition) {
+    void awaitTrue(BooleanSupplier condition) {
         long deadline = System.nanoTime() + MINUTE.toNanos();
         while (!condition.getAsBoolean()) {
             assertTrue(System.nanoTime() < deadline, "The condition did not become true.");
-            LockSupport.parkNanos(10_000_000);
+            cluster.vertx().timer(10).await();
         }
     }
 }
