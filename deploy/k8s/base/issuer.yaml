@@ -37,7 +37,7 @@ spec:
             exec: {command: [test, -e, /tmp/ready]}
             timeoutSeconds: 4
           resources:
-            requests: {cpu: 10m, memory: 128Mi}
+            requests: {cpu: 100m, memory: 128Mi}
             limits: {cpu: "1", memory: 128Mi}
           securityContext:
             runAsUser: 10001
