@@ -237,7 +237,10 @@ final class WatchLoop {
         Problem problem = cause instanceof TrivetException failure
                 ? new Problem(failure.status(), failure.type(), failure.getMessage(), failure.problem())
                 : FailedAttempts.unreachable(cause);
-        if (lastId != null && (connection.status() == 400 || connection.status() == 414)) {
+        if (client.isClosed()) {
+            // A client that another thread closes refuses calls before it tells this loop.
+            end(null);
+        } else if (lastId != null && (connection.status() == 400 || connection.status() == 414)) {
             // The node cannot use the id. A stream without an id starts with a list.
             lastId = null;
         } else if (isPermanent(problem)) {
