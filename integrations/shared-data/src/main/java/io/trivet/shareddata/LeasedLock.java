@@ -1,0 +1,31 @@
+package io.trivet.shareddata;
+
+import io.trivet.client.Lease;
+import io.vertx.core.internal.logging.Logger;
+import io.vertx.core.internal.logging.LoggerFactory;
+import io.vertx.core.shareddata.Lock;
+
+/** A lock from {@code vertx.sharedData()}. The interface of Vert.x cannot report a lost lock, so this class logs it. */
+public final class LeasedLock implements Lock {
+    private static final Logger LOG = LoggerFactory.getLogger(LeasedLock.class);
+
+    private final Lease lease;
+
+    LeasedLock(Lease lease) {
+        this.lease = lease;
+        lease.onLost(reason -> LOG.warn(reason + " Another process may hold the lock now. The lost fencing number is "
+                + lease.fencingNumber() + "."));
+    }
+
+    /** Returns the lease, which has the fencing number and reports a loss. */
+    public Lease lease() {
+        return lease;
+    }
+
+    @Override
+    public void release() {
+        lease.release()
+                .onFailure(cause ->
+                        LOG.warn("Cannot release " + lease + ". The lock becomes free when its lease expires.", cause));
+    }
+}
