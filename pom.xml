@@ -58,6 +58,10 @@
     <jacoco.version>0.8.14</jacoco.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
+    <shedlock.version>7.10.1</shedlock.version>
+    <!-- These two only run the test suites of ShedLock and Vert.x. -->
+    <shedlock-test-support.version>6.6.1</shedlock-test-support.version>
+    <junit4.version>4.13.2</junit4.version>
     <xz.version>1.12</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
@@ -177,6 +181,27 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.javacrumbs.shedlock</groupId>
+        <artifactId>shedlock-core</artifactId>
+        <version>${shedlock.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.javacrumbs.shedlock</groupId>
+        <artifactId>shedlock-test-support</artifactId>
+        <version>${shedlock-test-support.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>junit</groupId>
+        <artifactId>junit</artifactId>
+        <version>${junit4.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
