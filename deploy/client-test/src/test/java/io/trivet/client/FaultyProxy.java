@@ -17,17 +17,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Forwards HTTP to a real node. Its rules select requests by their line, such as {@code PUT /v1/kv/a}. */
-final class FaultyProxy implements AutoCloseable {
+public final class FaultyProxy implements AutoCloseable {
     final List<String> requests = new CopyOnWriteArrayList<>();
     volatile Predicate<String> holdsRequest = line -> false;
-    volatile Predicate<String> dropsResponse = line -> false;
+    public volatile Predicate<String> dropsResponse = line -> false;
 
     private final List<Supplier<Future<HttpClientResponse>>> held = new CopyOnWriteArrayList<>();
     private final String target;
     private final HttpClient http;
     private final HttpServer server;
 
-    FaultyProxy(Vertx vertx, String target) {
+    public FaultyProxy(Vertx vertx, String target) {
         this.target = target;
         http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(100));
         server = vertx.createHttpServer()
@@ -36,7 +36,7 @@ final class FaultyProxy implements AutoCloseable {
                 .await();
     }
 
-    TrivetClientOptions clientOptions() {
+    public TrivetClientOptions clientOptions() {
         return new TrivetClientOptions()
                 .addAddress("http://127.0.0.1:" + server.actualPort())
                 .setLoadBalancer(true);
