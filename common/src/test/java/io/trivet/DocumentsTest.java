@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the links and class names in the documents still lead somewhere. */
 final class DocumentsTest {
-    private static final Set<String> HTTP_HEADERS = Set.of("Host", "Origin");
+    private static final Set<String> HTTP_HEADERS = Set.of("Authorization", "Host", "Origin");
 
     @Test
     void everyLinkHasATarget() throws IOException {
@@ -36,6 +36,7 @@ final class DocumentsTest {
         Set<String> known = new HashSet<>(HTTP_HEADERS);
         for (Path source : RepositoryFiles.endingWith(".java")) {
             known.addAll(findAll(source, "\\b(?:class|record|interface|enum) ([A-Z]\\w+)"));
+            known.addAll(findAll(source, "^import [a-z0-9.]+([A-Z]\\w+);"));
         }
         List<String> unknown = new ArrayList<>();
         for (Path page : RepositoryFiles.endingWith(".md")) {
