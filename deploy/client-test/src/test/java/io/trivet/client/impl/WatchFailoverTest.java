@@ -30,9 +30,15 @@ import org.junit.jupiter.api.Timeout;
 class WatchFailoverTest {
     private static final String LARGE = " ".repeat(5_000);
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
+    private final TrivetCluster shared;
+
+    WatchFailoverTest(TrivetCluster shared) {
+        this.shared = shared;
+    }
+
+    private void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            Thread.sleep(10);
+            shared.vertx().timer(10).await();
         }
     }
 
@@ -82,12 +88,11 @@ class WatchFailoverTest {
         assertTrue(disconnects.get() > 0);
     }
 
-    private static int round(Optional<KeyValue> entry, int ifAbsent) {
+    private int round(Optional<KeyValue> entry, int ifAbsent) {
         return entry.map(found -> Integer.parseInt(found.text().strip())).orElse(ifAbsent);
     }
 
-    private static void writeAndCompare(TrivetClient client, List<KeyView> views, int firstRound)
-            throws InterruptedException {
+    private void writeAndCompare(TrivetClient client, List<KeyView> views, int firstRound) throws InterruptedException {
         for (int round = firstRound; round < firstRound + 5; round++) {
             for (int key = 0; key < 4; key++) {
                 client.put("v/" + key, round + (round % 3 == key ? LARGE : "")).await();
