@@ -27,6 +27,11 @@ import java.util.function.Consumer;
 
 /** A small OpenID Connect provider on a real HTTP port. It stops with its Vert.x instance. */
 public final class TestOidcProvider {
+    static {
+        // Vert.x reads this for the first server of a JVM. Later tests of the HTTP API depend on it.
+        System.setProperty("vertx.disableWebsockets", "true");
+    }
+
     final JWK key = newKey("first");
     final List<JWK> published = new CopyOnWriteArrayList<>(List.of(key));
     final AtomicInteger downloads = new AtomicInteger();
