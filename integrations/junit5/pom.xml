@@ -50,7 +50,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <excludeGroupIds>io.zonky,org.bouncycastle,org.junit,org.opentest4j,org.apiguardian</excludeGroupIds>
+              <excludeGroupIds>io.zonky,org.junit,org.opentest4j,org.apiguardian</excludeGroupIds>
               <excludeArtifactIds>trivet-client,trivet-cli</excludeArtifactIds>
               <outputDirectory>${project.build.outputDirectory}/io/trivet/junit5/server</outputDirectory>
               <!-- A new version of a library replaces the old file. -->
