@@ -13,7 +13,7 @@ import io.vertx.core.streams.ReadStream;
  * stops reading from the node.
  */
 public interface KeyWatch extends ReadStream<KeyEvent> {
-    /** Sets the handler for events. Events wait while there is no handler. */
+    /** Sets the handler for events. Events wait until a handler is set. */
     @Override
     KeyWatch handler(Handler<KeyEvent> handler);
 

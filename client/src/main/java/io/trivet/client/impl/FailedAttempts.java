@@ -35,7 +35,7 @@ final class FailedAttempts {
         }
     }
 
-    /** Notes a problem that is no reason to avoid the node. */
+    /** Notes a problem without marking its node as failed. */
     void setProblem(Problem problem) {
         answer = problem;
     }

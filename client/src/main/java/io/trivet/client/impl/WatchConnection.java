@@ -48,7 +48,7 @@ final class WatchConnection {
         patienceMillis = millis;
     }
 
-    /** Returns the HTTP status, or 0 if there is no response. */
+    /** Returns the HTTP status, or 0 if no response arrived. */
     int status() {
         return response.succeeded() ? response.result().statusCode() : 0;
     }
