@@ -18,6 +18,12 @@ import java.util.function.Predicate;
 public record RecentOperations(PackedList operations, OperationId newestDroppedId) {
     public static final RecentOperations NONE = new RecentOperations(PackedList.NONE, OperationId.NONE);
 
+    /**
+     * At most this many unanswered entries outlast a newer entry: half a row. A failed gateway never reports its
+     * entries as answered. They would otherwise fill the row, and two later writes would make every retry too old.
+     */
+    private static final int MAX_SKIPPED = 25;
+
     public RecentOperations(List<Entry> operations, OperationId newestDroppedId) {
         this(PackedList.of(operations), newestDroppedId);
     }
@@ -54,10 +60,13 @@ public record RecentOperations(PackedList operations, OperationId newestDroppedI
     /** Drops up to {@code excess} entries, oldest first, and returns the remaining excess. */
     private static int drop(BitSet kept, int excess, IntPredicate droppable) {
         int left = excess;
-        for (int i = kept.nextSetBit(0); i >= 0 && left > 0; i = kept.nextSetBit(i + 1)) {
+        int skipped = 0;
+        for (int i = kept.nextSetBit(0); i >= 0 && left > 0 && skipped <= MAX_SKIPPED; i = kept.nextSetBit(i + 1)) {
             if (droppable.test(i)) {
                 kept.clear(i);
                 left--;
+            } else {
+                skipped++;
             }
         }
         return left;

@@ -133,7 +133,7 @@ final class OutcomeMapper {
             case ID_TOO_OLD ->
                 new ProblemException(
                         ProblemType.IDEMPOTENCY_KEY_TOO_OLD,
-                        "The idempotency key is older than 30 s, or older than the last 50 operations on this value."
+                        "The idempotency key is older than 30 s, or older than all writes that this key remembers."
                                 + " Nothing was changed by this request, but an earlier attempt may have been applied."
                                 + " Read the value to check, and use a new idempotency key if you retry.");
             case ID_FROM_THE_FUTURE ->

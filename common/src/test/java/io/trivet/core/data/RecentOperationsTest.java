@@ -3,12 +3,14 @@ package io.trivet.core.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RecentOperationsTest {
@@ -82,6 +84,17 @@ class RecentOperationsTest {
         RecentOperations recent = of(10, 20, 30, 40, 50).with(recorded(60), 4, NO_CUTOFF, answered);
         assertKeeps(recent, 10, 20, 50, 60);
         assertEquals(id(40), recent.newestDroppedId());
+    }
+
+    @Test
+    void entriesOfAFailedGatewayDoNotDisplaceTheNewestEntries() {
+        RecentOperations recent = of(LongStream.rangeClosed(1, 50).toArray());
+        for (long time = 51; time <= 150; time++) {
+            recent = recent.with(
+                    recorded(time), 50, NO_CUTOFF, entry -> entry.id().timeMillis() > 50);
+
+            assertTrue(id(time - 24).isAbove(recent.newestDroppedId()), "a retry is too old after write " + time);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ final class IncrementTally {
     private final long startNanos = System.nanoTime();
     private final Map<String, Long> done = new HashMap<>();
     private final Map<String, Long> unknown = new HashMap<>();
+    private final Map<String, Long> unknownByReason = new TreeMap<>();
     private final List<BitSet> secondsWithSuccess;
     private Optional<Throwable> untypedFailure = Optional.empty();
     private long notDone;
@@ -31,7 +33,8 @@ final class IncrementTally {
         if (result.succeeded()) {
             done.merge(key, 1L, Long::sum);
             secondsWithSuccess.get(client).set(seconds());
-        } else if (result.cause() instanceof OutcomeUnknownException) {
+        } else if (result.cause() instanceof OutcomeUnknownException failure) {
+            unknownByReason.merge(failure.type(), 1L, Long::sum);
             unknown.merge(key, 1L, Long::sum);
         } else if (result.cause() instanceof NotDoneException) {
             notDone++;
@@ -42,6 +45,10 @@ final class IncrementTally {
 
     int seconds() {
         return (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+    }
+
+    synchronized Map<String, Long> unknownByReason() {
+        return new TreeMap<>(unknownByReason);
     }
 
     synchronized Duration longestCall() {
