@@ -9,7 +9,8 @@ public final class InvalidSettingsException extends RuntimeException {
     private final transient List<String> problems;
 
     public InvalidSettingsException(List<String> problems) {
-        super(String.join(System.lineSeparator(), problems));
+        // The launcher prints this exception, and a stack trace would bury the message.
+        super(String.join(System.lineSeparator(), problems), null, true, false);
         this.problems = List.copyOf(problems);
     }
 

@@ -14,31 +14,26 @@ class CurrentTrustManager extends X509ExtendedTrustManager implements ResumableX
     private static final String ANY_AUTH_TYPE = "UNKNOWN";
 
     private final Supplier<X509ExtendedTrustManager> current;
-    private final ReloadingTls.PeerCheck peerCheck;
 
-    CurrentTrustManager(Supplier<X509ExtendedTrustManager> current, ReloadingTls.PeerCheck peerCheck) {
+    CurrentTrustManager(Supplier<X509ExtendedTrustManager> current) {
         this.current = current;
-        this.peerCheck = peerCheck;
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         current.get().checkClientTrusted(chain, authType);
-        peerCheck.check(chain[0]);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
         current.get().checkClientTrusted(chain, authType, socket);
-        peerCheck.check(chain[0]);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         current.get().checkClientTrusted(chain, authType, engine);
-        peerCheck.check(chain[0]);
     }
 
     @Override
@@ -49,21 +44,18 @@ class CurrentTrustManager extends X509ExtendedTrustManager implements ResumableX
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         current.get().checkServerTrusted(chain, authType);
-        peerCheck.check(chain[0]);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
         current.get().checkServerTrusted(chain, authType, socket);
-        peerCheck.check(chain[0]);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         current.get().checkServerTrusted(chain, authType, engine);
-        peerCheck.check(chain[0]);
     }
 
     @Override

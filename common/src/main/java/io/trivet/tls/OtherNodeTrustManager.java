@@ -2,12 +2,9 @@ package io.trivet.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -18,12 +15,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * its owner nothing new, because the owner could already pose as this node.
  */
 final class OtherNodeTrustManager extends CurrentTrustManager {
-    private static final Integer DNS_NAME = 2;
 
     private final Supplier<TlsCredentials> own;
 
     OtherNodeTrustManager(Supplier<TlsCredentials> own, X509ExtendedTrustManager authorities) {
-        super(() -> authorities, peer -> {});
+        super(() -> authorities);
         this.own = own;
     }
 
@@ -50,10 +46,7 @@ final class OtherNodeTrustManager extends CurrentTrustManager {
 
     /** Leaves out {@code localhost}, which unrelated certificates have in common. */
     private static List<String> names(X509Certificate certificate) throws CertificateException {
-        return Stream.ofNullable(certificate.getSubjectAlternativeNames())
-                .flatMap(Collection::stream)
-                .filter(entry -> DNS_NAME.equals(entry.get(0)))
-                .map(entry -> entry.get(1).toString().toLowerCase(Locale.ROOT))
+        return DnsNames.of(certificate)
                 .filter(name -> !name.equals("localhost") && !name.equals("localhost.localdomain"))
                 .toList();
     }

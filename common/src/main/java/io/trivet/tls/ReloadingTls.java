@@ -5,8 +5,6 @@ import io.trivet.telemetry.Metrics;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -31,12 +29,6 @@ public final class ReloadingTls implements AutoCloseable {
     private volatile Map<String, CertificateExpiry> expiryByKind;
     private volatile Runnable stopWarnings = () -> {};
 
-    /** An additional condition for the other side's certificate, whose chain is already verified. */
-    @FunctionalInterface
-    public interface PeerCheck {
-        void check(X509Certificate peer) throws CertificateException;
-    }
-
     private ReloadingTls(TlsFiles files, ReloadingFiles<TlsCredentials> credentials) {
         this.files = files;
         this.credentials = credentials;
@@ -55,6 +47,7 @@ public final class ReloadingTls implements AutoCloseable {
      * @throws io.trivet.settings.InvalidSettingsException if a file is unreadable or invalid
      */
     public static ReloadingTls load(TlsFiles files, Consumer<TlsCredentials> check) {
+        files.rejectParentDirectory();
         return new ReloadingTls(files, ReloadingFiles.load(files.setting(), files.all(), content -> {
             TlsCredentials parsed = new TlsCredentials(files, content, Instant.now());
             check.accept(parsed);
@@ -89,11 +82,7 @@ public final class ReloadingTls implements AutoCloseable {
     }
 
     public X509ExtendedTrustManager trustManager() {
-        return trustManager(peer -> {});
-    }
-
-    public X509ExtendedTrustManager trustManager(PeerCheck check) {
-        return new CurrentTrustManager(() -> current().trustManager(), check);
+        return new CurrentTrustManager(() -> current().trustManager());
     }
 
     /** Verifies the HTTPS ports of nodes. Without a file of authorities, it blocks to load Java's default ones. */
@@ -108,10 +97,6 @@ public final class ReloadingTls implements AutoCloseable {
 
     public TrustOptions trustOptions() {
         return TrustOptions.wrap(trustManager());
-    }
-
-    public TrustOptions trustOptions(PeerCheck check) {
-        return TrustOptions.wrap(trustManager(check));
     }
 
     public void registerMetrics(Metrics metrics) {

@@ -1,5 +1,7 @@
 package io.trivet.tls;
 
+import io.trivet.settings.InvalidSettingsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,24 @@ public record TlsFiles(String setting, Optional<Path> authorities, Optional<Path
                 Optional.of(directory.resolve("ca.crt")),
                 Optional.of(directory.resolve("tls.crt")),
                 Optional.of(directory.resolve("tls.key")));
+    }
+
+    /** Explains a common mistake: the setting names the directory with the certificates of all nodes. Blocks. */
+    void rejectParentDirectory() {
+        certificate
+                .filter(Files::notExists)
+                .filter(TlsFiles::existsInSubdirectory)
+                .ifPresent(missing -> {
+                    throw new InvalidSettingsException(
+                            List.of(setting + ": " + missing + " does not exist. Use the node's directory, such as "
+                                    + missing.resolveSibling("w1") + "."));
+                });
+    }
+
+    private static boolean existsInSubdirectory(Path file) {
+        return Stream.ofNullable(file.toAbsolutePath().getParent().toFile().listFiles())
+                .flatMap(Stream::of)
+                .anyMatch(directory -> Files.exists(directory.toPath().resolve(file.getFileName())));
     }
 
     List<Path> all() {

@@ -114,6 +114,15 @@ class ReloadingTlsTest {
     }
 
     @Test
+    void pointsToTheDirectoryOfANodeWithoutAStackTrace() {
+        assertRejected("ca.crt does not exist.");
+        Path own = AUTHORITY.node("w1").writeTo(directory.resolve("w1"));
+
+        assertRejected("Use the node's directory, such as " + own);
+        assertEquals(0, assertThrows(InvalidSettingsException.class, this::load).getStackTrace().length);
+    }
+
+    @Test
     void explainsBadKeys() throws IOException {
         AUTHORITY.node("w1").writeTo(directory);
 

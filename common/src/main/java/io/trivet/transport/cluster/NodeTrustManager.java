@@ -1,12 +1,11 @@
 package io.trivet.transport.cluster;
 
+import io.trivet.tls.DnsNames;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -17,7 +16,6 @@ record NodeTrustManager(X509TrustManager authorities, String requiredName) imple
     /** TLS 1.3 has no key exchange type that a certificate must fit. Java uses this value for it. */
     private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
 
-    private static final Integer DNS_NAME = 2;
     private static final List<String> SERVER_AND_CLIENT_USE = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
 
     @Override
@@ -40,7 +38,7 @@ record NodeTrustManager(X509TrustManager authorities, String requiredName) imple
     void check(X509Certificate[] chain) throws CertificateException {
         X509Certificate node = chain[0];
         checkDates(node);
-        if (!hasRequiredName(node)) {
+        if (!DnsNames.contain(node, requiredName)) {
             throw refusal(
                     node,
                     "lacks the DNS name " + requiredName + ". Use a node certificate, and check CLUSTER_CERT_NAME.",
@@ -70,12 +68,6 @@ record NodeTrustManager(X509TrustManager authorities, String requiredName) imple
             throw refusal(
                     node, "is not valid before " + node.getNotBefore().toInstant() + ". Check the clocks.", early);
         }
-    }
-
-    private boolean hasRequiredName(X509Certificate node) throws CertificateException {
-        return Stream.ofNullable(node.getSubjectAlternativeNames())
-                .flatMap(Collection::stream)
-                .anyMatch(name -> DNS_NAME.equals(name.get(0)) && requiredName.equalsIgnoreCase((String) name.get(1)));
     }
 
     private static CertificateException refusal(X509Certificate node, String problem, Throwable cause) {
