@@ -17,7 +17,7 @@ public enum ProblemType {
     MALFORMED_IDEMPOTENCY_KEY(400, "Malformed idempotency key"),
     IDEMPOTENCY_KEY_TOO_OLD(400, "Idempotency key too old"),
     IDEMPOTENCY_KEY_FROM_THE_FUTURE(400, "Idempotency key from the future"),
-    UNAUTHENTICATED(401, "Token required"),
+    UNAUTHENTICATED(401, "Not authenticated"),
     ROLE_NOT_ALLOWED(403, "Role not allowed"),
     KEY_NOT_ALLOWED(403, "Key not allowed"),
     HOST_NOT_ALLOWED(403, "Host not allowed"),
