@@ -44,6 +44,11 @@ public final class Configuration {
         return new Reader(groups).read(json, environment);
     }
 
+    /** Returns whether a node reads this environment variable as a setting. */
+    public static boolean isSettingVariable(String variable) {
+        return variable.startsWith(PREFIX) && !CLIENT_VARIABLES.contains(variable);
+    }
+
     public <T> T get(Setting<T> setting) {
         if (values.containsKey(setting.name())) {
             return setting.type().parse(values.get(setting.name()));
@@ -156,7 +161,7 @@ public final class Configuration {
 
         private void readEnvironment(Map<String, String> environment) {
             for (String variable : new TreeSet<>(environment.keySet())) {
-                if (variable.startsWith(PREFIX) && !CLIENT_VARIABLES.contains(variable)) {
+                if (isSettingVariable(variable)) {
                     String name =
                             variable.equals("TRIVET_OPERATOR_TOKEN") ? "TOKEN" : variable.substring(PREFIX.length());
                     if (known.containsKey(name)) {

@@ -2,6 +2,7 @@ package io.trivet.deploy.local;
 
 import io.trivet.deploy.tools.UserError;
 import io.trivet.postgres.ProcessControl;
+import io.trivet.settings.Configuration;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Starts processes that outlive the command, and finds them again. Each has a directory with its PID file and log. */
@@ -32,6 +34,17 @@ final class BackgroundLauncher {
     static void createDirectory(Path directory) throws IOException {
         Files.createDirectories(directory);
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Returns a warning if the environment has settings, because {@link #start} does not pass them on. */
+    static Optional<String> ignoredSettingsWarning(Map<String, String> environment, Path settingsFile) {
+        return environment.keySet().stream()
+                .filter(name -> Configuration.isSettingVariable(name)
+                        && !environment.get(name).isBlank())
+                .sorted()
+                .reduce((first, second) -> first + ", " + second)
+                .map(names -> "Warning: a local cluster ignores " + names + ". Put settings into " + settingsFile
+                        + " instead.");
     }
 
     static void start(Path directory, List<String> command) throws IOException {

@@ -93,7 +93,7 @@ public record ClusterDirectory(Path path) {
 
     /** Returns the settings that the user adds. An object under a node's name applies only to that node. */
     JsonObject extraSettings(NodeSpec node) {
-        Path file = path.resolve(SETTINGS_FILE);
+        Path file = settingsFile();
         try {
             JsonObject all = Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
             JsonObject shared = new JsonObject();
@@ -104,6 +104,10 @@ public record ClusterDirectory(Path path) {
         } catch (IOException | DecodeException e) {
             throw new UserError("Cannot read a JSON object from " + file + " (" + e.getMessage() + ").");
         }
+    }
+
+    Path settingsFile() {
+        return path.resolve(SETTINGS_FILE);
     }
 
     void writeSpec(ClusterSpec spec) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The main class of {@code deploy/local}: dispatches all commands, and implements those that manage processes. */
@@ -24,6 +25,7 @@ public final class LocalCli {
     /** Enough for another command to start a worker, and well within the cleanup timeout of {@link Cancellation}. */
     private static final int MAX_LOCK_ATTEMPTS = 60;
 
+    private static final Set<String> STARTING_COMMANDS = Set.of("up", "start", "add", "replace");
     private static final String LOG_LINES = "100";
     private static final String PORT_ADVICE = "Stop that program, or choose other ports with --port.";
 
@@ -84,6 +86,10 @@ public final class LocalCli {
     }
 
     private int dispatch() {
+        if (STARTING_COMMANDS.contains(options.command())) {
+            BackgroundLauncher.ignoredSettingsWarning(System.getenv(), directory.settingsFile())
+                    .ifPresent(terminal::printError);
+        }
         int exitCode = 0;
         switch (options.command()) {
             case "up" -> up();

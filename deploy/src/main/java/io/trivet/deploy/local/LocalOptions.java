@@ -68,6 +68,7 @@ record LocalOptions(String command, Map<String, String> values, Set<String> flag
                                    or off (the default).
             The cluster remembers these options. Further settings go into settings.json in its
             directory, for example {"AUDIT_FILE": "audit.log", "w1": {"ZONE": "rack1"}}.
+            Variables such as TRIVET_USERS_FILE are ignored.
 
             Options for every command:
               --data DIR           The cluster's directory (default: %2$s).
