@@ -7,17 +7,15 @@ import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.Scheduler;
-import io.trivet.core.data.DatabaseLineage;
 import io.trivet.http.server.Route;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.server.GatewayServer;
-import io.trivet.server.LineageSource;
+import io.trivet.server.NoLineages;
 import io.trivet.server.ServerSettings;
 import io.trivet.server.VertxScheduler;
 import io.trivet.settings.Configuration;
 import io.trivet.transport.message.Heartbeat;
-import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -34,7 +32,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -166,20 +163,5 @@ final class ConsolePermissionsTest {
         while (!found) {
             found = lines.next().equals("event: probing") && lines.next().equals("data: " + expected);
         }
-    }
-
-    private static final class NoLineages implements LineageSource {
-        @Override
-        public MessageBatch.SenderState senderState() {
-            return new MessageBatch.SenderState(Optional.empty(), 0);
-        }
-
-        @Override
-        public Future<Optional<DatabaseLineage>> latestLineage(UUID identity) {
-            return Future.succeededFuture(Optional.empty());
-        }
-
-        @Override
-        public void recordLineage(DatabaseLineage lineage) {}
     }
 }

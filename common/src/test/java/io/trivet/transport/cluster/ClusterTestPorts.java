@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /** Finds free ports. */
-final class ClusterTestPorts {
+public final class ClusterTestPorts {
     private ClusterTestPorts() {}
 
     static int chooseOtherThan(int taken) throws IOException {
@@ -13,7 +13,7 @@ final class ClusterTestPorts {
         return port == taken ? chooseOtherThan(taken) : port;
     }
 
-    static int choose() throws IOException {
+    public static int choose() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
