@@ -138,6 +138,10 @@ final class TrivetClusterManagerTest {
         client.put("vertx/maps/a/int:2", "foreign").await();
         assertThrows(IllegalArgumentException.class, map.remove(2)::await);
         assertEquals(Set.of(2), map.keys().await());
+        client.put("vertx/counters/a", "foreign").await();
+        assertThrows(
+                NotDoneException.class,
+                vertx.sharedData().getCounter("a").await().get()::await);
         assertThrows(
                 IllegalArgumentException.class,
                 () -> start(new TrivetClusterManager(new FakeClusterManager(), new TrivetClientOptions())));

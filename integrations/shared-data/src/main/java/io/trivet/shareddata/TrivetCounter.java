@@ -1,6 +1,7 @@
 package io.trivet.shareddata;
 
 import io.trivet.client.KeyValue;
+import io.trivet.client.NotDoneException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.Counter;
@@ -49,7 +50,14 @@ record TrivetCounter(SharedKeys store, String key) implements Counter {
                         : Future.succeededFuture(false));
     }
 
-    private static long parse(Buffer stored) {
-        return stored == null ? 0 : Long.parseLong(stored.toString().strip());
+    private long parse(Buffer stored) {
+        try {
+            return stored == null ? 0 : Long.parseLong(stored.toString().strip());
+        } catch (NumberFormatException foreign) {
+            throw new NotDoneException(
+                    "not-a-number",
+                    "The counter '" + key
+                            + "' is not a 64-bit integer. Nothing was changed. Delete or correct the key.");
+        }
     }
 }
