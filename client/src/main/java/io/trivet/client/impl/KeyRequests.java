@@ -12,6 +12,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -147,6 +148,11 @@ final class KeyRequests {
                     .toList();
             return new KeyPage(entries, Optional.ofNullable(page.getString("next")));
         });
+    }
+
+    /** Returns the value of {@code after} that starts a list behind the key. The HTTP API documents this format. */
+    static String pageAfter(String key) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(RequestUri.utf8((char) 1 + key));
     }
 
     static String format(Duration duration) {

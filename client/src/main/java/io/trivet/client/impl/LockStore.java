@@ -10,7 +10,6 @@ import io.trivet.client.WriteResult;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,9 +31,8 @@ final class LockStore {
 
     /** Returns the first key with the prefix that sorts after the given key. */
     Future<Optional<String>> nextKey(String prefix, String key) {
-        // This is version 1 of the server's page token.
-        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(RequestUri.utf8((char) 1 + key));
-        return keys(prefix, token, 1).map(keys -> keys.stream().findFirst());
+        return keys(prefix, KeyRequests.pageAfter(key), 1)
+                .map(keys -> keys.stream().findFirst());
     }
 
     /** Lists up to {@code limit} keys, across pages. */
