@@ -119,7 +119,9 @@ class CliKeysTest {
         assertTrue(trivet("get " + hostile).err().contains(escaped));
         trivet("put " + hostile + "\n " + hostile).exits(0);
         assertEquals(escaped + "\\n\t" + escaped + "\n", trivet("list --values").out());
-        assertEquals(escaped + "\n", onTerminal("get " + hostile + "\n").out());
+        assertEquals(
+                escaped + "\n",
+                onTerminal("get --timeout 30s " + hostile + "\n").out());
         assertTrue(trivet("watch --existing --keys-only --limit 1").out().endsWith("put\t" + escaped + "\\n\n"));
         assertEquals(hostile + "\n\0", trivet("list -0").out());
         assertEquals(hostile + "\n", trivet("list -o json").json().getString("key"));
@@ -137,7 +139,7 @@ class CliKeysTest {
 
     @Test
     void usesColoursOnlyOnATerminal() {
-        assertTrue(onTerminal("workers").out().contains("\033["));
+        assertTrue(onTerminal("workers --timeout 30s").out().contains("\033["));
         assertFalse(trivet("workers").out().contains("\033["));
     }
 

@@ -11,6 +11,7 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ public final class FaultyProxy implements AutoCloseable {
     public TrivetClientOptions clientOptions() {
         return new TrivetClientOptions()
                 .addAddress("http://127.0.0.1:" + server.actualPort())
+                .setTimeout(Duration.ofSeconds(20))
                 .setLoadBalancer(true);
     }
 

@@ -1,7 +1,7 @@
 package io.trivet.client;
 
+import static io.trivet.client.Polling.awaitTrue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.junit5.TrivetCluster;
 import io.vertx.core.Future;
@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -68,13 +67,5 @@ abstract class LockFixture {
 
     static String refusal(Future<?> call) {
         return assertThrows(NotDoneException.class, call::await).type();
-    }
-
-    void awaitTrue(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + MINUTE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "The condition did not become true.");
-            cluster.vertx().timer(10).await();
-        }
     }
 }

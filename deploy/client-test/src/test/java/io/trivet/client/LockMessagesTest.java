@@ -1,5 +1,6 @@
 package io.trivet.client;
 
+import static io.trivet.client.Polling.awaitTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

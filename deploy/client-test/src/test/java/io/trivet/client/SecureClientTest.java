@@ -1,8 +1,8 @@
 package io.trivet.client;
 
+import static io.trivet.client.Polling.awaitTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
@@ -21,9 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +67,7 @@ class SecureClientTest {
                 JsonObject.of("name", "w3", "id", "x", "url", second));
         TrivetClient client =
                 clientOf(serve(authority.server("w1"), JsonObject.of("nodes", nodes, "leaders", JsonArray.of("w2"))));
-        repeatUntil(() -> client.admin().cluster().await().containsKey("second"));
+        awaitTrue(() -> client.admin().cluster().await().containsKey("second"));
         assertEquals(0, plainConnections.get());
     }
 
@@ -82,16 +80,9 @@ class SecureClientTest {
                 CertificateAuthority.create().server("w1").alsoTrusting(authority.certificate()))) {
             TrivetClient client = clientOf(serve(wrong, new JsonObject()));
             WriteOptions brief = new WriteOptions().setTimeout(Duration.ofMillis(400));
-            repeatUntil(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
+            awaitTrue(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
                     .getMessage()
                     .contains("TLS failed"));
-        }
-    }
-
-    private static void repeatUntil(BooleanSupplier call) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!call.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "No call had the expected result.");
         }
     }
 

@@ -74,8 +74,10 @@ final class ClientWalkTest {
     }
 
     private void run(TrivetCluster cluster) throws TimeoutException {
-        List<TrivetClient> clients =
-                Stream.generate(cluster::newClient).limit(CLIENTS).toList();
+        List<TrivetClient> clients = Stream.generate(() -> TrivetClient.create(
+                        cluster.vertx(), cluster.clientOptions().setTimeout(TIMEOUT)))
+                .limit(CLIENTS)
+                .toList();
         clients.forEach(client -> read(client, COUNTERS.get(0)));
         longestStallNanos.set(0);
         tally = new IncrementTally(CLIENTS);
@@ -132,6 +134,7 @@ final class ClientWalkTest {
         double perThousand = 1_000.0 * missed / (CLIENTS * seconds);
         Duration stall = Duration.ofNanos(longestStallNanos.get());
         System.out.printf("Increments: %s, by %d clients in %d s%n", tally, CLIENTS, seconds);
+        System.out.println("Unknown outcomes by reason: " + tally.unknownByReason());
         System.out.printf("Wrong counters: %d of %,d%n", wrong.size(), COUNTERS.size());
         System.out.printf(
                 "Longest call: %,d ms; timeout %,d ms; longest stall of this JVM %,d ms%n",

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.client.TrivetClient;
-import io.trivet.client.WriteOptions;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -47,10 +45,8 @@ final class TrivetExtensionTest {
                 cluster.pause(cluster.leaderOf("runs"));
                 cluster.kill("c1");
             }
-            WriteOptions patient = new WriteOptions().setTimeout(Duration.ofSeconds(20));
-            assertEquals(
-                    run.getCurrentRepetition(),
-                    client.increment("runs", 1, patient).await());
+
+            assertEquals(run.getCurrentRepetition(), client.increment("runs", 1).await());
         }
     }
 }

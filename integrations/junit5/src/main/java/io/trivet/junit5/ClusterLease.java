@@ -51,7 +51,7 @@ final class ClusterLease implements AutoCloseable {
                 action.accept(cluster);
             }
         } catch (RuntimeException e) {
-            cluster.close();
+            cluster.closeAfter(e);
             throw e;
         }
     }

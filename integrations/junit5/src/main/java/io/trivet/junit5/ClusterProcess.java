@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class ClusterProcess implements AutoCloseable {
     private static final String REPLY_PREFIX = "reply ";
     private static final int MAX_OUTPUT_CHARS = 8_000;
-    private static final long EXIT_TIMEOUT_SECONDS = 30;
+    private static final long EXIT_TIMEOUT_SECONDS = 120;
 
     /** The process has shorter limits of its own, and can explain them better. */
     private static final long REPLY_TIMEOUT_MINUTES = 10;
@@ -33,10 +33,19 @@ final class ClusterProcess implements AutoCloseable {
 
     /** Returns the command's result. An interrupt does not end the wait, so a reply never reaches the next command. */
     synchronized Object call(String activity, JsonObject command) {
+        send(command);
+        return awaitResult(activity);
+    }
+
+    /** Call {@link #awaitResult} before any thread sends another command. */
+    void send(JsonObject command) {
         reply = new CompletableFuture<>();
         PrintStream input = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         // If this write fails, the process has ended, and its output tells why.
         input.println(command.encode());
+    }
+
+    Object awaitResult(String activity) {
         JsonObject answer = reply.applyToEither(ended, json -> json)
                 .completeOnTimeout(null, REPLY_TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .join();
@@ -78,6 +87,12 @@ final class ClusterProcess implements AutoCloseable {
         } catch (IOException brokenPipe) {
             process.destroy();
         }
-        process.onExit().orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+        process.onExit()
+                .completeOnTimeout(process, EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+        if (process.isAlive()) {
+            throw new IllegalStateException("The Trivet cluster did not stop within " + EXIT_TIMEOUT_SECONDS
+                    + " s. Stop the process " + process.pid() + " and its descendants.");
+        }
     }
 }

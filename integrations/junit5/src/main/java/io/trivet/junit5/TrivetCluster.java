@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
  * IllegalStateException} if the cluster fails. The cluster ends with this JVM at the latest.
  */
 public final class TrivetCluster implements AutoCloseable {
-    private static final long CLOSE_TIMEOUT_SECONDS = 30;
+    private static final long CLOSE_TIMEOUT_SECONDS = 60;
+
+    /** A build machine can stall for longer than the client's default timeout. */
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterProcess process;
     private final Vertx vertx;
@@ -34,15 +37,13 @@ public final class TrivetCluster implements AutoCloseable {
     private TrivetCluster(ClusterProcess process, JsonObject options) {
         this.process = process;
         this.token = Optional.ofNullable(options.getJsonObject("settings").getString("TOKEN"));
+        process.send(options);
         // Vert.x loads its classes while the nodes start.
-        CompletableFuture<Vertx> loading = CompletableFuture.supplyAsync(
-                () -> Vertx.vertx(new VertxOptions().setUseDaemonThread(true)), task -> new Thread(task).start());
+        this.vertx = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
         try {
-            this.nodes = (JsonObject) process.call("start the Trivet cluster", options);
-            this.vertx = loading.join();
+            this.nodes = (JsonObject) process.awaitResult("start the Trivet cluster");
         } catch (RuntimeException e) {
-            loading.thenAccept(Vertx::close);
-            process.close();
+            closeAfter(e);
             throw e;
         }
     }
@@ -115,9 +116,10 @@ public final class TrivetCluster implements AutoCloseable {
         return vertx;
     }
 
-    /** Returns new options with the addresses and the token of this cluster. */
+    /** Returns new options with the addresses and the token of this cluster, and a timeout of 20 s. */
     public TrivetClientOptions clientOptions() {
-        TrivetClientOptions options = new TrivetClientOptions().setAddresses(urls());
+        TrivetClientOptions options =
+                new TrivetClientOptions().setAddresses(urls()).setTimeout(CLIENT_TIMEOUT);
         options.setCaPath(describe("w1").getString("ca"))
                 .setToken(describe("w1").getString("token"));
         token.ifPresent(options::setToken);
@@ -172,6 +174,15 @@ public final class TrivetCluster implements AutoCloseable {
     public void close() {
         try (process) {
             awaitClosed(vertx.close());
+        }
+    }
+
+    /** Keeps a failure of the cleanup from hiding the first failure. */
+    void closeAfter(RuntimeException failure) {
+        try {
+            close();
+        } catch (RuntimeException cleanup) {
+            failure.addSuppressed(cleanup);
         }
     }
 

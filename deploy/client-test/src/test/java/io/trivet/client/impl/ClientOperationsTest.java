@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import static io.trivet.client.Polling.awaitTrue;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -174,10 +175,8 @@ class ClientOperationsTest {
         TrivetClient client =
                 TrivetClient.create(cluster.vertx(), cluster.clientOptions().setAddresses(List.of(cluster.url("w1"))));
         try {
-            long deadline = System.nanoTime() + MINUTE.toNanos();
-            while (client.admin().cluster().await().getString("answered_by").equals("w1")) {
-                assertTrue(System.nanoTime() < deadline, "The client found no other node.");
-            }
+            awaitTrue(() ->
+                    !client.admin().cluster().await().getString("answered_by").equals("w1"));
             for (long round = 1; round <= 4; round++) {
                 List<Future<Long>> sums = IntStream.range(0, 32)
                         .mapToObj(i -> client.increment("counter" + i, 1))

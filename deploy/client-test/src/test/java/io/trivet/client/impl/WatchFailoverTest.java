@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import static io.trivet.client.Polling.awaitTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +20,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,18 +29,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class WatchFailoverTest {
     private static final String LARGE = " ".repeat(5_000);
-
-    private final TrivetCluster shared;
-
-    WatchFailoverTest(TrivetCluster shared) {
-        this.shared = shared;
-    }
-
-    private void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            shared.vertx().timer(10).await();
-        }
-    }
 
     @Test
     void reportsExistingKeysAndChanges(TrivetClient client) throws InterruptedException {
@@ -53,16 +41,16 @@ class WatchFailoverTest {
 
         client.put("a b/large", LARGE, new WriteOptions().setTtl(Duration.ofHours(1)))
                 .await();
-        await(() -> events.stream()
+        awaitTrue(() -> events.stream()
                 .anyMatch(event -> event.entry() != null && event.entry().text().equals(LARGE)));
         client.delete("a b/old").await();
-        await(() -> events.contains(new KeyEvent(Type.DELETE, "a b/old", null)));
+        awaitTrue(() -> events.contains(new KeyEvent(Type.DELETE, "a b/old", null)));
         client.touch("a b/large", Duration.ofMillis(200)).await();
-        await(() -> events.contains(new KeyEvent(Type.EXPIRE, "a b/large", null)));
+        awaitTrue(() -> events.contains(new KeyEvent(Type.EXPIRE, "a b/large", null)));
     }
 
     @Test
-    void viewsOnlyMoveForwardWhileNodesFail(TrivetClient client, TrivetCluster cluster) throws InterruptedException {
+    void viewsOnlyMoveForwardWhileNodesFail(TrivetClient client, TrivetCluster cluster) {
         List<KeyView.Update> backwards = new CopyOnWriteArrayList<>();
         AtomicInteger disconnects = new AtomicInteger();
         // The nodes take turns, so views that start together use all of them.
@@ -92,7 +80,7 @@ class WatchFailoverTest {
         return entry.map(found -> Integer.parseInt(found.text().strip())).orElse(ifAbsent);
     }
 
-    private void writeAndCompare(TrivetClient client, List<KeyView> views, int firstRound) throws InterruptedException {
+    private void writeAndCompare(TrivetClient client, List<KeyView> views, int firstRound) {
         for (int round = firstRound; round < firstRound + 5; round++) {
             for (int key = 0; key < 4; key++) {
                 client.put("v/" + key, round + (round % 3 == key ? LARGE : "")).await();
@@ -100,7 +88,7 @@ class WatchFailoverTest {
             client.delete("v/" + round % 4).await();
         }
         List<KeyValue> expected = client.list("v/").await().entries();
-        await(() -> views.stream()
+        awaitTrue(() -> views.stream()
                 .allMatch(view -> view.isConnected()
                         && expected.equals(List.copyOf(view.asMap().values()))));
     }
