@@ -3,6 +3,7 @@ package io.trivet.audit;
 import io.trivet.settings.InvalidSettingsException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
@@ -24,7 +25,6 @@ public final class AuditLog {
     private static final int ANONYMOUS_FILES = 2;
     private static final long DRAIN_MILLIS = 50;
     private static final long NOTE_LOSSES_SECONDS = 10;
-    private static final long CLOSE_SECONDS = 5;
 
     private final AuditSettings settings;
     private final String node;
@@ -113,8 +113,8 @@ public final class AuditLog {
         return main.lost(reason) + anonymous.lost(reason);
     }
 
-    /** Writes the queued lines. This method blocks for a limited time. */
-    public void close() throws InterruptedException {
+    /** Writes the queued lines. This method blocks for at most the timeout. */
+    public void close(Duration timeout) throws InterruptedException {
         if (writer.isShutdown()) {
             return;
         }
@@ -125,8 +125,8 @@ public final class AuditLog {
             drain();
         });
         writer.shutdown();
-        if (!writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-            LOG.error("The audit log was not written within {} s. Its last lines may be missing.", CLOSE_SECONDS);
+        if (!writer.awaitTermination(timeout.toSeconds(), TimeUnit.SECONDS)) {
+            LOG.error("The audit log was not written within {} s. Its last lines may be missing.", timeout.toSeconds());
         }
     }
 

@@ -15,10 +15,13 @@ import io.trivet.tls.TlsFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Starts and stops the services that guard a node's HTTP API: users, OpenID Connect and the audit log. */
 final class HttpSecurity {
+    private static final Duration AUDIT_CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
     private final Vertx vertx;
     private final Metrics metrics;
     private final AuthSettings auth;
@@ -91,7 +94,7 @@ final class HttpSecurity {
         auditor.get().stop();
         return vertx.executeBlocking(
                 () -> {
-                    auditor.get().log().close();
+                    auditor.get().log().close(AUDIT_CLOSE_TIMEOUT);
                     return null;
                 },
                 false);

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ final class AuditLogTest {
         for (int i = 0; i < 5_000; i++) {
             log.add(log.newLine("write").with("number", i));
         }
-        log.close();
+        log.close(Duration.ofMinutes(1));
 
         List<JsonObject> lines = new ArrayList<>();
         for (String name : List.of("audit.log.2", "audit.log.1", "audit.log")) {
@@ -55,7 +56,7 @@ final class AuditLogTest {
             log.addAnonymous(log.newLine("refusal").with("key", "k".repeat(1_000)));
         }
         log.add(log.newLine("admin"));
-        log.close();
+        log.close(Duration.ofMinutes(1));
 
         assertEquals(
                 List.of("start", "write", "admin", "stop"),

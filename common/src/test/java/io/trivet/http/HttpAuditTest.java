@@ -21,6 +21,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -62,7 +63,7 @@ final class HttpAuditTest {
     @AfterEach
     void stop() throws InterruptedException {
         server.close();
-        auditor.log().close();
+        auditor.log().close(Duration.ofMinutes(1));
     }
 
     @Test
@@ -198,7 +199,7 @@ final class HttpAuditTest {
     /** Stops the audit log, and returns some fields of each request's line. */
     private List<String> lines(Path log, String fields) throws IOException, InterruptedException {
         server.run(auditor::stop);
-        auditor.log().close();
+        auditor.log().close(Duration.ofMinutes(1));
         String text = Files.readString(log);
         assertFalse(text.contains("SECRET") || text.contains("eyJ"), text);
         return text.lines()

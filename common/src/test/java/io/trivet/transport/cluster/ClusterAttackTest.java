@@ -38,6 +38,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -191,11 +192,21 @@ class ClusterAttackTest {
     @Test
     void aHandshakeWithAFrozenNodeUsesNoCpu() throws IOException {
         try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            long before = ClusterTestMain.millisOfIoThreads();
             connectHazelcastTo(frozen);
-            vertx.timer(1_000).await();
-            assertTrue(ClusterTestMain.millisOfIoThreads() - before < 150, "an I/O thread spins");
+
+            // The threads may still be closing the connections of an earlier test.
+            assertTrue(
+                    LongStream.generate(ClusterAttackTest::ioMillisInNextSecond)
+                            .limit(5)
+                            .anyMatch(used -> used < 150),
+                    "an I/O thread spins");
         }
+    }
+
+    private static long ioMillisInNextSecond() {
+        long before = ClusterTestMain.millisOfIoThreads();
+        vertx.timer(1_000).await();
+        return ClusterTestMain.millisOfIoThreads() - before;
     }
 
     @Test
