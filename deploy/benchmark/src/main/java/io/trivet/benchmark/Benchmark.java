@@ -20,6 +20,7 @@ import io.trivet.benchmark.system.RecoveryResult;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
 import io.trivet.benchmark.system.TrivetSystem;
 import io.trivet.benchmark.system.WorkDirectory;
+import io.trivet.deploy.local.TlsMode;
 import io.trivet.deploy.tools.Cancellation;
 import io.trivet.deploy.tools.CliSupport;
 import io.trivet.deploy.tools.Terminal;
@@ -36,6 +37,9 @@ import java.util.Set;
 
 /** The command behind {@code deploy/bench}. It starts the systems, measures them in turn and writes the reports. */
 public final class Benchmark {
+    /** Puts the cluster with TLS beyond the ports of the plain cluster's workers. */
+    private static final int TLS_PORT_OFFSET = 20;
+
     private final Path repositoryRoot = Path.of(System.getProperty("trivet.root", "."));
     private final BenchmarkOptions options;
     private final BenchmarkPlan plan;
@@ -68,13 +72,16 @@ public final class Benchmark {
     }
 
     private int run() {
-        if (plan.groups().isEmpty() && !options.includesRecovery()) {
+        if (plan.groups().isEmpty() && !options.includesStart() && !options.includesRecovery()) {
             throw UserError.usage("These options select no measurement.");
         }
 
         try {
             if (!plan.groups().isEmpty()) {
                 compare();
+            }
+            if (options.includesStart()) {
+                measureStart();
             }
             if (options.includesRecovery()) {
                 measureRecovery();
@@ -90,8 +97,8 @@ public final class Benchmark {
         try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
                 RunningSystems systems = new RunningSystems()) {
-            machine = machineInfo(directory);
-            startSystems(systems, context);
+            recordMachine(directory);
+            startSystems(systems, plan.subjects(), context);
             BenchmarkRun run = new BenchmarkRun(systems, context, this::addRound);
             context.println("Running %d measurements, each in %d rounds of %d s. First data set: %s."
                     .formatted(
@@ -99,9 +106,19 @@ public final class Benchmark {
                             options.rounds(),
                             options.duration().toSeconds(),
                             plan.groups().get(0).data()));
-            run.warmUp(plan, options.warmUp());
-            run.run(plan, options.rounds(), options.duration());
+            run.run(plan, options.warmUp(), options.rounds(), options.duration());
             idleCores = run.measureIdleCpu();
+        }
+    }
+
+    private void measureStart() {
+        List<Subject> subjects = options.trivetOnly() ? List.of(Subject.TRIVET) : List.of(Subject.TRIVET, Subject.ETCD);
+        try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
+                BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
+                RunningSystems systems = new RunningSystems()) {
+            recordMachine(directory);
+            startSystems(systems, Set.copyOf(subjects), context);
+            new BenchmarkRun(systems, context, this::addRound).runAfterStart(subjects);
         }
     }
 
@@ -109,9 +126,7 @@ public final class Benchmark {
     private void measureRecovery() {
         try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation)) {
-            if (plan.groups().isEmpty()) {
-                machine = machineInfo(directory);
-            }
+            recordMachine(directory);
             context.showProgress("Starting a cluster for the recovery benchmark");
             try (TrivetSystem trivet = startTrivet(context)) {
                 RecoveryBenchmark benchmark = new RecoveryBenchmark(trivet, options.recoveryData());
@@ -121,33 +136,47 @@ public final class Benchmark {
     }
 
     private TrivetSystem startTrivet(BenchmarkContext context) {
-        String localScript = repositoryRoot.resolve("deploy/local").toString();
-        return TrivetSystem.start(context, localScript, options.port(), options.workers(), options.tls());
+        return startTrivet(context, options.port(), options.tls());
     }
 
-    private void startSystems(RunningSystems systems, BenchmarkContext context) {
+    private TrivetSystem startTrivet(BenchmarkContext context, int port, TlsMode tls) {
+        String localScript = repositoryRoot.resolve("deploy/local").toString();
+        return TrivetSystem.start(context, localScript, port, options.workers(), tls);
+    }
+
+    /** Starts Trivet last, so that a measurement can follow its start at once. */
+    private void startSystems(RunningSystems systems, Set<Subject> subjects, BenchmarkContext context) {
         context.showProgress("Starting the systems");
-        Set<Subject> subjects = plan.subjects();
-        int bytes = plan.groups().get(0).data().valueBytes();
+
         systems.startIfNeeded(subjects, List.of(Subject.POSTGRES), () -> PostgresBaseline.start(context));
-        systems.startIfNeeded(subjects, List.of(Subject.ROUTE), () -> HttpBaseline.start(context, bytes));
+        systems.startIfNeeded(
+                subjects,
+                List.of(Subject.ROUTE),
+                () -> HttpBaseline.start(context, plan.groups().get(0).data().valueBytes()));
         systems.startIfNeeded(subjects, List.of(Subject.ETCD, Subject.ETCD_GRPC), () -> EtcdSystem.start(context));
+        systems.startIfNeeded(
+                subjects,
+                List.of(Subject.TRIVET_TLS),
+                () -> startTrivet(context, options.port() + TLS_PORT_OFFSET, TlsMode.CLUSTER));
         systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> startTrivet(context));
     }
 
-    private Map<String, String> machineInfo(WorkDirectory directory) {
+    private void recordMachine(WorkDirectory directory) {
+        if (!machine.isEmpty()) {
+            return;
+        }
         String commit = MachineInfo.version("git", "-C", repositoryRoot.toString(), "describe", "--always", "--dirty");
         Map<String, String> facts = MachineInfo.collect(directory, commit);
         facts.put("workers", Integer.toString(options.workers()));
         facts.put("Trivet TLS", options.tls().description());
         facts.put("wrk", MachineInfo.version("wrk", "-v"));
-        if (plan.subjects().contains(Subject.ETCD) || plan.subjects().contains(Subject.ETCD_GRPC)) {
+        if (!options.trivetOnly()) {
             facts.put("etcd", MachineInfo.version("etcd", "--version"));
         }
         if (plan.subjects().contains(Subject.POSTGRES)) {
             facts.put("pgbench", MachineInfo.version("pgbench", "--version"));
         }
-        return facts;
+        machine = facts;
     }
 
     private void addRound(Measurement measurement, RoundResult round) {

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  * @param values the options that take a value, by name
  */
 record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
-    private static final Set<String> GROUPS = Set.of("put", "get", "mix", "hot", "floor", "ceiling", "heal");
+    private static final List<String> SHORT_GROUPS = List.of("put", "get", "mix", "hot", "floor", "ceiling");
+    private static final List<String> GROUPS = Stream.concat(
+                    SHORT_GROUPS.stream(), Stream.of("crud", "batch", "list", "start", "heal"))
+            .toList();
 
     private static final Set<String> WITH_VALUE = Set.of(
             "--only",
@@ -40,7 +43,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
             "--port",
             "--tls",
             "--workers");
-    private static final Set<String> FLAGS = Set.of("--quick", "--full", "--clients", "--trivet-only", "--help", "-h");
+    private static final Set<String> FLAGS =
+            Set.of("--quick", "--full", "--clients", "--trivet-only", "--compare-tls", "--help", "-h");
     /** The batched upsert of the PostgreSQL baseline needs 64 distinct keys. */
     private static final int MIN_KEYS = 64;
 
@@ -58,18 +62,22 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                 All processes and their data are removed afterwards.
 
                 Presets:
-                  --quick              10,000 keys, 100 bytes, 16 and 64 connections, no recovery (6 minutes)
+                  --quick              10,000 keys, 100 bytes, 16 and 64 connections (6 minutes)
                   --clients            the Java client beside wrk, plain HTTP from Java, and jetcd (6 minutes)
-                  (default)            the measurements for the performance targets (about 25 minutes)
+                  (default)            the measurements for the performance targets (about 40 minutes)
                   --full               put, get and mix with 1 to 256 connections, 10,000 and 1,000,000 keys,
                                        and values of 100 bytes and 10 kB (hours)
+                  --quick and --clients skip crud, batch, list, start and heal, unless --only names them.
 
                 Options (defaults in parentheses):
-                  --only LIST          a subset of put,get,mix,hot,floor,ceiling,heal
+                  --only LIST          a subset of put,get,mix,hot,floor,ceiling,crud,batch,list,start,heal
+                                       crud: gets, puts and deletes of 100,000 keys with mixed value sizes;
+                                       batch, list: write or list 100,000 keys, 1,000 in each request;
+                                       start: puts just after a start and three minutes later, in one round;
                                        hot: increments of one key; floor: plain PostgreSQL;
                                        ceiling: the empty route; heal: recovery from a lost worker
                   --trivet-only        skip the other systems, for example when profiling
-                  --connections LIST   connection counts for put, get and mix, such as 64,256
+                  --connections LIST   connection counts for put, get, mix and crud, such as 64,256
                   --keys LIST          key counts, such as 10000,1000000; heal uses the first (135000)
                   --values LIST        value sizes in bytes, such as 100,10000
                   --seconds N          length of each measurement, after one second of warm-up (5)
@@ -78,10 +86,12 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                   --json FILE          results of all rounds (deploy/benchmark/target/bench.json)
                   --html FILE          report with a chart (deploy/benchmark/target/bench.html)
                   --data DIR           directory for temporary data; must be on a disk (/var/tmp)
-                  --port N             Trivet's first port (18000)
+                  --port N             Trivet's first port (9500)
                   --workers N          number of workers (4); 3 matches etcd, but heal needs at least 4
                   --tls MODE           off, cluster (TLS between Trivet's nodes) or all (also HTTPS
                                        and a token); the other systems never use TLS (off)
+                  --compare-tls        also measure a second cluster with TLS between its nodes, in
+                                       alternating rounds; not for start and heal
 
                 Requires Linux and the Debian packages wrk, etcd-server and postgresql-contrib (pgbench).
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.
@@ -112,6 +122,9 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
         if (Stream.of("--clients", "--quick", "--full").filter(flags::contains).count() > 1) {
             throw UserError.usage("--clients, --quick and --full cannot be combined.");
         }
+        if (flags.contains("--compare-tls") && tls() != TlsMode.OFF) {
+            throw UserError.usage("--compare-tls and --tls cannot be combined.");
+        }
         Stream.<Runnable>of(
                         this::plan,
                         this::recoveryData,
@@ -140,13 +153,21 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
     }
 
     BenchmarkPlan plan() {
-        return BenchmarkPlan.of(new BenchmarkPlan.Selection(
-                preset(), only(), connections(), keyCounts(), valueSizes(), flags.contains("--trivet-only")));
+        BenchmarkPlan plan = BenchmarkPlan.of(
+                new BenchmarkPlan.Selection(preset(), only(), connections(), keyCounts(), valueSizes(), trivetOnly()));
+        return flags.contains("--compare-tls") ? plan.withTlsComparison() : plan;
     }
 
-    /** The recovery benchmark is too slow for the short presets, unless {@code --only} names it. */
+    boolean trivetOnly() {
+        return flags.contains("--trivet-only");
+    }
+
+    boolean includesStart() {
+        return only().contains("start");
+    }
+
     boolean includesRecovery() {
-        return only().contains("heal") && (values.containsKey("--only") || !isShort());
+        return only().contains("heal");
     }
 
     /** By default, each of four workers holds about 100,000 rows. */
@@ -184,10 +205,10 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
         Set<String> groups = text("--only")
                 .map(text -> Set.copyOf(
                         Stream.of(text.split(",")).map(String::strip).distinct().toList()))
-                .orElse(GROUPS);
+                .orElse(Set.copyOf(isShort() ? SHORT_GROUPS : GROUPS));
         if (!GROUPS.containsAll(groups)) {
             throw UserError.usage(
-                    "--only takes a subset of put,get,mix,hot,floor,ceiling,heal, not '" + values.get("--only") + "'.");
+                    "--only takes a subset of " + String.join(",", GROUPS) + ", not '" + values.get("--only") + "'.");
         }
         return groups;
     }
@@ -219,7 +240,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
 
     /** Returns the controller's port. The workers use the following ports. */
     int port() {
-        return number("--port", 1_024, 30_000).orElse(18_000);
+        // The default keeps PostgreSQL's ports below 32,768, where the connections of earlier loads may occupy them.
+        return number("--port", 1_024, 30_000).orElse(9_500);
     }
 
     /** Restoring three replicas after the loss of a worker requires a fourth worker. */

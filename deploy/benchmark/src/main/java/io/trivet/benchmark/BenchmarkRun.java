@@ -3,7 +3,10 @@ package io.trivet.benchmark;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.BenchmarkPlan;
+import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.ProcessStatistics;
@@ -13,8 +16,10 @@ import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
 import io.trivet.deploy.tools.Cancellation;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Runs the rounds of a plan, and records the throughput, latency and resource use of each measurement. */
@@ -33,6 +38,11 @@ final class BenchmarkRun {
     private static final Duration MAX_IDLE_WAIT = Duration.ofMinutes(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    private static final int START_CONNECTIONS = 64;
+    private static final Duration START_SAMPLE_TIME = Duration.ofSeconds(20);
+    private static final Duration TIME_UNTIL_WARM = Duration.ofMinutes(3);
+
+    private final Set<Map.Entry<Workload, Subject>> warmedUp = new HashSet<>();
     private final RunningSystems systems;
     private final BenchmarkContext context;
     private final Cancellation cancellation;
@@ -64,14 +74,15 @@ final class BenchmarkRun {
     }
 
     /** Warms up the JIT compilers. A JVM is several times slower just after it starts. */
-    void warmUp(BenchmarkPlan plan, Duration duration) {
-        BenchmarkPlan.Group group = plan.groups().get(0);
-        preload(group);
+    private void warmUp(BenchmarkPlan.Group group, Duration duration) {
         for (Measurement measurement : group.warmUpMeasurements()) {
+            if (!warmedUp.add(Map.entry(measurement.workload(), measurement.subject()))) {
+                continue;
+            }
             context.showProgress("Warming up: " + measurement);
             systems.of(measurement.subject())
                     .createLoad(measurement, 0)
-                    .run(measurement.subject().needsJitWarmUp() ? duration : WARM_UP);
+                    .warmUp(measurement.subject().needsJitWarmUp() ? duration : WARM_UP);
             cancellation.throwIfCancelled();
         }
     }
@@ -96,13 +107,36 @@ final class BenchmarkRun {
                 .formatted(elapsed.toSeconds(), 100 * busy));
     }
 
-    void run(BenchmarkPlan plan, int rounds, Duration duration) {
+    /**
+     * Measures puts on systems that have just started, and again three minutes later. No keys are preloaded, because
+     * that would warm up the systems.
+     */
+    void runAfterStart(List<Subject> subjects) {
+        Measurement cold = new Measurement(Workload.COLD_PUT, DataSet.DEFAULT, START_CONNECTIONS, Subject.TRIVET);
+        Measurement warm = new Measurement(Workload.WARM_PUT, DataSet.DEFAULT, START_CONNECTIONS, Subject.TRIVET);
+        subjects.forEach(subject -> measureAtOnce(cold.withSubject(subject)));
+        context.showProgress("Warming up: " + warm);
+        Duration elapsed = START_SAMPLE_TIME.multipliedBy(subjects.size());
+        systems.of(Subject.TRIVET).createLoad(warm, 0).warmUp(TIME_UNTIL_WARM.minus(elapsed));
+        subjects.forEach(subject -> measureAtOnce(warm.withSubject(subject)));
+    }
+
+    private void measureAtOnce(Measurement measurement) {
+        context.showProgress(measurement.toString());
+        SystemUnderTest system = systems.of(measurement.subject());
+        RoundResult measured = measure(system, system.createLoad(measurement, 0), START_SAMPLE_TIME);
+        onResult.accept(measurement, measured);
+        context.println("%s: %,.0f/s".formatted(measurement, measured.sample().rate()));
+    }
+
+    void run(BenchmarkPlan plan, Duration warmUp, int rounds, Duration duration) {
         for (BenchmarkPlan.Group group : plan.groups()) {
-            // The warm-up has already preloaded the first group.
+            preload(group);
+            // The first group's background work ends during its long warm-up.
             if (group != plan.groups().get(0)) {
-                preload(group);
                 awaitIdle();
             }
+            warmUp(group, warmUp);
             for (int round = 0; round < rounds; round++) {
                 for (Measurement measurement : group.measurements()) {
                     context.showProgress(
@@ -125,7 +159,11 @@ final class BenchmarkRun {
         SystemUnderTest system = systems.of(measurement.subject());
         system.beforeMeasurement();
         Load load = system.createLoad(measurement, round);
-        load.run(WARM_UP);
+        load.warmUp(WARM_UP);
+        return measure(system, load, duration);
+    }
+
+    private RoundResult measure(SystemUnderTest system, Load load, Duration duration) {
         cancellation.throwIfCancelled();
         long walBefore = walBytes(system);
         Map<ProcessKind, Double> before = cpuSeconds(new ProcessStatistics(system.processes()));

@@ -1,11 +1,15 @@
--- Generates the requests for one node: wrk -s load.lua URL -- API READS PREFIX KEYS BYTES SEED
+-- Generates the requests for one node: wrk -s load.lua URL -- API READS DELETES PREFIX KEYS MIN_BYTES MAX_BYTES SEED
 --   API      trivet or etcd
---   READS    the percentage of gets; the other requests are puts
+--   READS    the percentage of gets
+--   DELETES  the percentage of deletes; the other requests are puts
 --   PREFIX   the first nine characters of every key; a six-digit number follows
 -- init precomputes as much as possible, because wrk shares the CPU with the measured system.
 
-local reads, prefix, keys, value
-local get, put
+local VALUE_SIZES = 40
+
+local reads, deletes, prefix, keys
+local get, delete
+local puts = {}
 
 local letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 
@@ -44,16 +48,22 @@ local function headers(fields)
   return " HTTP/1.1\r\nHost: " .. wrk.host .. ":" .. wrk.port .. "\r\n" .. fields .. "\r\n"
 end
 
+-- Each API sets get and delete, and one entry of puts for each value.
 local apis = {}
 
-function apis.trivet()
-  local path = " /v1/kv/" .. prefix
-  local reading, writing = headers(""), headers("Content-Length: " .. #value .. "\r\n") .. value
-  get = function(number) return "GET" .. path .. string.format("%06d", number) .. reading end
-  put = function(number) return "PUT" .. path .. string.format("%06d", number) .. writing end
+function apis.trivet(values)
+  local function request_builder(method, after)
+    local beginning = method .. " /v1/kv/" .. prefix
+    return function(number) return beginning .. string.format("%06d", number) .. after end
+  end
+  get = request_builder("GET", headers(""))
+  delete = request_builder("DELETE", headers(""))
+  for i, value in ipairs(values) do
+    puts[i] = request_builder("PUT", headers("Content-Length: " .. #value .. "\r\n") .. value)
+  end
 end
 
-function apis.etcd()
+function apis.etcd(values)
   local groups = {}
   for i = 0, 999 do
     groups[i] = base64(string.format("%03d", i))
@@ -67,29 +77,62 @@ function apis.etcd()
     end
   end
   get = request_builder("/v3/kv/range", '{"key":"', '"}')
-  put = request_builder("/v3/kv/put", '{"key":"', '","value":"' .. base64(value) .. '"}')
+  delete = request_builder("/v3/kv/deleterange", '{"key":"', '"}')
+  for i, value in ipairs(values) do
+    puts[i] = request_builder("/v3/kv/put", '{"key":"', '","value":"' .. base64(value) .. '"}')
+  end
+end
+
+-- Returns values whose sizes are spread evenly over the range.
+local function random_values(min_bytes, max_bytes)
+  local values = { random_text(min_bytes) }
+  if max_bytes > min_bytes then
+    for i = 1, VALUE_SIZES - 1 do
+      values[i + 1] = random_text(min_bytes + math.floor((max_bytes - min_bytes) * i / (VALUE_SIZES - 1)))
+    end
+  end
+  return values
+end
+
+-- The number of responses for deleted keys. It is global, so that done can read it from the only thread.
+not_found = 0
+local load_thread
+
+function setup(thread)
+  load_thread = thread
 end
 
 function init(args)
-  reads, prefix, keys = tonumber(args[2]), args[3], tonumber(args[4])
-  math.randomseed(tonumber(args[6]))
-  value = random_text(tonumber(args[5]))
-  apis[args[1]]()
+  local api = args[1]
+  reads, deletes, prefix, keys = tonumber(args[2]), tonumber(args[3]), args[4], tonumber(args[5])
+  math.randomseed(tonumber(args[8]))
+  apis[api](random_values(tonumber(args[6]), tonumber(args[7])))
+  if deletes > 0 then
+    -- This callback makes wrk copy each response. etcd returns 200 for a missing key, but must bear that cost too.
+    response = function(status)
+      if status == 404 and api == "trivet" then
+        not_found = not_found + 1
+      end
+    end
+  end
 end
 
 function request()
-  local number = math.random(0, keys - 1)
-  if reads > 0 and (reads == 100 or math.random(100) <= reads) then
+  local number, percent = math.random(0, keys - 1), math.random(100)
+  if percent <= reads then
     return get(number)
+  elseif percent <= reads + deletes then
+    return delete(number)
   end
-  return put(number)
+  return puts[math.random(#puts)](number)
 end
 
 -- Prints many percentiles, most densely in the tail, so that the results of several wrk processes can be merged.
 function done(summary, latency)
   local errors = summary.errors
   print(string.format("bench %d requests %d us %d connect %d read %d write %d timeout %d status",
-    summary.requests, summary.duration, errors.connect, errors.read, errors.write, errors.timeout, errors.status))
+    summary.requests, summary.duration, errors.connect, errors.read, errors.write, errors.timeout,
+    errors.status - load_thread:get("not_found")))
   for i = 1, 990 do
     print(string.format("bench %.2f is %d", i / 10, latency:percentile(i / 10)))
   end

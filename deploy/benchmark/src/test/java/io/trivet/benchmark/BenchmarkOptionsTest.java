@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.deploy.tools.UserError;
 import java.nio.file.Path;
@@ -28,7 +30,27 @@ class BenchmarkOptionsTest {
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(5), options.duration());
         assertEquals(Optional.empty(), options.json());
-        assertEquals(3, options.plan().groups().size());
+        assertEquals(5, options.plan().groups().size());
+    }
+
+    @Test
+    void quickSkipsLongWorkloadsUnlessSelected() {
+        assertEquals(1, parse("--quick").plan().groups().size());
+        assertFalse(parse("--quick").includesStart());
+        assertTrue(parse("--quick --only start").includesStart());
+        assertEquals(3, parse("--quick --only crud").plan().count());
+        assertEquals(4, parse("--only batch,list --connections 8,16").plan().count());
+    }
+
+    @Test
+    void tlsComparisonAlternatesBetweenTheClusters() {
+        BenchmarkPlan plan =
+                parse("--quick --only put --trivet-only --compare-tls").plan();
+        assertEquals(
+                List.of(Subject.TRIVET, Subject.TRIVET_TLS, Subject.TRIVET, Subject.TRIVET_TLS),
+                plan.groups().get(0).measurements().stream()
+                        .map(Measurement::subject)
+                        .toList());
     }
 
     @Test
@@ -88,6 +110,7 @@ class BenchmarkOptionsTest {
                 "--seconds",
                 "--rounds 0",
                 "--port 80",
+                "--compare-tls --tls all",
                 "--quick --full"
             })
     void rejectsInvalidOptions(String text) {

@@ -5,6 +5,7 @@ import io.etcd.jetcd.KV;
 import io.trivet.benchmark.load.ClosedLoop.Client;
 import io.trivet.benchmark.load.ClosedLoop.Verdict;
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
 import io.trivet.deploy.tools.Cancellation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,32 +15,45 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * Sends gets and puts through etcd's native gRPC API, over one connection to each node.
+ * Sends gets, puts and deletes through etcd's native gRPC API, over one connection to each node.
  *
  * @param connections the number of concurrent requests
  * @param firstNode the node at which the round-robin assignment of clients starts
  */
 public record EtcdGrpcLoad(
-        List<KV> nodes, DataSet data, int connections, int readPercent, int firstNode, Cancellation cancellation)
+        List<KV> nodes,
+        DataSet data,
+        int connections,
+        Measurement.Workload workload,
+        int firstNode,
+        Cancellation cancellation)
         implements Load {
     @Override
     public LoadSample run(Duration duration) {
         ByteSequence value = bytes(DataSet.randomText(data.valueBytes()));
         return new ClosedLoop(
                         IntStream.range(0, connections)
-                                .mapToObj(
-                                        number -> client(nodes.get((firstNode + number) % nodes.size()), value, number))
+                                .mapToObj(number -> client(nodes.get((firstNode + number) % nodes.size()), value))
                                 .toList(),
                         cancellation)
                 .run(duration)
                 .sample();
     }
 
-    private Client client(KV node, ByteSequence value, int seed) {
-        Random random = new Random(seed);
+    private Client client(KV node, ByteSequence value) {
+        Random random = new Random();
         return () -> {
             ByteSequence key = bytes(data.key(random.nextInt(data.keys())));
-            CompletableFuture<?> operation = random.nextInt(100) < readPercent ? node.get(key) : node.put(key, value);
+            int percent = random.nextInt(100);
+            CompletableFuture<?> operation;
+            if (percent < workload.readPercent()) {
+                operation = node.get(key);
+            } else if (percent < workload.readPercent() + workload.deletePercent()) {
+                operation = node.delete(key);
+            } else {
+                operation =
+                        node.put(key, value.substring(0, random.nextInt(data.minValueBytes(), data.valueBytes() + 1)));
+            }
             return operation.handle((response, failure) -> failure == null ? Verdict.APPLIED : Verdict.UNKNOWN);
         };
     }

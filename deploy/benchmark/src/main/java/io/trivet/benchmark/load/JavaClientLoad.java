@@ -48,7 +48,7 @@ public record JavaClientLoad(Store store, Measurement measurement, Cancellation 
     public LoadSample run(Duration duration) {
         Buffer value = Buffer.buffer(DataSet.randomText(measurement.data().valueBytes()));
         List<ClosedLoop.Client> clients = IntStream.range(0, measurement.connections())
-                .mapToObj(seed -> client(new Random(seed), value))
+                .mapToObj(number -> client(new Random(), value))
                 .toList();
         return new ClosedLoop(clients, cancellation).run(duration).sample();
     }

@@ -6,4 +6,9 @@ import java.time.Duration;
 public interface Load {
     /** Blocks until the run has finished. */
     LoadSample run(Duration duration);
+
+    /** Runs for at least the duration, without a result. */
+    default void warmUp(Duration duration) {
+        run(duration);
+    }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,7 +69,8 @@ public record WrkLoad(
         command.add(access.url(ports.get(node)));
         command.add("--");
         command.addAll(scriptArguments);
-        command.add(Integer.toString(node + 1));
+        // A fixed seed would repeat the same keys in every run, and caches would hide the size of the data set.
+        command.add(Integer.toString(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE)));
         return command;
     }
 

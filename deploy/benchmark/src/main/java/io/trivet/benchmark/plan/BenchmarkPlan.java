@@ -31,6 +31,14 @@ public record BenchmarkPlan(List<Group> groups) {
                             LinkedHashMap::new))
                     .values();
         }
+
+        private Group withTlsComparison() {
+            Stream<Measurement> all = measurements.stream()
+                    .flatMap(each -> each.subject() == Subject.TRIVET
+                            ? Stream.of(each, each.withSubject(Subject.TRIVET_TLS))
+                            : Stream.of(each));
+            return new Group(data, all.toList());
+        }
     }
 
     /**
@@ -51,12 +59,18 @@ public record BenchmarkPlan(List<Group> groups) {
         }
 
         private List<Sweep> sweeps() {
-            List<Sweep> sweeps = keyCounts.isEmpty() && valueSizes.isEmpty() ? preset.sweeps() : customSweeps();
-            return connections.isEmpty()
-                    ? sweeps
-                    : sweeps.stream()
-                            .map(sweep -> sweep.withConnections(connections))
-                            .toList();
+            List<Sweep> sweeps =
+                    new ArrayList<>(keyCounts.isEmpty() && valueSizes.isEmpty() ? preset.sweeps() : customSweeps());
+            sweeps.add(new Sweep(DataSet.CRUD, List.of(Workload.CRUD), List.of(64), Sweep.STORES));
+            if (!connections.isEmpty()) {
+                sweeps.replaceAll(sweep -> sweep.withConnections(connections));
+            }
+            sweeps.add(new Sweep(
+                    DataSet.BULK,
+                    List.of(Workload.LIST, Workload.BATCH),
+                    List.of(1),
+                    List.of(Subject.TRIVET, Subject.ETCD)));
+            return sweeps;
         }
 
         private List<Sweep> customSweeps() {
@@ -99,6 +113,11 @@ public record BenchmarkPlan(List<Group> groups) {
                 new Measurement(Workload.SORTED, data, POSTGRES_CONNECTIONS, Subject.POSTGRES),
                 new Measurement(Workload.EMPTY_PUT, data, ROUTE_CONNECTIONS, Subject.ROUTE),
                 new Measurement(Workload.EMPTY_GET, data, ROUTE_CONNECTIONS, Subject.ROUTE));
+    }
+
+    /** Returns a plan that repeats each measurement of Trivet at once on the cluster with TLS. */
+    public BenchmarkPlan withTlsComparison() {
+        return new BenchmarkPlan(groups.stream().map(Group::withTlsComparison).toList());
     }
 
     public Set<Subject> subjects() {

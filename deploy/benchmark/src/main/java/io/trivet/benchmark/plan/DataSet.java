@@ -2,8 +2,12 @@ package io.trivet.benchmark.plan;
 
 import java.util.Random;
 
-/** The keys of a measurement and the size of their values. Different data sets share no keys. */
-public record DataSet(int keys, int valueBytes) {
+/**
+ * The keys of a measurement and the sizes of their values. Different data sets share no keys.
+ *
+ * @param valueBytes the size of the largest value
+ */
+public record DataSet(int keys, int minValueBytes, int valueBytes) {
     /** A key ends with a six-digit number. */
     public static final int MAX_KEYS = 1_000_000;
     /** Close to the default limits of both Trivet and etcd. */
@@ -12,6 +16,20 @@ public record DataSet(int keys, int valueBytes) {
     public static final DataSet DEFAULT = new DataSet(10_000, 100);
     public static final DataSet LARGE_VALUES = new DataSet(10_000, 10_000);
     public static final DataSet MANY_KEYS = new DataSet(MAX_KEYS, 100);
+    public static final DataSet BULK = new DataSet(100_000, 100);
+    public static final DataSet CRUD = new DataSet(100_000, 50, 2_000);
+
+    public DataSet(int keys, int valueBytes) {
+        this(keys, valueBytes, valueBytes);
+    }
+
+    /**
+     * With four puts for each delete, a fifth of the keys ends up missing. Starting in that state gives a slow store
+     * the same share of missing keys as a fast store.
+     */
+    public boolean isPreloaded(int number) {
+        return !equals(CRUD) || number % 5 != 0;
+    }
 
     /**
      * Returns nine characters that are unique to this data set. The prefix and the number are multiples of three bytes,
@@ -19,7 +37,7 @@ public record DataSet(int keys, int valueBytes) {
      */
     public String prefix() {
         String name = Long.toString(keys * (MAX_VALUE_BYTES + 1L) + valueBytes, Character.MAX_RADIX);
-        return "%8s/".formatted(name).replace(' ', '0');
+        return "%8s".formatted(name).replace(' ', '0') + (minValueBytes == valueBytes ? "/" : "-");
     }
 
     public String key(int number) {
@@ -36,6 +54,7 @@ public record DataSet(int keys, int valueBytes) {
 
     @Override
     public String toString() {
-        return "%,d keys, values of %,d bytes".formatted(keys, valueBytes);
+        String from = minValueBytes == valueBytes ? "" : "%,d to ".formatted(minValueBytes);
+        return "%,d keys, values of %s%,d bytes".formatted(keys, from, valueBytes);
     }
 }

@@ -21,6 +21,8 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
     /** A measured system and the API used to reach it. The constant names appear in the JSON results. */
     public enum Subject {
         TRIVET("Trivet", true),
+        /** A second cluster, with TLS between its nodes. */
+        TRIVET_TLS("Trivet, TLS", true),
         TRIVET_HTTP("Java, HTTP", true),
         TRIVET_CLIENT("Java client", true),
         ETCD("etcd, JSON", false),
@@ -54,6 +56,11 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         PUT("put", "put"),
         GET("get", "linearizable get"),
         MIX("mix", "95 % get, 5 % put"),
+        CRUD("crud", "50 % get, 40 % put, 10 % delete"),
+        BATCH("batch", "keys put in batches of 1,000"),
+        LIST("list", "keys listed in pages of 1,000"),
+        COLD_PUT("start", "put in the first 20 s"),
+        WARM_PUT("start", "put after three minutes"),
         /** The load of the recovery benchmark. */
         HALVES("heal", "50 % get, 50 % put"),
         HOT("hot", "increment of one key"),
@@ -82,11 +89,19 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
         public int readPercent() {
             return switch (this) {
-                case GET, EMPTY_GET -> 100;
+                case GET, LIST, EMPTY_GET -> 100;
                 case MIX -> 95;
-                case HALVES -> 50;
+                case HALVES, CRUD -> 50;
                 default -> 0;
             };
+        }
+
+        public int deletePercent() {
+            return this == CRUD ? 10 : 0;
+        }
+
+        public boolean isBulk() {
+            return this == BATCH || this == LIST;
         }
 
         /** Returns the number of rows that one upsert of the PostgreSQL baseline writes. */

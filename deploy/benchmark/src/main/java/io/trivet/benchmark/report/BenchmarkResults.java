@@ -37,10 +37,12 @@ public record BenchmarkResults(
 
     /** Returns the measurement's rate divided by the other subject's rate for the same workload. */
     Optional<Double> ratio(Measurement measurement, Subject to) {
+        return ratio(measurement, measurement.withSubject(to));
+    }
+
+    Optional<Double> ratio(Measurement measurement, Measurement to) {
         return find(measurement)
-                .flatMap(one -> find(measurement.withSubject(to))
-                        .filter(other -> other.rate() > 0)
-                        .map(other -> one.rate() / other.rate()));
+                .flatMap(one -> find(to).filter(other -> other.rate() > 0).map(other -> one.rate() / other.rate()));
     }
 
     public boolean isEmpty() {

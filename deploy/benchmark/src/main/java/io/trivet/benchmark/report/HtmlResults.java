@@ -110,6 +110,8 @@ public record HtmlResults(BenchmarkResults results) {
         private static final Map<Subject, String> COLOURS = Map.of(
                 Subject.TRIVET,
                 "#2f6f4f",
+                Subject.TRIVET_TLS,
+                "#1b4332",
                 Subject.TRIVET_HTTP,
                 "#9cc5a1",
                 Subject.TRIVET_CLIENT,

@@ -20,15 +20,26 @@ record PerformanceTargets(BenchmarkResults results) {
 
     List<Target> all() {
         List<Target> targets = new ArrayList<>();
-        targets.addAll(againstEtcd(Workload.PUT, 2));
-        targets.add(Target.atMost("PUT, 1 connection: median latency / etcd's", 1, "", latencyRatio()));
-        targets.addAll(againstEtcd(Workload.GET, 3));
+        targets.add(againstEtcd(Workload.PUT, 64, 2.5));
+        targets.add(againstEtcd(Workload.PUT, 256, 3));
+        targets.add(againstEtcd(Workload.GET, 64, 4));
+        targets.add(againstEtcd(Workload.GET, 256, 5));
+        targets.add(againstEtcd(Workload.CRUD, 64, 3));
         targets.add(Target.atLeast(
-                "increments of one key, 64 clients: throughput / etcd's", 5, "", ratio(Workload.HOT, 64)));
+                "PUT in the first 20 s / after three minutes",
+                0.6,
+                "",
+                results.ratio(trivet(Workload.COLD_PUT, 64), trivet(Workload.WARM_PUT, 64))));
+        targets.add(Target.atMost("100,000 puts in batches of 1,000", 5, " s", bulkSeconds(Workload.BATCH)));
+        targets.add(Target.atMost("list of 100,000 keys in pages of 1,000", 2, " s", bulkSeconds(Workload.LIST)));
+        targets.add(Target.atMost("PUT, 1 connection: median latency / etcd's", 1, "", latencyRatio(Workload.PUT)));
+        targets.add(Target.atMost("GET, 1 connection: median latency / etcd's", 1, "", latencyRatio(Workload.GET)));
+        targets.add(Target.atLeast("increments of one key, 64 clients: throughput / etcd's", 5, "", hotKeyRatio()));
         targets.add(Target.atMost("increments of one key: lost or duplicated", 0, "", wrongIncrements()));
         targets.add(Target.atLeast(
                 "rows of PUT, 256 connections / sorted upserts of 64 in PostgreSQL", 0.5, "", rowRateRatio()));
-        targets.addAll(manyKeys());
+        targets.addAll(againstDefault("1,000,000 keys / 10,000", 0.8, DataSet.MANY_KEYS, Subject.TRIVET));
+        targets.addAll(againstDefault("TLS between nodes / plain", 0.85, DataSet.DEFAULT, Subject.TRIVET_TLS));
         targets.addAll(recoveryTargets());
         return targets;
     }
@@ -52,30 +63,36 @@ record PerformanceTargets(BenchmarkResults results) {
                         (double) each.lostClientSeconds())));
     }
 
-    private List<Target> againstEtcd(Workload workload, double times) {
-        return Stream.of(64, 256)
-                .map(connections -> Target.atLeast(
-                        workload.name() + ", " + connections + " connections: throughput / etcd's (JSON)",
-                        times,
-                        "",
-                        ratio(workload, connections)))
-                .toList();
+    private static Measurement trivet(Workload workload, int connections) {
+        return new Measurement(
+                workload, workload == Workload.CRUD ? DataSet.CRUD : DataSet.DEFAULT, connections, Subject.TRIVET);
     }
 
-    private Optional<Double> ratio(Workload workload, int connections) {
+    private Target againstEtcd(Workload workload, int connections, double times) {
+        return Target.atLeast(
+                workload.name() + ", " + connections + " connections: throughput / etcd's (JSON)",
+                times,
+                "",
+                results.ratio(trivet(workload, connections), Subject.ETCD));
+    }
+
+    private Optional<Double> bulkSeconds(Workload workload) {
+        return results.find(workload, DataSet.BULK, 1, Subject.TRIVET)
+                .map(result -> DataSet.BULK.keys() / result.rate());
+    }
+
+    private Optional<Double> hotKeyRatio() {
         // The hot key is measured with the plan's first data set, which need not be the default one.
         return results.all().stream()
                 .map(MeasurementResult::measurement)
-                .filter(measurement -> measurement.workload() == workload && measurement.connections() == connections)
-                .filter(measurement ->
-                        workload == Workload.HOT || measurement.data().equals(DataSet.DEFAULT))
+                .filter(measurement -> measurement.workload() == Workload.HOT)
                 .filter(measurement -> measurement.subject() == Subject.TRIVET)
                 .findFirst()
                 .flatMap(measurement -> results.ratio(measurement, Subject.ETCD));
     }
 
-    private Optional<Double> latencyRatio() {
-        Measurement measurement = new Measurement(Workload.PUT, DataSet.DEFAULT, 1, Subject.TRIVET);
+    private Optional<Double> latencyRatio(Workload workload) {
+        Measurement measurement = trivet(workload, 1);
         return results.find(measurement)
                 .flatMap(one -> results.find(measurement.withSubject(Subject.ETCD))
                         .filter(other -> other.percentileMillis(50) > 0)
@@ -101,18 +118,17 @@ record PerformanceTargets(BenchmarkResults results) {
                         .map(baseline -> put.rate() * ROWS_PER_PUT / (baseline.rate() * Workload.SORTED.rows())));
     }
 
-    private List<Target> manyKeys() {
+    /** Compares puts and gets with those of the plain cluster on the default data set. */
+    private List<Target> againstDefault(String name, double bound, DataSet data, Subject subject) {
         return Stream.of(Workload.PUT, Workload.GET)
                 .flatMap(workload -> Stream.of(64, 256)
                         .map(connections -> Target.atLeast(
-                                workload.name() + ", " + connections + " connections, 1,000,000 keys / 10,000",
-                                0.8,
+                                workload.name() + ", " + connections + " connections, " + name,
+                                bound,
                                 "",
-                                results.find(workload, DataSet.MANY_KEYS, connections, Subject.TRIVET)
-                                        .flatMap(many -> results.find(
-                                                        workload, DataSet.DEFAULT, connections, Subject.TRIVET)
-                                                .filter(few -> few.rate() > 0)
-                                                .map(few -> many.rate() / few.rate())))))
+                                results.ratio(
+                                        new Measurement(workload, data, connections, subject),
+                                        trivet(workload, connections)))))
                 .toList();
     }
 

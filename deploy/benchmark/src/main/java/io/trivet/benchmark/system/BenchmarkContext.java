@@ -65,8 +65,10 @@ public record BenchmarkContext(
         List<String> arguments = List.of(
                 api,
                 Integer.toString(measurement.workload().readPercent()),
+                Integer.toString(measurement.workload().deletePercent()),
                 data.prefix(),
                 Integer.toString(data.keys()),
+                Integer.toString(data.minValueBytes()),
                 Integer.toString(data.valueBytes()));
         return new WrkLoad(wrkScript, http.access(), ports, measurement.connections(), arguments, round, cancellation);
     }

@@ -1,5 +1,6 @@
 package io.trivet.benchmark.system;
 
+import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.plan.DataSet;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -19,22 +20,17 @@ final class DataLoader {
     private final DataSet data;
     private final String storeName;
     private final int batchSize;
-    private final BatchWriter writer;
+    private final BulkStore store;
     private final String value;
     private final AtomicInteger nextBatch = new AtomicInteger();
     private final AtomicInteger storedKeys = new AtomicInteger();
 
-    interface BatchWriter {
-        /** Fails unless all keys were stored. The batch number selects the node. */
-        Future<?> write(int batch, List<String> keys, String value);
-    }
-
-    DataLoader(BenchmarkContext context, DataSet data, String storeName, int maxBatchSize, BatchWriter writer) {
+    DataLoader(BenchmarkContext context, DataSet data, String storeName, int maxBatchSize, BulkStore store) {
         this.context = context;
         this.data = data;
         this.storeName = storeName;
         this.batchSize = Math.max(1, Math.min(maxBatchSize, MAX_BATCH_BYTES / data.valueBytes()));
-        this.writer = writer;
+        this.store = store;
         this.value = DataSet.randomText(data.valueBytes());
     }
 
@@ -53,6 +49,7 @@ final class DataLoader {
             return Future.succeededFuture();
         }
         List<String> keys = IntStream.range(first, Math.min(first + batchSize, data.keys()))
+                .filter(data::isPreloaded)
                 .mapToObj(data::key)
                 .toList();
         return write(batch, keys, MAX_ATTEMPTS).compose(ignored -> {
@@ -64,7 +61,10 @@ final class DataLoader {
 
     /** Retries, because an overloaded store rejects writes. Repeating these puts is harmless. */
     private Future<Void> write(int batch, List<String> keys, int attempts) {
-        Future<Void> attempt = writer.write(batch, keys, value).mapEmpty();
+        // The values grow from the first batch to the last.
+        long extraBytes = (long) (data.valueBytes() - data.minValueBytes()) * batch * batchSize / data.keys();
+        String content = value.substring(0, data.minValueBytes() + (int) extraBytes);
+        Future<Void> attempt = store.write(batch, keys, content).mapEmpty();
         return attempts == 1
                 ? attempt
                 : attempt.recover(failure ->

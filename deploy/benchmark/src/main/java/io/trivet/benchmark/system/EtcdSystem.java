@@ -1,6 +1,9 @@
 package io.trivet.benchmark.system;
 
 import io.etcd.jetcd.Client;
+import io.trivet.benchmark.load.BulkLoad;
+import io.trivet.benchmark.load.BulkLoad.BulkStore;
+import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.EtcdGrpcLoad;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.EtcdCounter;
@@ -21,19 +24,20 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A three-node etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
-public final class EtcdSystem implements SystemUnderTest {
+public final class EtcdSystem implements SystemUnderTest, BulkStore {
     private static final int NODES = 3;
     private static final int LOWEST_PORT = 23_790;
-    /** The default limit of etcd for operations in one transaction. */
-    private static final int MAX_BATCH_SIZE = 128;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    /** Raises the quota to 8 GB, because etcd rejects writes beyond its default of 2 GB. */
-    private static final String[] OPTIONS = {"--log-level", "warn", "--quota-backend-bytes", Long.toString(8L << 30)};
+    /** By default, etcd rejects writes beyond 2 GB, and transactions with more than 128 operations. */
+    private static final String[] OPTIONS = {
+        "--log-level=warn", "--quota-backend-bytes=" + (8L << 30), "--max-txn-ops=" + BulkLoad.KEYS_PER_REQUEST
+    };
 
     private final BenchmarkContext context;
     private final List<Integer> ports;
@@ -83,6 +87,9 @@ public final class EtcdSystem implements SystemUnderTest {
 
     @Override
     public Load createLoad(Measurement measurement, int round) {
+        if (measurement.workload().isBulk()) {
+            return new BulkLoad(this, measurement, round, context.cancellation());
+        }
         if (measurement.workload() == Workload.HOT) {
             return new HotKeyLoad(
                     new EtcdCounter(context.http()), ports, measurement.connections(), context.cancellation());
@@ -93,22 +100,44 @@ public final class EtcdSystem implements SystemUnderTest {
                         clients.stream().map(Client::getKVClient).toList(),
                         measurement.data(),
                         measurement.connections(),
-                        measurement.workload().readPercent(),
+                        measurement.workload(),
                         round,
                         context.cancellation());
     }
 
     @Override
     public void preload(DataSet data) {
-        new DataLoader(context, data, "etcd", MAX_BATCH_SIZE, this::write).run();
+        new DataLoader(context, data, "etcd", BulkLoad.KEYS_PER_REQUEST, this).run();
     }
 
-    private Future<JsonObject> write(int batch, List<String> keys, String value) {
+    @Override
+    public Future<?> write(int node, List<String> keys, String value) {
         JsonArray puts = new JsonArray();
         String content = encoded(value);
         keys.forEach(key -> puts.add(new JsonObject()
                 .put("request_put", new JsonObject().put("key", encoded(key)).put("value", content))));
-        return call(batch, "/v3/kv/txn", new JsonObject().put("success", puts));
+        return call(node, "/v3/kv/txn", new JsonObject().put("success", puts))
+                .expecting(response -> response.getJsonArray("responses").size() == keys.size());
+    }
+
+    @Override
+    public Future<ListedKeys> list(int node, String prefix, Optional<String> after) {
+        // Only digits follow the prefix, and they sort before the tilde.
+        JsonObject range = new JsonObject()
+                .put("key", encoded(after.map(key -> key + '\0').orElse(prefix)))
+                .put("range_end", encoded(prefix + "~"))
+                .put("limit", BulkLoad.KEYS_PER_REQUEST);
+        return call(node, "/v3/kv/range", range).map(page -> {
+            List<String> keys = page.getJsonArray("kvs", new JsonArray()).stream()
+                    .map(entry -> decoded(((JsonObject) entry).getString("key")))
+                    .toList();
+            return new ListedKeys(
+                    keys, page.getBoolean("more", false) ? Optional.of(keys.get(keys.size() - 1)) : Optional.empty());
+        });
+    }
+
+    private static String decoded(String text) {
+        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
     }
 
     private static String encoded(String text) {

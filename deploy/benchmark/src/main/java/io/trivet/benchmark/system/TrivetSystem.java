@@ -1,5 +1,8 @@
 package io.trivet.benchmark.system;
 
+import io.trivet.benchmark.load.BulkLoad;
+import io.trivet.benchmark.load.BulkLoad.BulkStore;
+import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.ExternalTool;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
@@ -36,7 +39,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A Trivet cluster started by {@code deploy/local}: one controller, and workers with a PostgreSQL each. */
-public final class TrivetSystem implements SystemUnderTest {
+public final class TrivetSystem implements SystemUnderTest, BulkStore {
     private static final int MAX_BATCH_SIZE = 500;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
@@ -52,7 +55,7 @@ public final class TrivetSystem implements SystemUnderTest {
     private TrivetSystem(BenchmarkContext context, String localScript, int port, int workers) {
         this.context = context;
         this.localScript = localScript;
-        this.dataDirectory = context.directory().resolve("trivet");
+        this.dataDirectory = context.directory().resolve("trivet-" + port);
         this.port = port;
         this.workers = workers;
     }
@@ -129,7 +132,11 @@ public final class TrivetSystem implements SystemUnderTest {
 
     @Override
     public Load createLoad(Measurement measurement, int round) {
-        if (measurement.subject() != Measurement.Subject.TRIVET) {
+        if (measurement.workload().isBulk()) {
+            return new BulkLoad(this, measurement, round, context.cancellation());
+        }
+        if (measurement.subject() == Measurement.Subject.TRIVET_CLIENT
+                || measurement.subject() == Measurement.Subject.TRIVET_HTTP) {
             JavaClientLoad.Store store = measurement.subject() == Measurement.Subject.TRIVET_CLIENT
                     ? JavaClientLoad.library(client())
                     : JavaClientLoad.plainHttp(context.http(), workerPorts());
@@ -146,26 +153,44 @@ public final class TrivetSystem implements SystemUnderTest {
 
     @Override
     public void preload(DataSet data) {
-        new DataLoader(context, data, "Trivet", MAX_BATCH_SIZE, this::write).run();
+        new DataLoader(context, data, "Trivet", MAX_BATCH_SIZE, this).run();
     }
 
-    private Future<?> write(int batch, List<String> keys, String value) {
+    @Override
+    public Future<?> write(int node, List<String> keys, String value) {
         JsonArray operations = new JsonArray();
         JsonObject content = new JsonObject().put("text", value);
         keys.forEach(key ->
                 operations.add(new JsonObject().put("op", "put").put("key", key).put("value", content)));
         JsonObject request = new JsonObject().put("operations", operations);
         return context.http()
-                .post(workerPorts().get(batch % workers), "/v1/batch", request.toBuffer())
-                .compose(response -> response.isOk() && allSucceeded(response.json())
-                        ? Future.succeededFuture()
-                        : Future.failedFuture("status " + response.status()));
+                .post(workerPorts().get(node % workers), "/v1/batch", request.toBuffer())
+                .compose(response -> {
+                    long stored = response.isOk() ? countSuccesses(response.json()) : 0;
+                    return stored == keys.size()
+                            ? Future.succeededFuture()
+                            : Future.failedFuture("status %d, %d of %d keys acknowledged"
+                                    .formatted(response.status(), stored, keys.size()));
+                });
     }
 
-    private static boolean allSucceeded(JsonObject response) {
+    private static long countSuccesses(JsonObject response) {
         return response.getJsonArray("results").stream()
                 .map(JsonObject.class::cast)
-                .allMatch(result -> result.getInteger("status") / 100 == 2);
+                .filter(result -> result.getInteger("status") / 100 == 2)
+                .count();
+    }
+
+    @Override
+    public Future<ListedKeys> list(int node, String prefix, Optional<String> after) {
+        String path = "/v1/kv?values=true&limit=" + BulkLoad.KEYS_PER_REQUEST + "&prefix=" + prefix
+                + after.map(key -> "&after=" + key).orElse("");
+        return context.http().getJson(workerPorts().get(node % workers), path).map(page -> {
+            List<String> keys = page.getJsonArray("keys").stream()
+                    .map(entry -> ((JsonObject) entry).getString("key"))
+                    .toList();
+            return new ListedKeys(keys, Optional.ofNullable(page.getString("next")));
+        });
     }
 
     @Override

@@ -34,37 +34,41 @@ class LoadScriptTest {
     private record Sent(String method, String path, String content) {}
 
     private static Queue<Sent> sent(String api, int readPercent) throws URISyntaxException {
+        Queue<Sent> all = new ConcurrentLinkedQueue<>();
+        List<String> arguments = List.of(api, Integer.toString(readPercent), "0", DATA.prefix(), "1000", "10", "10");
+        LoadSample sample = run(arguments, 200, all);
+        assertEquals(0, sample.errors());
+        assertTrue(sample.operations() > 0);
+        assertTrue(sample.latencies().percentileMillis(50) > 0);
+        return all;
+    }
+
+    private static LoadSample run(List<String> arguments, int status, Queue<Sent> all) throws URISyntaxException {
         assumeTrue(Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "wrk"))));
-        Queue<Sent> all = new ConcurrentLinkedQueue<>();
         Vertx vertx = Vertx.vertx();
         try {
             HttpServer server = BlockingWait.result(
                     "Starting the server",
                     Duration.ofSeconds(10),
                     vertx.createHttpServer()
-                            .requestHandler(request -> take(request, all))
+                            .requestHandler(request -> take(request, status, all))
                             .listen(0, "127.0.0.1"));
             Path script = Path.of(LoadScriptTest.class
                     .getResource("/io/trivet/benchmark/load.lua")
                     .toURI());
-            List<String> arguments = List.of(api, Integer.toString(readPercent), DATA.prefix(), "1000", "10");
             List<Integer> ports = List.of(server.actualPort());
-            LoadSample sample = new WrkLoad(script, HttpAccess.PLAIN, ports, 2, arguments, 0, new Cancellation())
+            return new WrkLoad(script, HttpAccess.PLAIN, ports, 2, arguments, 0, new Cancellation())
                     .run(Duration.ofSeconds(1));
-            assertEquals(0, sample.errors());
-            assertTrue(sample.operations() > 0);
-            assertTrue(sample.latencies().percentileMillis(50) > 0);
         } finally {
             vertx.close();
         }
-        return all;
     }
 
-    private static void take(HttpServerRequest request, Queue<Sent> all) {
+    private static void take(HttpServerRequest request, int status, Queue<Sent> all) {
         request.body().onSuccess(body -> {
             all.add(new Sent(request.method().name(), request.path(), body.toString()));
-            request.response().end();
+            request.response().setStatusCode(status).end();
         });
     }
 
@@ -82,6 +86,15 @@ class LoadScriptTest {
         all.forEach(each -> assertIsKey(each.path.substring("/v1/kv/".length())));
         all.forEach(each -> assertEquals(each.method.equals("PUT") ? 10 : 0, each.content.length()));
         assertTrue(all.stream().map(Sent::method).toList().containsAll(List.of("PUT", "GET")));
+    }
+
+    @Test
+    void loadWithDeletesAcceptsNoErrorExceptNotFound() throws URISyntaxException {
+        List<String> arguments = List.of("trivet", "50", "10", DATA.prefix(), "1000", "50", "2000");
+        Queue<Sent> all = new ConcurrentLinkedQueue<>();
+        assertEquals(0, run(arguments, 404, all).errors());
+        assertEquals(0, run(arguments, 503, all).operations());
+        all.forEach(each -> assertIsKey(each.path.substring("/v1/kv/".length())));
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PerformanceTargetsTest {
     private static MeasurementResult result(Workload workload, int connections, Subject subject, long... rates) {
         return new MeasurementResult(
-                new Measurement(workload, DataSet.DEFAULT, connections, subject),
+                new Measurement(workload, workload.isBulk() ? DataSet.BULK : DataSet.DEFAULT, connections, subject),
                 LongStream.of(rates)
                         .mapToObj(rate ->
                                 new LoadSample(rate, 0, 1, LatencyHistogram.of(List.of(1_000_000 / rate)), List.of()))
@@ -45,6 +45,20 @@ class PerformanceTargetsTest {
                 result(Workload.PUT, 64, Subject.ETCD, 100, 100, 120));
         assertEquals("3.00", target.found());
         assertEquals("met", target.verdict());
+    }
+
+    @Test
+    void computesTheFiguresForStartTlsAndBulkWork() {
+        MeasurementResult[] results = {
+            result(Workload.COLD_PUT, 64, Subject.TRIVET, 50),
+            result(Workload.WARM_PUT, 64, Subject.TRIVET, 200),
+            result(Workload.PUT, 64, Subject.TRIVET, 100),
+            result(Workload.PUT, 64, Subject.TRIVET_TLS, 90),
+            result(Workload.LIST, 1, Subject.TRIVET, 25_000)
+        };
+        assertEquals("0.25", target("PUT in the first", results).found());
+        assertEquals("0.90", target("PUT, 64 connections, TLS", results).found());
+        assertEquals("4.00 s", target("list of", results).found());
     }
 
     @Test
