@@ -38,6 +38,7 @@ record WorkerSettings(
     private static final int PARTITION_CACHE_HEAP_DIVISOR = 16;
 
     private static final int WORKER_CACHE_HEAP_DIVISOR = 4;
+    private static final int LOG_HEAP_DIVISOR = 10;
 
     private static final Setting<Boolean> POSTGRES_ALLOW_DATA_LOSS = Setting.of(
             "POSTGRES_ALLOW_DATA_LOSS",
@@ -120,7 +121,8 @@ record WorkerSettings(
     static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP);
 
     static WorkerSettings read(Configuration configuration) {
-        StoreSettings store = StoreSettings.DEFAULT;
+        long logBytes = Runtime.getRuntime().maxMemory() / LOG_HEAP_DIVISOR / configuration.get(STORAGE_THREADS);
+        StoreSettings store = StoreSettings.DEFAULT.withLog(StoreSettings.Log.within(logBytes));
         return new WorkerSettings(
                 ServerSettings.read(configuration),
                 new PostgresSettings(configuration),

@@ -30,6 +30,10 @@ public final class ByteReader {
         this.bytes = bytes;
     }
 
+    public int position() {
+        return position;
+    }
+
     public int readByte() {
         require(position < bytes.length, "unexpected end of input");
         return bytes[position++] & 0xFF;

@@ -89,10 +89,19 @@ public final class ByteWriter {
     }
 
     public void writeBytes(byte[] value) {
-        writeVarint(value.length);
-        ensureRoom(value.length);
-        System.arraycopy(value, 0, out, length, value.length);
-        length += value.length;
+        writeBytes(value, 0, value.length);
+    }
+
+    public void writeBytes(byte[] value, int from, int to) {
+        writeVarint(to - from);
+        writeRaw(value, from, to);
+    }
+
+    /** Copies bytes that are already encoded. */
+    void writeRaw(byte[] encoded, int from, int to) {
+        ensureRoom(to - from);
+        System.arraycopy(encoded, from, out, length, to - from);
+        length += to - from;
     }
 
     public void writeString(String value) {

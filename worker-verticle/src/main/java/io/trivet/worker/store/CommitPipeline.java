@@ -66,9 +66,13 @@ final class CommitPipeline {
         }
     }
 
-    private void flush() {
+    void flush() {
         flushing = false;
-        while (!closed && !waiting.isEmpty() && sent.size() < maxInFlight && pacer.mayStart(this::flush)) {
+        while (!closed
+                && !waiting.isEmpty()
+                && sent.size() < maxInFlight
+                && pacer.mayStart(this::flush)
+                && waiting.peek().tryPrepare()) {
             send(waiting.poll());
         }
     }

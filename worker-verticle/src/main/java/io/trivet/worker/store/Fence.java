@@ -86,6 +86,11 @@ final class Fence {
         return expectedCount++;
     }
 
+    /** Returns the commit count that the write with these {@link #writeParameters} leaves. */
+    static long countAfter(Tuple parameters) {
+        return parameters.getLong(2) + 1;
+    }
+
     Tuple writeParameters(long countBefore) {
         return Tuple.of(lane, number, countBefore);
     }

@@ -7,6 +7,7 @@ import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A query that answers a batch of requests. Its SQL starts with {@link Fence#READ_GUARD}, and must return at least one
@@ -29,6 +30,10 @@ interface FencedQuery<Q, A> {
 
     /** Runs queries on the connection that prepared the statements. */
     record Executor(Map<String, PreparedStatement> statements, Fence fence) {
+        <Q, A> Function<List<Q>, Future<List<A>>> of(FencedQuery<Q, A> query) {
+            return requests -> execute(query, requests);
+        }
+
         <Q, A> Future<List<A>> execute(FencedQuery<Q, A> query, List<Q> requests) {
             Tuple parameters = fence.readParameters();
             query.bind(requests, parameters);

@@ -9,7 +9,13 @@ import io.vertx.sqlclient.Tuple;
  * change depend on {@code f}, and return {@code f.beat} in its first row.
  */
 interface FencedStatement {
+    /** May depend on {@link #bind}, which is called first. */
     String sql();
+
+    /** Returns false to hold back this statement and all later statements, until the pipeline is flushed again. */
+    default boolean tryPrepare() {
+        return true;
+    }
 
     /** Appends the parameters from {@code $4} on. */
     void bind(Tuple parameters);

@@ -16,14 +16,16 @@ import java.util.concurrent.TimeUnit;
  *   <li>Check the lineage, so that a replaced process stops before it disturbs its successor.
  *   <li>Terminate the lane's earlier sessions.
  *   <li>Raise the {@link Fence}. From then on, no statement of an earlier connection can commit.
- *   <li>Check the lineage again, and only then read the stored state.
+ *   <li>Check the lineage again, and only then recover the log and read the stored state.
  * </ol>
  */
 final class LaneConnector {
 
     static final List<String> COMMIT_STATEMENTS = List.of(
             UpsertStatement.ROWS_SQL,
-            UpsertStatement.ROWS_AND_STATES_SQL,
+            UpsertStatement.LOG_SQL,
+            UpsertStatement.ROWS_AND_LOG_SQL,
+            UpsertStatement.EVERYTHING_SQL,
             PurgeStatement.SQL,
             DroppedRowCleanup.DeletePage.SQL,
             SaveClusterStateStatement.SQL);
@@ -71,6 +73,9 @@ final class LaneConnector {
                 .compose(ended -> PostgresServerCheck.requireDiskSpace(commits))
                 .compose(checked -> Fence.raise(commits, lane))
                 .compose(fence -> LineageQuery.requireSameDatabase(commits, known)
+                        .compose(lineage -> new LogTable(lane, commits::preparedQuery)
+                                .recover(fence.commitCount())
+                                .map(lineage))
                         .compose(lineage -> prepare(commits, fence, lineage)));
     }
 

@@ -10,6 +10,7 @@ import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ public final class PostgresStore implements ReplicaStorage {
     private final CommitPipeline pipeline;
     private final AcceptorStateTable acceptorStates;
     private final DroppedRowCleanup cleanup;
+    private final RowLog log;
+    private final LogMover mover;
     private Optional<StoreException> failure = Optional.empty();
 
     private PostgresStore(StoreContext context, int lane, int lanes, LaneConnector.Connected connected) {
@@ -56,8 +59,12 @@ public final class PostgresStore implements ReplicaStorage {
                 context.settings().cleanupRows(),
                 acceptorStates.clearedPartitions(),
                 pipeline::add);
+        this.log = new RowLog(context.settings().log());
+        LogTable logTable = new LogTable(lane, sql -> connected.scans().get(sql).query());
+        this.mover = new LogMover(log, logTable, queries, context, pipeline::flush);
         connections.forEach(connection -> connection.closeHandler(closed -> fail(StoreException.closed())));
         cleanup.start();
+        mover.start();
     }
 
     /**
@@ -99,14 +106,16 @@ public final class PostgresStore implements ReplicaStorage {
                 .filter(UpsertStatement.class::isInstance)
                 .map(UpsertStatement.class::cast)
                 .filter(last -> last.canAdd(write));
-        UpsertStatement statement = open.orElseGet(() -> new UpsertStatement(acceptorStates, context.settings()));
+        UpsertStatement statement = open.orElseGet(() -> new UpsertStatement(acceptorStates, log, context.settings()));
         Future<CommitResult> committed = statement.add(write);
         if (open.isEmpty()) {
             pipeline.add(statement);
         }
         if (write.clearRows()) {
             int generation = acceptorStates.get(write.partition()).generation();
-            committed.onSuccess(done -> cleanup.onCleared(write.partition(), generation));
+            committed
+                    .compose(done -> mover.awaitRunningMoves())
+                    .onSuccess(done -> cleanup.onCleared(write.partition(), generation));
         }
         return committed;
     }
@@ -117,7 +126,7 @@ public final class PostgresStore implements ReplicaStorage {
                 .map(PurgeStatement.class::cast)
                 .filter(last -> last.canAdd(write));
         PurgeStatement statement =
-                open.orElseGet(() -> new PurgeStatement(context.settings().batchRows()));
+                open.orElseGet(() -> new PurgeStatement(context.settings().batchRows(), log, mover));
         if (open.isEmpty()) {
             pipeline.add(statement);
         }
@@ -141,26 +150,40 @@ public final class PostgresStore implements ReplicaStorage {
     @Override
     public Future<List<Optional<Row>>> read(int partition, List<Bytes> keys) {
         requireOwn(partition);
-        return unlessFailed(() -> queries.read(new ReadQuery.Keys(partition, keys)));
+        // The log comes first. Otherwise a row could be moved after the query, and be missed in both places.
+        List<Optional<Row>> rows = new ArrayList<>(keys.size());
+        keys.forEach(key -> rows.add(log.read(partition, key)));
+        return unlessFailed(() -> queries.read(new ReadQuery.Keys(partition, keys)))
+                .map(stored -> {
+                    for (int i = 0; i < rows.size(); i++) {
+                        if (rows.get(i).isEmpty()) {
+                            rows.set(i, stored.get(i));
+                        }
+                    }
+                    return rows;
+                });
     }
 
     @Override
     public Future<List<Long>> digests(int partition) {
-        requireOwn(partition);
-        return unlessFailed(() -> queries.digests(partition));
+        return scan(List.of(partition), Bytes.EMPTY, () -> queries.digests(partition));
     }
 
     @Override
     public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-        requireOwn(partition);
         int pageSize = Math.max(MIN_PAGE_SIZE, limit);
-        return unlessFailed(() -> queries.page(new RowSummaryQuery.Request(partition, bucket, after, pageSize)));
+        return scan(
+                List.of(partition),
+                Bytes.EMPTY,
+                () -> queries.page(new RowSummaryQuery.Request(partition, bucket, after, pageSize)));
     }
 
     @Override
     public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
-        requireOwn(partition);
-        return unlessFailed(() -> queries.expiries(new ExpiryQuery.Request(partition, prefixes, limit)));
+        return scan(
+                List.of(partition),
+                Bytes.EMPTY,
+                () -> queries.expiries(new ExpiryQuery.Request(partition, prefixes, limit)));
     }
 
     @Override
@@ -184,8 +207,13 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     private Future<ListPage> list(ListQuery.Request request) {
-        request.partitions().forEach(this::requireOwn);
-        return unlessFailed(() -> queries.list(request));
+        return scan(request.partitions(), request.prefix(), () -> queries.list(request));
+    }
+
+    /** A scan reads only the table {@code rows}, so its part of the log must be moved there first. */
+    private <T> Future<T> scan(List<Integer> partitions, Bytes prefix, Supplier<Future<T>> query) {
+        partitions.forEach(this::requireOwn);
+        return unlessFailed(() -> mover.move(partitions, prefix).compose(moved -> query.get()));
     }
 
     /** Closes the connections. Writes in flight fail with an unknown outcome. */
@@ -201,6 +229,7 @@ public final class PostgresStore implements ReplicaStorage {
         }
         failure = Optional.of(cause);
         cleanup.stop();
+        mover.stop();
         connections.forEach(PostgresConnections::close);
         pipeline.failAll(cause);
         queries.failAll(cause);

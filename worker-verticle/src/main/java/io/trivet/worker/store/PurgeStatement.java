@@ -27,11 +27,15 @@ final class PurgeStatement implements FencedStatement {
             select f.beat from f""";
 
     private final int maxRows;
+    private final RowLog log;
+    private final LogMover mover;
     private final List<PendingDelete> deletes = new ArrayList<>();
 
     private record PendingDelete(int partition, int generation, Removal removal, Promise<CommitResult> promise) {}
 
-    PurgeStatement(int maxRows) {
+    PurgeStatement(int maxRows, RowLog log, LogMover mover) {
+        this.log = log;
+        this.mover = mover;
         this.maxRows = maxRows;
     }
 
@@ -44,6 +48,16 @@ final class PurgeStatement implements FencedStatement {
                 new PendingDelete(write.partition(), generation, write.removal().orElseThrow(), Promise.promise());
         deletes.add(delete);
         return delete.promise.future();
+    }
+
+    /** Waiting is rare, because a tombstone is normally purged long after it has left the log. */
+    @Override
+    public boolean tryPrepare() {
+        boolean ready = deletes.stream().allMatch(delete -> log.tryForget(delete.partition, delete.removal.key()));
+        if (!ready) {
+            mover.startCheckpoint();
+        }
+        return ready;
     }
 
     @Override

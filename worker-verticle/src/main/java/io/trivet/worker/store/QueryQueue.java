@@ -61,6 +61,9 @@ final class QueryQueue<Q, A> {
     }
 
     private Future<A> submit(Q request, ArrayDeque<Waiting<Q, A>> queue) {
+        if (closed) {
+            return Future.failedFuture(StoreException.closed());
+        }
         Promise<A> promise = Promise.promise();
         queue.add(new Waiting<>(request, promise));
         if (!flushing && inFlight.isEmpty()) {

@@ -13,9 +13,12 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Tuple;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Converts a {@link Row} to and from the columns of the {@code rows} table. */
 final class RowColumns {
@@ -118,10 +121,39 @@ final class RowColumns {
      */
     static final class Parameters {
         /** In the order of the table's columns. */
-        static final String TYPES = """
-                $4::int[], $5::int[], $6::bytea[], $7::smallint[], $8::bigint[], $9::bigint[], $10::bigint[],
-                $11::bigint[], $12::bigint[], $13::bytea[], $14::bytea[], $15::bigint[], $16::bigint[], $17::bigint[],
-                $18::text[], $19::bytea[], $20::bigint[]""";
+        private static final List<String> TYPES = List.of(
+                "int",
+                "int",
+                "bytea",
+                "smallint",
+                "bigint",
+                "bigint",
+                "bigint",
+                "bigint",
+                "bigint",
+                "bytea",
+                "bytea",
+                "bigint",
+                "bigint",
+                "bigint",
+                "text",
+                "bytea",
+                "bigint");
+
+        private static final String UPSERT = """
+                , r as (
+                  insert into rows
+                  select i.* from f, unnest(%s) as i
+                  on conflict (partition, fill, key) do update set
+                    ballot = excluded.ballot, step = excluded.step,
+                    etag_ballot = excluded.etag_ballot, etag_step = excluded.etag_step, version = excluded.version,
+                    value = excluded.value, content_type = excluded.content_type,
+                    expires_at = excluded.expires_at, written_at = excluded.written_at,
+                    clock = excluded.clock, other_clocks = excluded.other_clocks,
+                    recent = excluded.recent, digest = excluded.digest
+                  where (excluded.ballot, excluded.step) > (rows.ballot, rows.step)
+                  returning 1
+                )""";
 
         private final Integer[] partitions;
         private final Integer[] generations;
@@ -160,6 +192,13 @@ final class RowColumns {
             otherClocks = new String[rows];
             recents = new Buffer[rows];
             digests = new Long[rows];
+        }
+
+        /** Returns the part {@code r} of a statement, which stores the higher rows if the part {@code f} has a row. */
+        static String upsert(int firstParameter) {
+            return UPSERT.formatted(IntStream.range(0, TYPES.size())
+                    .mapToObj(i -> "$" + (firstParameter + i) + "::" + TYPES.get(i) + "[]")
+                    .collect(Collectors.joining(", ")));
         }
 
         /** Returns the row's digest. */

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
@@ -13,8 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * Runs all read queries of a store. Client operations wait for fence checks and row reads, so these have their own
@@ -31,8 +35,10 @@ final class StoreQueries {
 
     static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql());
 
-    static final List<String> SCAN_STATEMENTS =
-            List.of(DIGESTS.sql(), PAGE.sql(), EXPIRIES.sql(), LIST.sql(), LOAD_STATES.sql());
+    static final List<String> SCAN_STATEMENTS = Stream.concat(
+                    Stream.of(DIGESTS.sql(), PAGE.sql(), EXPIRIES.sql(), LIST.sql(), LOAD_STATES.sql()),
+                    LogTable.STATEMENTS.stream())
+            .toList();
 
     private static final int UNBATCHED = 1;
     private static final int MAX_KEYS_PER_READ = 256;
@@ -46,6 +52,7 @@ final class StoreQueries {
     private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
     private final QueryQueue<ListQuery.Request, PostgresStore.ListPage> lists;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
+    private final QueryQueue<Supplier<Future<Void>>, Integer> tasks;
 
     StoreQueries(
             Map<String, PreparedStatement> preparedReads,
@@ -56,21 +63,37 @@ final class StoreQueries {
         FencedQuery.Executor reader = new FencedQuery.Executor(preparedReads, fence);
         FencedQuery.Executor scanner = new FencedQuery.Executor(preparedScans, fence);
         int timeoutSeconds = context.settings().responseTimeoutSeconds();
-        fenceChecks = queue(reader, FENCE, Integer.MAX_VALUE, request -> 0, timeoutSeconds, context, onFailure);
+        fenceChecks = queue(reader.of(FENCE), Integer.MAX_VALUE, request -> 0, timeoutSeconds, context, onFailure);
         reads = queue(
-                reader, READ, MAX_KEYS_PER_READ, request -> request.keys().size(), timeoutSeconds, context, onFailure);
-        int scanTimeoutSeconds = timeoutSeconds * SCAN_TIMEOUT_FACTOR;
-        digests = queue(scanner, DIGESTS, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
-        pages = queue(scanner, PAGE, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
-        expiries = queue(scanner, EXPIRIES, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
-        lists = queue(scanner, LIST, UNBATCHED, request -> 1, scanTimeoutSeconds, context, onFailure);
-        stateLoads =
-                queue(scanner, LOAD_STATES, Integer.MAX_VALUE, request -> 0, scanTimeoutSeconds, context, onFailure);
+                reader.of(READ),
+                MAX_KEYS_PER_READ,
+                request -> request.keys().size(),
+                timeoutSeconds,
+                context,
+                onFailure);
+        digests = scanQueue(scanner.of(DIGESTS), context, onFailure);
+        pages = scanQueue(scanner.of(PAGE), context, onFailure);
+        expiries = scanQueue(scanner.of(EXPIRIES), context, onFailure);
+        lists = scanQueue(scanner.of(LIST), context, onFailure);
+        stateLoads = scanQueue(scanner.of(LOAD_STATES), context, onFailure);
+        tasks = scanQueue(one -> run(one.get(0), context.scheduler()), context, onFailure);
+    }
+
+    /** Waits for the end of the turn, because many tasks that have nothing to do would overflow the stack. */
+    private static Future<List<Integer>> run(Supplier<Future<Void>> task, Scheduler scheduler) {
+        return Future.<Void>future(turn -> scheduler.runAtEndOfTurn(turn::complete))
+                .compose(now -> task.get())
+                .map(List.of(FencedQuery.NO_ARGUMENT));
+    }
+
+    private static <Q, A> QueryQueue<Q, A> scanQueue(
+            Function<List<Q>, Future<List<A>>> query, StoreContext context, Consumer<StoreException> onFailure) {
+        int timeoutSeconds = context.settings().responseTimeoutSeconds() * SCAN_TIMEOUT_FACTOR;
+        return queue(query, UNBATCHED, request -> 1, timeoutSeconds, context, onFailure);
     }
 
     private static <Q, A> QueryQueue<Q, A> queue(
-            FencedQuery.Executor executor,
-            FencedQuery<Q, A> query,
+            Function<List<Q>, Future<List<A>>> query,
             int maxWeight,
             ToIntFunction<Q> weight,
             int timeoutSeconds,
@@ -80,14 +103,7 @@ final class StoreQueries {
                 context.scheduler(), timeoutSeconds, () -> onFailure.accept(StoreException.timedOut(timeoutSeconds)));
         StatementPacer pacer =
                 new StatementPacer(context.scheduler(), context.settings().maxBatchDelayMillis());
-        return new QueryQueue<>(
-                context.scheduler(),
-                pacer,
-                maxWeight,
-                weight,
-                requests -> executor.execute(query, requests),
-                timeout,
-                onFailure);
+        return new QueryQueue<>(context.scheduler(), pacer, maxWeight, weight, query, timeout, onFailure);
     }
 
     Future<Void> checkFence() {
@@ -115,6 +131,11 @@ final class StoreQueries {
                     }
                     return rows;
                 });
+    }
+
+    /** Runs tasks that use the connection for scans, one at a time. A failure closes the store. */
+    Future<Void> runBetweenScans(Supplier<Future<Void>> task) {
+        return tasks.submit(task).mapEmpty();
     }
 
     Future<List<Long>> digests(int partition) {
@@ -147,6 +168,7 @@ final class StoreQueries {
     }
 
     void failAll(StoreException cause) {
-        List.of(fenceChecks, reads, digests, pages, expiries, lists, stateLoads).forEach(queue -> queue.failAll(cause));
+        List.of(fenceChecks, reads, digests, pages, expiries, lists, stateLoads, tasks)
+                .forEach(queue -> queue.failAll(cause));
     }
 }

@@ -19,8 +19,29 @@ public record StoreSettings(
         int cleanupRows,
         int responseTimeoutSeconds,
         long connectTimeoutMillis,
-        boolean allowDataLoss) {
-    public static final StoreSettings DEFAULT = new StoreSettings(2, 6, 256, 1 << 20, 500, 10, 15_000, false);
+        boolean allowDataLoss,
+        Log log) {
+    public static final StoreSettings DEFAULT =
+            new StoreSettings(2, 6, 256, 1 << 20, 500, 10, 15_000, false, Log.within(Log.MAX_HEAP_BYTES));
+
+    /**
+     * The limits of a lane's {@link RowLog}.
+     *
+     * @param minRowsPerSecond a lane with fewer writes does not use the log
+     */
+    public record Log(long heapBytes, long checkpointMillis, int minRowsPerSecond) {
+
+        /** A larger log would take too long to recover. */
+        private static final long MAX_HEAP_BYTES = 32 << 20;
+
+        public static Log within(long heapBytes) {
+            return new Log(Math.min(heapBytes, MAX_HEAP_BYTES), 10_000, 100);
+        }
+
+        long maxLoggedBytes() {
+            return 4 * heapBytes;
+        }
+    }
 
     public StoreSettings {
         if (maxInFlight < 1
@@ -35,6 +56,14 @@ public record StoreSettings(
     }
 
     public StoreSettings allowingDataLoss() {
+        return with(true, log);
+    }
+
+    public StoreSettings withLog(Log other) {
+        return with(allowDataLoss, other);
+    }
+
+    private StoreSettings with(boolean dataLoss, Log logLimits) {
         return new StoreSettings(
                 maxInFlight,
                 maxBatchDelayMillis,
@@ -43,6 +72,7 @@ public record StoreSettings(
                 cleanupRows,
                 responseTimeoutSeconds,
                 connectTimeoutMillis,
-                true);
+                dataLoss,
+                logLimits);
     }
 }

@@ -12,10 +12,11 @@ import io.vertx.core.Promise;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -23,29 +24,19 @@ import java.util.TreeMap;
  * only if its stamp is higher.
  *
  * <p>For each skipped row, the statement returns the stamp and digest of the stored row. No other connection writes
- * these rows, so that stored row is the reason for the skip.
+ * higher rows, so that stored row is the reason for the skip. The rows of hot keys go to the {@link RowLog} instead.
  */
 final class UpsertStatement implements FencedStatement {
-    private static final String UPSERT_ROWS = """
-            , r as (
-              insert into rows
-              select i.* from f, unnest(%s) as i
-              on conflict (partition, fill, key) do update set
-                ballot = excluded.ballot, step = excluded.step,
-                etag_ballot = excluded.etag_ballot, etag_step = excluded.etag_step, version = excluded.version,
-                value = excluded.value, content_type = excluded.content_type,
-                expires_at = excluded.expires_at, written_at = excluded.written_at,
-                clock = excluded.clock, other_clocks = excluded.other_clocks,
-                recent = excluded.recent, digest = excluded.digest
-              where (excluded.ballot, excluded.step) > (rows.ballot, rows.step)
-              returning 1
-            )""".formatted(RowColumns.Parameters.TYPES);
+    private static final String UPSERT_ROWS = RowColumns.Parameters.upsert(4);
+
+    private static final String APPEND =
+            ", l as (insert into log select $1, f.beat, $21::bytea from f where $21 is not null returning 1)";
 
     private static final String UPSERT_STATES = """
             , m as (
               insert into partitions
               select i.partition, i.fill, i.promised, i.session, i.epoch, i.voters::int[], i.next::int[]
-              from f, unnest($21::int[], $22::int[], $23::bigint[], $24::bigint[], $25::int[], $26::text[], $27::text[])
+              from f, unnest($22::int[], $23::int[], $24::bigint[], $25::bigint[], $26::int[], $27::text[], $28::text[])
                 as i(partition, fill, promised, session, epoch, voters, next)
               on conflict (partition) do update set
                 fill = excluded.fill, promised = excluded.promised, session = excluded.session,
@@ -55,16 +46,25 @@ final class UpsertStatement implements FencedStatement {
 
     private static final String RESULT = """
 
-            select f.beat, c.stored, %s as remembered,
+            select f.beat, c.stored, %s as others,
               case when c.stored < cardinality($4::int[])
                 then passed_over($4::int[], $5::int[], $6::bytea[], $8::bigint[], $9::bigint[]) end as passed_over
             from f, (select count(*) as stored from r) as c""";
 
-    /** The common case, in which no promise or config changes. */
+    /** Each part of a statement has a setup cost, so the common cases have their own SQL. */
     static final String ROWS_SQL = Fence.WRITE_GUARD + UPSERT_ROWS + RESULT.formatted("0::bigint");
 
-    static final String ROWS_AND_STATES_SQL =
-            Fence.WRITE_GUARD + UPSERT_ROWS + UPSERT_STATES + RESULT.formatted("(select count(*) from m)");
+    static final String LOG_SQL =
+            Fence.WRITE_GUARD + "insert into log select $1, f.beat, $4::bytea from f returning record as beat";
+
+    static final String ROWS_AND_LOG_SQL =
+            Fence.WRITE_GUARD + UPSERT_ROWS + APPEND + RESULT.formatted("(select count(*) from l)");
+
+    static final String EVERYTHING_SQL = Fence.WRITE_GUARD
+            + UPSERT_ROWS
+            + APPEND
+            + UPSERT_STATES
+            + RESULT.formatted("(select count(*) from l) + (select count(*) from m)");
 
     /** Covers the fixed-size columns and one or two recent operations. */
     private static final int ROW_OVERHEAD_BYTES = 150;
@@ -74,15 +74,20 @@ final class UpsertStatement implements FencedStatement {
 
     private final AcceptorStateTable acceptorStates;
     private final StoreSettings limits;
-    private final TreeMap<RowColumns.PrimaryKey, Candidate> rows = new TreeMap<>();
+    private final RowLog log;
+    private final Map<RowColumns.PrimaryKey, Candidate> rows = new LinkedHashMap<>();
+    private final List<Candidate> upserted = new ArrayList<>();
+    private final List<Candidate> unsent = new ArrayList<>();
     private final TreeMap<Integer, AcceptorStateTable.PartitionState> changedStates = new TreeMap<>();
-    private final Set<Integer> partitionsWithRows = new HashSet<>();
+
     private final List<PendingWrite> writes = new ArrayList<>();
+    private RowLog.Append append;
     private long bytes;
 
     private record PendingWrite(List<Candidate> rows, Promise<CommitResult> promise) {}
 
-    UpsertStatement(AcceptorStateTable acceptorStates, StoreSettings limits) {
+    UpsertStatement(AcceptorStateTable acceptorStates, RowLog log, StoreSettings limits) {
+        this.log = log;
         this.acceptorStates = acceptorStates;
         this.limits = limits;
     }
@@ -92,7 +97,7 @@ final class UpsertStatement implements FencedStatement {
         boolean full = rows.size() + write.rows().size() > limits.batchRows() || bytes >= limits.batchBytes();
         return write.removal().isEmpty()
                 && !full
-                && !(write.clearRows() && partitionsWithRows.contains(write.partition()));
+                && !(write.clearRows() && rows.keySet().stream().anyMatch(key -> key.partition() == write.partition()));
     }
 
     Future<CommitResult> add(ReplicaStorage.Write write) {
@@ -103,7 +108,6 @@ final class UpsertStatement implements FencedStatement {
         }
         List<Candidate> candidates = new ArrayList<>(write.rows().size());
         for (Row.Entry entry : write.rows()) {
-            partitionsWithRows.add(partition);
             bytes += estimateBytes(entry);
             candidates.add(candidate(new RowColumns.PrimaryKey(partition, state.generation(), entry.key()), entry));
         }
@@ -121,7 +125,7 @@ final class UpsertStatement implements FencedStatement {
 
     /** An upsert cannot change a key twice, so only the row with the highest stamp is sent. */
     private Candidate candidate(RowColumns.PrimaryKey primaryKey, Row.Entry entry) {
-        Candidate fresh = new Candidate(entry.row());
+        Candidate fresh = new Candidate(primaryKey, entry.row());
         Candidate present = rows.get(primaryKey);
         if (present == null) {
             rows.put(primaryKey, fresh);
@@ -138,43 +142,76 @@ final class UpsertStatement implements FencedStatement {
 
     @Override
     public String sql() {
-        return changedStates.isEmpty() ? ROWS_SQL : ROWS_AND_STATES_SQL;
+        if (!changedStates.isEmpty()) {
+            return EVERYTHING_SQL;
+        }
+        return onlyAppends() ? LOG_SQL : append.record().isEmpty() ? ROWS_SQL : ROWS_AND_LOG_SQL;
+    }
+
+    private boolean onlyAppends() {
+        return upserted.isEmpty() && changedStates.isEmpty() && !append.record().isEmpty();
     }
 
     @Override
     public void bind(Tuple parameters) {
-        RowColumns.Parameters arrays = new RowColumns.Parameters(rows.size());
-        rows.forEach((primaryKey, candidate) -> candidate.setDigest(arrays.add(primaryKey, candidate.row())));
-        arrays.addTo(parameters);
+        append = log.startAppend(Fence.countAfter(parameters));
+        rows.values().forEach(this::route);
+        if (!onlyAppends()) {
+            upserted.sort(Comparator.comparing(candidate -> candidate.key));
+            RowColumns.Parameters arrays = new RowColumns.Parameters(upserted.size());
+            upserted.forEach(candidate -> candidate.setDigest(arrays.add(candidate.key, candidate.row)));
+            arrays.addTo(parameters);
+        }
+        if (!append.record().isEmpty() || !changedStates.isEmpty()) {
+            parameters.addValue(
+                    append.record().isEmpty() ? null : append.record().toBuffer());
+        }
         if (!changedStates.isEmpty()) {
             AcceptorStateTable.Columns.of(changedStates).addTo(parameters);
         }
     }
 
+    private void route(Candidate candidate) {
+        candidate.hot = log.track(candidate.key, candidate.row);
+        if (candidate.hot.isPresent() && !candidate.hot.get().startWrite(candidate.row.stamp())) {
+            unsent.add(candidate);
+        } else if (candidate.hot.isEmpty() || !append.tryAdd(candidate.hot.get(), candidate.row)) {
+            upserted.add(candidate);
+        }
+    }
+
     @Override
     public Runnable verify(RowSet<io.vertx.sqlclient.Row> found) {
-        io.vertx.sqlclient.Row result = found.iterator().next();
+        if (!onlyAppends()) {
+            verifyCounts(found.iterator().next());
+        }
+        changedStates.forEach((partition, state) -> log.dropOlderGenerations(partition, state.generation()));
+        upserted.forEach(row -> row.hot.ifPresent(hot -> hot.onStoredInTable(row.storedStamp, row.digest)));
+        unsent.forEach(
+                candidate -> candidate.outcome = candidate.hot.orElseThrow().onSkipped(candidate.row));
+        append.onCommitted();
+        return () -> writes.forEach(pending -> pending.promise.complete(new CommitResult(outcomes(pending))));
+    }
+
+    private void verifyCounts(io.vertx.sqlclient.Row result) {
         Long[] skipped =
                 Optional.ofNullable(result.getArrayOfLongs("passed_over")).orElse(NONE);
         recordSkipped(skipped);
         long seen = result.getLong("stored") + skipped.length / VALUES_PER_SKIPPED_ROW;
-        if (seen != rows.size() || result.getLong("remembered") != changedStates.size()) {
+        int others = changedStates.size() + (append.record().isEmpty() ? 0 : 1);
+        if (seen != upserted.size() || result.getLong("others") != others) {
             throw new StoreException(
                     StoreException.Kind.STATEMENT_FAILED,
                     "PostgreSQL wrote fewer rows than requested. Check the database for triggers or rules");
         }
-        return () -> writes.forEach(pending -> pending.promise.complete(new CommitResult(outcomes(pending))));
     }
 
     /** Each skipped row has four values: its position, then the ballot, step and digest of the stored row. */
     private void recordSkipped(Long[] skipped) {
-        if (skipped.length == 0) {
-            return;
-        }
-        List<Candidate> sent = List.copyOf(rows.values());
+
         for (int i = 0; i < skipped.length; i += VALUES_PER_SKIPPED_ROW) {
             RowStamp stored = new RowStamp(new Ballot(skipped[i + 1]), skipped[i + 2]);
-            sent.get((int) (skipped[i] - 1)).compareWithStored(stored, skipped[i + 3]);
+            upserted.get((int) (skipped[i] - 1)).compareWithStored(stored, skipped[i + 3]);
         }
     }
 
@@ -196,17 +233,21 @@ final class UpsertStatement implements FencedStatement {
 
     /** A row of a write, and its outcome. */
     private static final class Candidate {
+        private final RowColumns.PrimaryKey key;
         private final Row row;
+        private Optional<HotKey> hot = Optional.empty();
+
+        /** The stamp and digest of the row that the table has after the upsert. */
+        private RowStamp storedStamp;
+
         private long digest;
         private RowStatus outcome = RowStatus.STORED;
         private Candidate original = this;
 
-        Candidate(Row row) {
+        Candidate(RowColumns.PrimaryKey key, Row row) {
+            this.key = key;
             this.row = row;
-        }
-
-        Row row() {
-            return row;
+            this.storedStamp = row.stamp();
         }
 
         boolean isAbove(Candidate other) {
@@ -231,6 +272,8 @@ final class UpsertStatement implements FencedStatement {
             outcome = !stored.equals(row.stamp())
                     ? RowStatus.SUPERSEDED
                     : storedDigest == digest ? RowStatus.STORED : RowStatus.CONFLICT;
+            storedStamp = stored;
+            digest = storedDigest;
         }
 
         RowStatus outcome() {

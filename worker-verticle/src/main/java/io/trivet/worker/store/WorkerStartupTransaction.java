@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
@@ -54,8 +55,18 @@ final class WorkerStartupTransaction {
     private Future<WorkerDatabase.StartState> runStatements(long nonce, Optional<UUID> identityToReset) {
         return Fence.raiseAll(connection, lanes)
                 .compose(raised -> identityToReset.map(this::resetIdentity).orElse(Future.succeededFuture()))
+                .compose(done -> recoverLogs())
                 .compose(done -> run(COUNT_START, nonce))
                 .compose(counted -> read(map(counted)));
+    }
+
+    /** No lane may start earlier. If the number of lanes has changed, its rows may be in the log of any lane. */
+    private Future<Void> recoverLogs() {
+        return run("select lane, beat from fences")
+                .compose(found -> FutureSequence.forEach(
+                        found.stream().toList(),
+                        fence -> new LogTable(fence.getInteger("lane"), connection::preparedQuery)
+                                .recover(fence.getLong("beat"))));
     }
 
     private Future<WorkerDatabase.StartState> read(Optional<ClusterMap> map) {
@@ -72,7 +83,7 @@ final class WorkerStartupTransaction {
                 .compose(found -> found.size() == 0
                         ? Future.succeededFuture()
                         : run("delete from partitions")
-                                .compose(emptied -> run("truncate rows"))
+                                .compose(emptied -> run("truncate log, rows"))
                                 .mapEmpty());
     }
 

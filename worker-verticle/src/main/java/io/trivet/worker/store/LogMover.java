@@ -1,0 +1,108 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Moves rows from the {@link RowLog} into the table {@code rows}: all of them at a checkpoint, and those that a scan
+ * needs before that scan. It uses the connection for scans, so that commits and reads continue meanwhile.
+ */
+final class LogMover {
+
+    private static final long TICK_MILLIS = 250;
+
+    private final RowLog log;
+    private final LogTable table;
+    private final Scheduler scheduler;
+    private final StoreSettings.Log settings;
+    private final StoreQueries queries;
+    private final Runnable afterCheckpoint;
+    private long lastCheckpointAt;
+    private boolean inCheckpoint;
+    private boolean stopped;
+
+    LogMover(RowLog log, LogTable table, StoreQueries queries, StoreContext context, Runnable afterCheckpoint) {
+        this.log = log;
+        this.table = table;
+        this.queries = queries;
+        this.scheduler = context.scheduler();
+        this.settings = context.settings().log();
+        this.afterCheckpoint = afterCheckpoint;
+        this.lastCheckpointAt = scheduler.nowMillis();
+    }
+
+    void start() {
+        scheduler.schedule(TICK_MILLIS, this::tick);
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    private void tick() {
+        if (stopped) {
+            return;
+        }
+        boolean quiet = !log.measureLoad(TICK_MILLIS);
+        boolean due = scheduler.nowMillis() - lastCheckpointAt >= settings.checkpointMillis();
+        if (log.loggedBytes() > (quiet || due ? 0 : settings.maxLoggedBytes() / 2) || due && log.isNearlyFull()) {
+            startCheckpoint();
+        } else if (log.loggedBytes() == 0 && !log.isNearlyFull()) {
+            lastCheckpointAt = scheduler.nowMillis();
+        }
+        scheduler.schedule(TICK_MILLIS, this::tick);
+    }
+
+    /** Moves all rows and deletes their records. A failure closes the store, and the next store recovers the log. */
+    void startCheckpoint() {
+        if (inCheckpoint) {
+            return;
+        }
+        inCheckpoint = true;
+        log.startCheckpoint()
+                .compose(checkpoint -> move(checkpoint.keys())
+                        .compose(moved -> queries.runBetweenScans(() -> table.deleteUpTo(checkpoint.lastRecord())))
+                        .map(checkpoint))
+                .onSuccess(checkpoint -> {
+                    log.finishCheckpoint(checkpoint);
+                    lastCheckpointAt = scheduler.nowMillis();
+                    inCheckpoint = false;
+                    afterCheckpoint.run();
+                });
+    }
+
+    /** Completes when the table {@code rows} has all matching rows that were committed before this call. */
+    Future<Void> move(Collection<Integer> partitions, Bytes prefix) {
+        return move(log.keysToMove(partitions, prefix));
+    }
+
+    private Future<Void> move(List<HotKey> keys) {
+        return FutureSequence.forEach(LogTable.inMoves(keys), some -> queries.runBetweenScans(() -> moveNow(some)));
+    }
+
+    private Future<Void> moveNow(List<HotKey> candidates) {
+        List<HotKey> keys = candidates.stream()
+                .filter(hot -> hot.needsMove() && log.contains(hot))
+                .toList();
+        if (keys.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        SortedMap<RowColumns.PrimaryKey, Row> rows = new TreeMap<>();
+        keys.forEach(hot -> rows.put(hot.key(), hot.row()));
+        return table.move(rows, keys.get(0).lastRecord())
+                .onSuccess(moved ->
+                        keys.forEach(hot -> hot.onMoved(rows.get(hot.key()).stamp())));
+    }
+
+    /** Completes when the moves that have started so far have ended. */
+    Future<Void> awaitRunningMoves() {
+        return queries.runBetweenScans(Future::succeededFuture);
+    }
+}

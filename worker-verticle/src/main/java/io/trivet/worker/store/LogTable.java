@@ -1,0 +1,130 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.codec.RowCodec;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.sqlclient.PreparedQuery;
+import io.vertx.sqlclient.RowSet;
+import io.vertx.sqlclient.Tuple;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Moves rows out of one lane's log, deletes its records, and replays them after a failure.
+ *
+ * <p>A move cannot use the {@link Fence}, whose row lock would stall all commits. It locks one of its log records
+ * instead. Recovery deletes all records, so no move of an earlier connection can commit afterwards.
+ *
+ * @param statements returns the query for some SQL, always on the same connection
+ */
+record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclient.Row>>> statements) {
+
+    /** Small enough that encoding the rows delays the event loop only briefly. */
+    static final int ROWS_PER_MOVE = 128;
+
+    private static final String MOVE = "with f as (select from log where lane = $1 and record = $2 for update)"
+            + RowColumns.Parameters.upsert(3) + "\nselect 1 from f";
+
+    private static final String DELETE = "delete from log where lane = $1 and record <= $2";
+
+    static final List<String> STATEMENTS = List.of(MOVE, DELETE);
+
+    /** Returns about 1 MiB at a time. */
+    private static final String READ = """
+            select record, content from (
+              select record, content,
+                sum(octet_length(content)) over (order by record) - octet_length(content) as before
+              from log where lane = $1 and record > $2 and record <= $3 order by record limit 500
+            ) l where before < 1048576 order by record""";
+
+    /** Upserts the rows, provided that the log still has the given record. */
+    Future<Void> move(SortedMap<RowColumns.PrimaryKey, Row> rows, long record) {
+        RowColumns.Parameters arrays = new RowColumns.Parameters(rows.size());
+        rows.forEach(arrays::add);
+        Tuple parameters = Tuple.of(lane, record);
+        arrays.addTo(parameters);
+        return statements
+                .apply(MOVE)
+                .execute(parameters)
+                .compose(found ->
+                        found.size() == 0 ? Future.failedFuture(StoreException.fenced()) : Future.succeededFuture());
+    }
+
+    Future<Void> deleteUpTo(long record) {
+        return statements.apply(DELETE).execute(Tuple.of(lane, record)).mapEmpty();
+    }
+
+    /**
+     * Empties the log into the table {@code rows}. An interrupted recovery can start again, because it deletes last.
+     *
+     * @param commitCount the lane's count when the caller raised the fence; later records belong to a successor
+     */
+    Future<Void> recover(long commitCount) {
+        TreeMap<RowColumns.PrimaryKey, byte[]> rows = new TreeMap<>();
+        Promise<Long> replayed = Promise.promise();
+        replay(0, commitCount, rows, replayed);
+        return replayed.future()
+                .compose(lastRecord -> rows.isEmpty()
+                        ? Future.succeededFuture()
+                        : FutureSequence.forEach(
+                                        inMoves(List.copyOf(rows.entrySet())), some -> move(unpack(some), lastRecord))
+                                .compose(moved -> deleteUpTo(lastRecord)));
+    }
+
+    private void replay(long after, long upTo, Map<RowColumns.PrimaryKey, byte[]> rows, Promise<Long> lastRecord) {
+        statements
+                .apply(READ)
+                .execute(Tuple.of(lane, after, upTo))
+                .map(found -> replayPage(found, after, rows))
+                .onFailure(lastRecord::fail)
+                .onSuccess(last -> {
+                    if (last == after) {
+                        lastRecord.complete(last);
+                    } else {
+                        replay(last, upTo, rows, lastRecord);
+                    }
+                });
+    }
+
+    private static long replayPage(
+            RowSet<io.vertx.sqlclient.Row> found, long after, Map<RowColumns.PrimaryKey, byte[]> rows) {
+        long last = after;
+        try {
+            for (io.vertx.sqlclient.Row record : found) {
+                LogRecord.replay(record.getBuffer("content").getBytes(), rows);
+                last = record.getLong("record");
+            }
+        } catch (IllegalArgumentException malformed) {
+            throw damaged(malformed);
+        }
+        return last;
+    }
+
+    private static SortedMap<RowColumns.PrimaryKey, Row> unpack(List<Map.Entry<RowColumns.PrimaryKey, byte[]>> packed) {
+        SortedMap<RowColumns.PrimaryKey, Row> rows = new TreeMap<>();
+        try {
+            packed.forEach(row -> rows.put(row.getKey(), RowCodec.unpack(row.getValue())));
+        } catch (IllegalArgumentException malformed) {
+            throw damaged(malformed);
+        }
+        return rows;
+    }
+
+    private static StoreException damaged(IllegalArgumentException cause) {
+        return new StoreException(
+                StoreException.Kind.DAMAGED, "the database is damaged: its table 'log' is unreadable", cause);
+    }
+
+    /** Splits a list into parts that each fit one move. */
+    static <T> List<List<T>> inMoves(List<T> all) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + ROWS_PER_MOVE)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + ROWS_PER_MOVE)))
+                .toList();
+    }
+}
