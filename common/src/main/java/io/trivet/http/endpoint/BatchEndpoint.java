@@ -45,6 +45,7 @@ public final class BatchEndpoint implements Endpoint {
 
     private final KeyValueService service;
     private final JsonParserThread parser;
+    private final BatchWindow window = new BatchWindow();
 
     public BatchEndpoint(KeyValueService service, JsonParserThread parser) {
         this.parser = parser;
@@ -62,20 +63,23 @@ public final class BatchEndpoint implements Endpoint {
             }
         });
         int maxValueBytes = service.settings().sizes().value();
-        BatchPacer pacer =
-                new BatchPacer(service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        BatchPacer pacer = new BatchPacer(
+                service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), window);
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
         RequestLimiter.Ticket ticket = request.ticket();
         Caller caller = request.caller();
         Optional<RequestAudit> audit = request.audit();
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
-                .compose(items -> new Execution(service, caller, audit, items, pacer, ticket).start());
+                .compose(items -> window.share(new Execution(service, caller, audit, items, pacer, ticket)::start));
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */
     private static final class Execution {
         /** Makes large values run one at a time, so that other clients are served in between. */
         private static final int MAX_BYTES_IN_FLIGHT = 256 << 10;
+
+        /** A guess, because the size of a value is unknown until it has been read. */
+        private static final int BYTES_PER_READ = 1 << 10;
 
         private final KeyValueService service;
         private final Caller caller;
@@ -141,7 +145,8 @@ public final class BatchEndpoint implements Endpoint {
         private void startNext(Iterator<Integer> operationsOfKey) {
             int index = operationsOfKey.next();
             BatchItem item = items.get(index);
-            int bytes = item.action() instanceof Action.Put put ? put.value().length() : 0;
+            int bytes =
+                    item.action() instanceof Action.Put put ? put.value().length() : item.isRead() ? BYTES_PER_READ : 0;
             long millis = pacer.millisLeft();
             Optional<RequestAudit> audit = batchAudit
                     .filter(batch -> !item.isRead())

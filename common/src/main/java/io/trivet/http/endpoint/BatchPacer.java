@@ -12,7 +12,7 @@ final class BatchPacer {
 
     private static final int MIN_PARALLELISM = 4;
 
-    /** A few large batches must not cause more load than many clients with one operation each. */
+    /** A batch may run this many operations even on a busy cluster. Only the {@link BatchWindow} allows more. */
     private static final int MAX_PARALLELISM = 64;
 
     /** An operation counts as slow if it takes longer than the batch's timeout divided by this number. */
@@ -21,6 +21,7 @@ final class BatchPacer {
     private final long timeoutMillis;
     private final long deadline;
     private final LongSupplier clock;
+    private final BatchWindow window;
     private int parallelism = INITIAL_PARALLELISM;
     private long slowestMillis;
     private boolean tooLate;
@@ -28,14 +29,15 @@ final class BatchPacer {
     /**
      * @param clock a monotonic clock in milliseconds
      */
-    BatchPacer(long timeoutMillis, LongSupplier clock) {
+    BatchPacer(long timeoutMillis, LongSupplier clock, BatchWindow window) {
+        this.window = window;
         this.timeoutMillis = timeoutMillis;
         this.clock = clock;
         this.deadline = clock.getAsLong() + timeoutMillis;
     }
 
     int parallelism() {
-        return parallelism;
+        return Math.max(parallelism, window.operationsPerBatch());
     }
 
     long millisLeft() {
@@ -49,6 +51,7 @@ final class BatchPacer {
     }
 
     void recordLatency(long tookMillis) {
+        window.recordLatency(tookMillis);
         slowestMillis = Math.max(slowestMillis - slowestMillis / MAX_PARALLELISM, tookMillis);
         parallelism = tookMillis > timeoutMillis / SLOW_TIMEOUT_DIVISOR
                 ? Math.max(MIN_PARALLELISM, parallelism - 1)

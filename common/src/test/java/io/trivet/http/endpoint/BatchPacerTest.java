@@ -4,13 +4,30 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.Promise;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a batch adapts to the latency of its operations. */
 class BatchPacerTest {
     private long now;
-    private final BatchPacer pace = new BatchPacer(5_000, () -> now);
+    private final BatchWindow window = new BatchWindow();
+    private final BatchPacer pace = new BatchPacer(5_000, () -> now, window);
+
+    @Test
+    void batchesShareAWideWindowOnlyWhileTheClusterIsFast() {
+        IntStream.range(0, 3_000).forEach(i -> pace.recordLatency(10));
+        assertEquals(1_024, new BatchPacer(5_000, () -> now, window).parallelism());
+
+        Promise<Void> running = Promise.promise();
+        IntStream.range(0, 4).forEach(i -> window.share(running::future));
+        assertEquals(256, pace.parallelism());
+        running.fail("ended");
+        assertEquals(1_024, pace.parallelism());
+
+        IntStream.range(0, 3_000).forEach(i -> pace.recordLatency(150));
+        assertEquals(64, pace.parallelism());
+    }
 
     @Test
     void runsMoreAtOnceWhileOperationsAreFastAndFewerWhileTheyAreSlow() {

@@ -1,0 +1,36 @@
+package io.trivet.http.endpoint;
+
+import io.trivet.core.routing.GatewaySettings;
+import io.vertx.core.Future;
+import java.util.function.Supplier;
+
+/**
+ * The number of operations that all batches of one node may run together. On a fast cluster it covers a whole batch,
+ * which then reaches each leader in one message. It shrinks before the gateway would mistake the load for a failure.
+ */
+final class BatchWindow {
+    private static final int MAX_OPERATIONS = 1_024;
+
+    /** Half of the time after which a gateway asks for a failover at the latest. */
+    private static final long SLOW_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis() / 2;
+
+    /** A round of operations changes the window by at most half of its size. */
+    private static final double STEP = 0.5;
+
+    private double operations;
+    private int batches;
+
+    /** Counts a batch while it runs. */
+    <T> Future<T> share(Supplier<Future<T>> batch) {
+        batches++;
+        return Future.succeededFuture().compose(now -> batch.get()).andThen(done -> batches--);
+    }
+
+    int operationsPerBatch() {
+        return (int) operations / Math.max(1, batches);
+    }
+
+    void recordLatency(long tookMillis) {
+        operations = Math.max(0, Math.min(MAX_OPERATIONS, operations + (tookMillis > SLOW_MILLIS ? -STEP : STEP)));
+    }
+}
