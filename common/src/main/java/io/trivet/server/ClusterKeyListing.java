@@ -1,6 +1,7 @@
 package io.trivet.server;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -52,11 +54,15 @@ final class ClusterKeyListing implements KeyListing {
         if (map.isEmpty()) {
             return Future.failedFuture(new UnavailableException("There is no cluster map yet."));
         }
-        List<Integer> all =
-                IntStream.range(0, map.get().partitions().size()).boxed().toList();
-        PageRequest pageRequest = new PageRequest(query, scheduler.nowMillis() + query.timeoutMillis());
-        pageRequest.fetch(all, Map.of());
-        return pageRequest.done.future();
+        long deadline = scheduler.nowMillis() + query.timeoutMillis();
+        // Each lane is asked only for its likely share of the page. That falls short if the keys are spread unevenly.
+        int partitions = map.get().partitions().size();
+        return new PageRequest(query, deadline, some -> KeyHash.likelyShare(query.limit(), some, partitions))
+                .start()
+                .compose(merged -> merged.endsEarly()
+                        ? new PageRequest(query, deadline, some -> query.limit()).start()
+                        : Future.succeededFuture(merged))
+                .map(PageMerger::page);
     }
 
     /** The state of one page across its retries. */
@@ -64,13 +70,20 @@ final class ClusterKeyListing implements KeyListing {
         private final Query query;
         private final long deadline;
         private final PageMerger merger;
-        private final Promise<KeyListing.Page> done = Promise.promise();
+        private final IntUnaryOperator limitForPartitions;
+        private final Promise<PageMerger> done = Promise.promise();
         private long timeoutMillis = FIRST_TIMEOUT_MILLIS;
 
-        PageRequest(Query query, long deadline) {
+        PageRequest(Query query, long deadline, IntUnaryOperator limitForPartitions) {
+            this.limitForPartitions = limitForPartitions;
             this.query = query;
             this.deadline = deadline;
             this.merger = new PageMerger(query);
+        }
+
+        Future<PageMerger> start() {
+            fetch(IntStream.range(0, newestMap().partitions().size()).boxed().toList(), Map.of());
+            return done.future();
         }
 
         /**
@@ -96,8 +109,12 @@ final class ClusterKeyListing implements KeyListing {
         }
 
         private Future<Void> fetch(String address, List<Integer> partitions, List<Integer> missing) {
-            RpcRequest listing =
-                    new RpcRequest.ListKeys(partitions, query.prefix(), query.after(), query.limit(), query.values());
+            RpcRequest listing = new RpcRequest.ListKeys(
+                    partitions,
+                    query.prefix(),
+                    query.after(),
+                    limitForPartitions.applyAsInt(partitions.size()),
+                    query.values());
             return endpoint.send(address, listing, Math.min(timeoutMillis, deadline - scheduler.nowMillis()))
                     .onSuccess(response -> {
                         KeyPage listed = (KeyPage) response;
@@ -113,7 +130,7 @@ final class ClusterKeyListing implements KeyListing {
 
         private void completeOrRetry(List<Integer> missing) {
             if (missing.isEmpty()) {
-                done.complete(merger.page());
+                done.complete(merger);
             } else if (scheduler.nowMillis() + RETRY_DELAY_MILLIS >= deadline) {
                 done.fail(new UnavailableException(
                         "Cannot list keys: no leader is ready for " + missing.size() + " of the partitions."));

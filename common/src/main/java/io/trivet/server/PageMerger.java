@@ -6,18 +6,21 @@ import io.trivet.http.backend.KeyListing.Query;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Merges the key pages of several lanes into one sorted page. The result ends no later than any truncated page, because
  * the keys after that point may have gaps.
  */
 final class PageMerger {
+    /** A larger page has probably ended at a byte limit, so asking again would not extend it. */
+    private static final int LARGE_PAGE_BYTES = 256 << 10;
+
     private final Query query;
-    private final TreeMap<Bytes, RpcResponse.ListedKey> items = new TreeMap<>();
+    private final List<RpcResponse.ListedKey> items = new ArrayList<>();
+    private long bytes;
     private Optional<Bytes> lastCompleteKey = Optional.empty();
 
     PageMerger(Query query) {
@@ -25,7 +28,9 @@ final class PageMerger {
     }
 
     void add(KeyPage listed) {
-        listed.items().forEach(item -> items.put(item.key(), item));
+        items.addAll(listed.items());
+        // This sort merges the two sorted runs in one pass.
+        items.sort(Comparator.comparing(RpcResponse.ListedKey::key));
         if (listed.hasMore() && !listed.items().isEmpty()) {
             Bytes last = listed.items().get(listed.items().size() - 1).key();
             lastCompleteKey = Optional.of(
@@ -36,29 +41,27 @@ final class PageMerger {
 
     /** Keeps one page in memory, not one for each lane of the cluster. */
     private void dropBeyondPage() {
-        List<KeyListing.Item> kept = page().items();
-        if (!kept.isEmpty() && kept.size() < items.size()) {
-            lastCompleteKey = Optional.of(kept.get(kept.size() - 1).key());
-            items.tailMap(lastCompleteKey.get(), false).clear();
+        lastCompleteKey.ifPresent(last -> items.removeIf(item -> item.key().compareTo(last) > 0));
+        bytes = 0;
+        for (int count = 0; count < items.size(); count++) {
+            bytes += items.get(count).key().length()
+                    + (query.values() ? items.get(count).size() : 0);
+            if (count > 0 && (count >= query.limit() || bytes > query.bytes())) {
+                lastCompleteKey = Optional.of(items.get(count - 1).key());
+                items.subList(count, items.size()).clear();
+            }
         }
     }
 
+    /** Whether more keys follow, although the page has room for them. */
+    boolean endsEarly() {
+        return lastCompleteKey.isPresent()
+                && items.size() < query.limit()
+                && bytes < Math.min(query.bytes(), LARGE_PAGE_BYTES);
+    }
+
     KeyListing.Page page() {
-        List<KeyListing.Item> page = new ArrayList<>();
-        int bytes = 0;
-        for (Map.Entry<Bytes, RpcResponse.ListedKey> entry : items.entrySet()) {
-            if (lastCompleteKey.isPresent() && entry.getKey().compareTo(lastCompleteKey.get()) > 0) {
-                return new KeyListing.Page(page, true);
-            }
-            KeyListing.Item item = item(entry.getValue());
-            int size = item.key().length() + (query.values() ? item.size() : 0);
-            if (page.size() >= query.limit() || !page.isEmpty() && bytes + size > query.bytes()) {
-                return new KeyListing.Page(page, true);
-            }
-            page.add(item);
-            bytes += size;
-        }
-        return new KeyListing.Page(page, lastCompleteKey.isPresent());
+        return new KeyListing.Page(items.stream().map(PageMerger::item).toList(), lastCompleteKey.isPresent());
     }
 
     private static KeyListing.Item item(RpcResponse.ListedKey item) {

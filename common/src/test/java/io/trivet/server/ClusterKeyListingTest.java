@@ -82,8 +82,9 @@ final class ClusterKeyListingTest {
     void aFrozenLeaderTriggersAFailover() {
         fixture.leadAll();
         fixture.workers.get(0).freeze(60_000);
-        fixture.lanes.get(1).store("taken over", 1);
+
         Future<KeyListing.Page> page = list(read -> {
+            fixture.lanes.get(1).store("taken over", 1);
             fixture.lanes.get(1).verified.add(fixture.map.partitionOf(read.key().array()));
             return Future.succeededFuture(new GatewayResult.Found(OperationId.NONE, 1, Optional.empty()));
         });

@@ -1,10 +1,12 @@
 package io.trivet.worker;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
@@ -12,7 +14,6 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
@@ -21,24 +22,31 @@ import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Lists the keys of the partitions that a lane leads. It also shows the raw contents of the lane's store.
  *
- * <p>A verified leader has every key either in its database or, not yet written, in its cache. The listing collects
- * these keys and reads each like a client's GET, so each item is linearizable. The absence of other keys is
- * linearizable too, because the leadership is confirmed after the database query.
+ * <p>The database of a verified leader has the chosen row of every key that is not dirty. Dirty and expired keys are
+ * read like a client's GET instead. The leadership is confirmed after the database query, so each item is linearizable,
+ * and so is the absence of other keys.
  */
 final class LaneKeyListing {
     private static final long READ_TIMEOUT_MILLIS = 5_000;
     private static final int NO_GATEWAY = 0;
+
+    /** Keeps the response small enough for an ordinary RPC message. A page may exceed this by one value. */
+    private static final int MAX_BYTES = 512 << 10;
 
     private final Lane lane;
     private final Scheduler scheduler;
@@ -59,36 +67,39 @@ final class LaneKeyListing {
         if (leaders.isEmpty()) {
             return Future.succeededFuture(new KeyPage(List.of(), false, skippedPartitions));
         }
-        PageBuilder page = new PageBuilder(request.limit(), request.includeValues(), skippedPartitions);
-        return store().compose(store -> list(store, page, leaders, request));
+        return store().compose(store -> list(store, leaders, request, request.after()))
+                .map(page -> new KeyPage(page.items(), page.hasMore(), skippedPartitions));
     }
 
-    private Future<KeyPage> list(
-            PostgresStore store, PageBuilder page, Map<Integer, Leader> leaders, RpcRequest.ListKeys request) {
-        // Collect unwritten keys both before and after the query. A key that is written during the query would
-        // otherwise be missed in both places, and a deleted key may be recreated.
-        SortedMap<Bytes, Leader> unwritten = unwrittenKeys(leaders, request);
-        return store.list(List.copyOf(leaders.keySet()), request.prefix(), request.after(), request.limit())
-                .compose(stored -> confirmLeaderships(leaders.values()).map(stored))
-                .onSuccess(stored -> unwritten.putAll(unwrittenKeys(leaders, request)))
-                .compose(stored -> fill(
-                                page, candidateKeys(stored, unwritten, leaders), sizes(stored), stored.hasMore())
-                        .compose(listed -> listed.items().isEmpty() && listed.hasMore()
-                                ? list(new RpcRequest.ListKeys(
-                                        request.partitions(),
-                                        request.prefix(),
-                                        lastKey(stored),
-                                        request.limit(),
-                                        request.includeValues()))
-                                : Future.succeededFuture(listed)));
+    private Future<PostgresStore.ListPage> list(
+            PostgresStore store, Map<Integer, Leader> leaders, RpcRequest.ListKeys request, Bytes after) {
+        // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after the
+        // query may be there with a row that is never chosen.
+        NavigableSet<Bytes> dirty = dirtyKeys(leaders.values(), request.prefix(), after);
+        List<Ballot> ballots = ballots(leaders.values());
+        int valueBytes = request.includeValues() ? MAX_BYTES : 0;
+        return store.list(List.copyOf(leaders.keySet()), request.prefix(), after, request.limit(), valueBytes)
+                .compose(stored -> confirmLeaderships(leaders.values(), ballots).map(stored))
+                .compose(stored -> {
+                    dirty.addAll(dirtyKeys(leaders.values(), request.prefix(), after));
+                    return correct(stored, dirty, scheduler.wallClockMillis(), key -> read(leaders, key, request))
+                            .compose(page -> page.items().isEmpty() && page.hasMore()
+                                    ? list(store, leaders, request, lastKey(stored))
+                                    : Future.succeededFuture(page));
+                });
     }
 
     /** Confirms that no other leader can have written to these partitions during the query. */
-    private static Future<Void> confirmLeaderships(Collection<Leader> leaders) {
+    private static Future<Void> confirmLeaderships(Collection<Leader> leaders, List<Ballot> ballotsBefore) {
         return Future.all(leaders.stream().map(Leader::confirmLeadership).toList())
                 .compose(confirmed -> leaders.stream().allMatch(LaneKeyListing::isVerified)
+                                && ballots(leaders).equals(ballotsBefore)
                         ? Future.succeededFuture()
                         : Future.failedFuture("the leader changed during the listing"));
+    }
+
+    private static List<Ballot> ballots(Collection<Leader> leaders) {
+        return leaders.stream().map(Leader::ballot).toList();
     }
 
     private static Bytes lastKey(PostgresStore.ListPage stored) {
@@ -105,68 +116,54 @@ final class LaneKeyListing {
         return leader.isLeading() && leader.isVerified();
     }
 
-    private static SortedMap<Bytes, Leader> unwrittenKeys(Map<Integer, Leader> leaders, RpcRequest.ListKeys request) {
-        SortedMap<Bytes, Leader> keys = new TreeMap<>();
-        leaders.values()
-                .forEach(leader -> leader.cache().dirtyKeys().stream()
-                        .filter(key -> key.compareTo(request.after()) > 0 && !key.equals(PurgeWatermark.KEY))
-                        .filter(key -> key.startsWith(request.prefix()))
-                        .forEach(key -> keys.put(key, leader)));
-        return keys;
+    private static NavigableSet<Bytes> dirtyKeys(Collection<Leader> leaders, Bytes prefix, Bytes after) {
+        return leaders.stream()
+                .flatMap(leader -> leader.cache().dirtyKeys().stream())
+                .filter(key -> key.compareTo(after) > 0 && !key.equals(PurgeWatermark.KEY) && key.startsWith(prefix))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Merges stored and unwritten keys, up to the last key that the query covered. */
-    private SortedMap<Bytes, Leader> candidateKeys(
-            PostgresStore.ListPage stored, SortedMap<Bytes, Leader> unwritten, Map<Integer, Leader> leaders) {
-        SortedMap<Bytes, Leader> keys = new TreeMap<>(unwritten);
-        ClusterMap map = lane.map().orElseThrow();
-        stored.items()
-                .forEach(item -> keys.put(
-                        item.key(), leaders.get(map.partitionOf(item.key().array()))));
-        return stored.hasMore() ? upToLast(keys, stored) : keys;
-    }
-
-    private static SortedMap<Bytes, Leader> upToLast(SortedMap<Bytes, Leader> keys, PostgresStore.ListPage stored) {
-        SortedMap<Bytes, Leader> covered = new TreeMap<>(keys);
-        Bytes last = lastKey(stored);
-        covered.keySet().removeIf(key -> key.compareTo(last) > 0);
-        return covered;
-    }
-
-    private static Map<Bytes, Integer> sizes(PostgresStore.ListPage stored) {
-        Map<Bytes, Integer> sizes = new HashMap<>();
-        stored.items().forEach(item -> sizes.put(item.key(), item.size()));
-        return sizes;
-    }
-
-    /** Reads the keys in small batches, because a read loads the value even if the listing omits it. */
-    private Future<KeyPage> fill(
-            PageBuilder page, SortedMap<Bytes, Leader> keys, Map<Bytes, Integer> sizes, boolean more) {
-        if (keys.isEmpty() || page.isFull()) {
-            return Future.succeededFuture(page.build(more || !keys.isEmpty()));
+    /** Reads the dirty and expired keys again. Fails if any read fails, because a listing must not have gaps. */
+    static Future<PostgresStore.ListPage> correct(
+            PostgresStore.ListPage stored,
+            NavigableSet<Bytes> dirty,
+            long wallClockMillis,
+            Function<Bytes, Future<Optional<ListedKey>>> reader) {
+        Set<Bytes> doubtful = new TreeSet<>(stored.hasMore() ? dirty.headSet(lastKey(stored), true) : dirty);
+        List<ListedKey> items = new ArrayList<>();
+        for (ListedKey item : stored.items()) {
+            if (item.expiresAt() <= wallClockMillis) {
+                doubtful.add(item.key());
+            } else if (!doubtful.contains(item.key())) {
+                items.add(item);
+            }
         }
-        int count = PageBuilder.batchSize(keys.keySet(), sizes);
-        SortedMap<Bytes, Leader> batch = new TreeMap<>();
-        SortedMap<Bytes, Leader> rest = new TreeMap<>();
-        keys.forEach((key, leader) -> (batch.size() < count ? batch : rest).put(key, leader));
-        return readAll(batch).compose(rows -> {
-            page.add(rows);
-            return fill(page, rest, sizes, more);
-        });
+        return FutureSequence.forEachInBatches(
+                        List.copyOf(doubtful),
+                        key -> reader.apply(key)
+                                .onSuccess(item -> item.ifPresent(items::add))
+                                .mapEmpty())
+                .map(read -> toPage(items, stored.hasMore()));
     }
 
-    /** Reads the keys through their leaders. Fails if any read fails, because a listing must not have gaps. */
-    private Future<SortedMap<Bytes, Optional<Row>>> readAll(SortedMap<Bytes, Leader> keys) {
-        SortedMap<Bytes, Optional<Row>> rows = new TreeMap<>();
-        List<Future<Void>> reads = new ArrayList<>();
-        for (Map.Entry<Bytes, Leader> key : keys.entrySet()) {
-            reads.add(key.getValue()
-                    .execute(readRequest(key.getKey()))
-                    .compose(LaneKeyListing::rowOf)
-                    .onSuccess(row -> rows.put(key.getKey(), row))
-                    .mapEmpty());
+    private static PostgresStore.ListPage toPage(List<ListedKey> items, boolean hasMore) {
+        items.sort(Comparator.comparing(ListedKey::key));
+        int count = 0;
+        for (long bytes = 0; count < items.size() && bytes < MAX_BYTES; count++) {
+            ListedKey item = items.get(count);
+            bytes += item.key().length() + (item.value().isPresent() ? item.size() : 0);
         }
-        return Future.all(reads).map(all -> rows);
+        return new PostgresStore.ListPage(items.subList(0, count), hasMore || count < items.size());
+    }
+
+    private Future<Optional<ListedKey>> read(Map<Integer, Leader> leaders, Bytes key, RpcRequest.ListKeys request) {
+        return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
+                .execute(readRequest(key))
+                .compose(LaneKeyListing::rowOf)
+                .map(row -> row.map(Row::state)
+                        .flatMap(state -> state.content() instanceof KeyState.Content.Value value
+                                ? Optional.of(ListedKey.of(key, state, value, request.includeValues()))
+                                : Optional.empty()));
     }
 
     private OperationRequest readRequest(Bytes key) {
@@ -208,67 +205,5 @@ final class LaneKeyListing {
                 .filter(store -> lane.replicas().isPresent())
                 .map(Future::succeededFuture)
                 .orElseGet(() -> Future.failedFuture(lane.problem()));
-    }
-
-    /**
-     * Collects one page in key order, without gaps. The page may exceed the item limit by a few items, and the byte
-     * limit by one value.
-     */
-    static final class PageBuilder {
-        private static final int MAX_BATCH_KEYS = 32;
-        /** Keeps the response small enough for an ordinary RPC message. */
-        private static final int MAX_BYTES = 512 << 10;
-
-        private final int limit;
-        private final boolean withValues;
-        private final List<Integer> skippedPartitions;
-        private final List<ListedKey> items = new ArrayList<>();
-        private int bytes;
-        private boolean truncated;
-
-        PageBuilder(int limit, boolean withValues, List<Integer> skippedPartitions) {
-            this.limit = limit;
-            this.withValues = withValues;
-            this.skippedPartitions = skippedPartitions;
-        }
-
-        /**
-         * Returns how many of the keys to read together, at least one.
-         *
-         * @param sizes the sizes of the values that are in the database
-         */
-        static int batchSize(Collection<Bytes> keys, Map<Bytes, Integer> sizes) {
-            int count = 0;
-            long bytes = 0;
-            for (Bytes key : keys) {
-                bytes += sizes.getOrDefault(key, 0);
-                if (count == MAX_BATCH_KEYS || count > 0 && bytes > MAX_BYTES) {
-                    break;
-                }
-                count++;
-            }
-            return count;
-        }
-
-        /** Skips tombstones and absent keys. */
-        void add(SortedMap<Bytes, Optional<Row>> rows) {
-            rows.forEach((key, row) -> row.ifPresent(present -> add(key, present)));
-        }
-
-        private void add(Bytes key, Row row) {
-            truncated |= bytes >= MAX_BYTES;
-            if (!truncated && row.state().content() instanceof KeyState.Content.Value value) {
-                items.add(ListedKey.of(key, row.state(), value, withValues));
-                bytes += key.length() + (withValues ? value.bytes().length() : 0);
-            }
-        }
-
-        boolean isFull() {
-            return items.size() >= limit || bytes >= MAX_BYTES;
-        }
-
-        KeyPage build(boolean more) {
-            return new KeyPage(items, more || truncated, skippedPartitions);
-        }
     }
 }

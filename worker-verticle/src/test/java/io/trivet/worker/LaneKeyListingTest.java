@@ -1,101 +1,96 @@
 package io.trivet.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Row;
-import io.trivet.membership.MembershipSamples;
-import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.core.data.RowStamp;
 import io.trivet.transport.message.RpcResponse.ListedKey;
+import io.trivet.worker.store.PostgresStore;
+import io.vertx.core.Future;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/** Tests how a page from the database is corrected with the leader's rows. */
 final class LaneKeyListingTest {
-    private static final Row VALUE = MembershipSamples.row(1, "value");
 
-    private static SortedMap<Bytes, Optional<Row>> rows(Optional<Row> row, String... keys) {
-        SortedMap<Bytes, Optional<Row>> rows = new TreeMap<>();
-        for (String key : keys) {
-            rows.put(Bytes.utf8(key), row);
-        }
-        return rows;
+    private static final long NOW = 1_000;
+
+    private static ListedKey item(String key, String value, long expiresAt) {
+        return new ListedKey(
+                Bytes.utf8(key),
+                RowStamp.NONE,
+                1,
+                expiresAt,
+                0,
+                "text/plain",
+                value.length(),
+                Optional.of(Bytes.utf8(value)));
     }
 
-    private static Row tombstone() {
-        KeyState state = VALUE.state();
-        return new Row(
-                VALUE.stamp(),
-                new KeyState(
-                        KeyState.Content.TOMBSTONE,
-                        state.etag(),
-                        0,
-                        KeyState.NEVER,
-                        state.writtenAt(),
-                        state.clock(),
-                        state.recent()));
+    private static ListedKey item(String key, String value) {
+        return item(key, value, KeyState.NEVER);
+    }
+
+    private static NavigableSet<Bytes> keys(String... keys) {
+        return Stream.of(keys).map(Bytes::utf8).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static PostgresStore.ListPage page(boolean hasMore, ListedKey... items) {
+        return new PostgresStore.ListPage(List.of(items), hasMore);
+    }
+
+    private static PostgresStore.ListPage correct(
+            PostgresStore.ListPage stored, NavigableSet<Bytes> dirty, ListedKey... chosen) {
+        return LaneKeyListing.correct(
+                        stored,
+                        dirty,
+                        NOW,
+                        key -> Future.succeededFuture(Stream.of(chosen)
+                                .filter(item -> item.key().equals(key))
+                                .findAny()))
+                .result();
     }
 
     @Test
-    void listsOnlyKeysWithValues() {
-        LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(10, false, List.of(4));
-        page.add(rows(Optional.empty(), "absent"));
-        page.add(rows(Optional.of(tombstone()), "deleted"));
-        page.add(rows(Optional.of(VALUE), "b", "a"));
-        KeyPage listed = page.build(false);
+    void trustsTheDatabaseOnlyForCleanKeys() {
+        PostgresStore.ListPage stored = page(false, item("b", "never chosen"), item("c", "old"), item("d", "clean"));
+
         assertEquals(
-                List.of(Bytes.utf8("a"), Bytes.utf8("b")),
-                listed.items().stream().map(ListedKey::key).toList());
-        assertEquals(List.of(4), listed.unservedPartitions());
+                page(false, item("a", "unwritten"), item("c", "new"), item("d", "clean")),
+                correct(stored, keys("a", "b", "c"), item("a", "unwritten"), item("c", "new")));
     }
 
     @Test
-    void aPageIsFullAtItsLimit() {
-        LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(2, false, List.of());
-        page.add(rows(Optional.of(VALUE), "a"));
-        assertFalse(page.isFull());
-        page.add(rows(Optional.of(VALUE), "b"));
-        assertTrue(page.isFull());
+    void letsTheLeaderDecideAboutExpiredKeys() {
+        PostgresStore.ListPage stored = page(false, item("a", "v", NOW), item("b", "v", NOW));
+
+        assertEquals(page(false, item("b", "renewed")), correct(stored, keys(), item("b", "renewed")));
     }
 
     @Test
-    void aPageIsTruncatedAtTheByteLimit() {
-        LaneKeyListing.PageBuilder page = new LaneKeyListing.PageBuilder(100, true, List.of());
-        page.add(rows(Optional.of(MembershipSamples.row(1, "v".repeat(600 << 10))), "a", "b", "c"));
-        KeyPage listed = page.build(false);
+    void addsNoKeyBeyondAnIncompletePage() {
         assertEquals(
-                List.of(Bytes.utf8("a")),
-                listed.items().stream().map(ListedKey::key).toList());
-        assertTrue(listed.hasMore());
+                page(true, item("a", "new")),
+                correct(page(true, item("a", "old")), keys("a", "z"), item("a", "new"), item("z", "v")));
     }
 
     @Test
-    void largeValuesShrinkTheBatch() {
-        List<Bytes> keys =
-                IntStream.range(0, 99).mapToObj(i -> Bytes.utf8("k" + i)).toList();
-        assertEquals(32, LaneKeyListing.PageBuilder.batchSize(keys, Map.of()));
-        assertEquals(1, LaneKeyListing.PageBuilder.batchSize(keys, Map.of(keys.get(0), 1 << 20)));
-        assertEquals(2, LaneKeyListing.PageBuilder.batchSize(keys, Map.of(keys.get(1), 1000, keys.get(2), 1 << 20)));
+    void endsAtTheByteLimit() {
+        ListedKey large = item("a", "v".repeat(600 << 10));
+
+        assertEquals(page(true, large), correct(page(false, item("b", "v")), keys("a"), large));
     }
 
     @Test
-    void valuesCountTowardsTheByteLimitOnlyIfRequested() {
-        Row large = MembershipSamples.row(1, "v".repeat(600 << 10));
-        LaneKeyListing.PageBuilder with = new LaneKeyListing.PageBuilder(10, true, List.of());
-        with.add(rows(Optional.of(large), "a"));
-        assertTrue(with.isFull());
-        LaneKeyListing.PageBuilder without = new LaneKeyListing.PageBuilder(10, false, List.of());
-        without.add(rows(Optional.of(large), "a"));
-        assertFalse(without.isFull());
-        ListedKey item = without.build(true).items().get(0);
-        assertEquals(600 << 10, item.size());
-        assertEquals(Optional.empty(), item.value());
+    void failsIfAKeyCannotBeRead() {
+        assertTrue(LaneKeyListing.correct(page(false), keys("a"), NOW, key -> Future.failedFuture("no leader"))
+                .failed());
     }
 }

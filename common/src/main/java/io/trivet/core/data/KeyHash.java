@@ -24,6 +24,15 @@ public final class KeyHash {
 
     private KeyHash() {}
 
+    /**
+     * Returns how many of some keys fall into {@code some} of {@code all} partitions at most, with high probability:
+     * the mean plus four standard deviations, and a margin for small numbers.
+     */
+    public static int likelyShare(int keys, int some, int all) {
+        double mean = (double) keys * some / Math.max(1, all);
+        return (int) Math.min(keys, mean + 4 * Math.sqrt(mean) + 2);
+    }
+
     public static long hash(byte[] bytes) {
         return hash(bytes, 0, bytes.length, 0);
     }

@@ -20,6 +20,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
     private static final byte[] END = end();
 
     /**
+     * @param partitionLimit the page ends early if one partition has more of its keys than this
      * @param maxBytes a page with values ends once the values reach this size
      */
     record Request(
@@ -27,9 +28,25 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
             Bytes prefix,
             Bytes after,
             int limit,
+            int partitionLimit,
             boolean withValues,
             long maxBytes,
-            long expiryCutoff) {}
+            long expiryCutoff) {
+
+        boolean endedEarly(PostgresStore.ListPage page) {
+            return page.hasMore()
+                    && page.items().size() < limit
+                    && !(withValues
+                            && page.items().stream()
+                                            .mapToLong(RpcResponse.ListedKey::size)
+                                            .sum()
+                                    >= maxBytes);
+        }
+
+        Request withoutPartitionLimit() {
+            return new Request(partitions, prefix, after, limit, limit, withValues, maxBytes, expiryCutoff);
+        }
+    }
 
     private static byte[] end() {
         byte[] end = new byte[PostgresStore.MAX_KEY_BYTES + 1];
@@ -41,18 +58,20 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
     public String sql() {
         return Fence.READ_GUARD + """
                 select l.key, l.etag_ballot, l.etag_step, l.version, l.expires_at, l.written_at, l.content_type,
-                  l.size, l.bytes_before, case when $8 and l.bytes_before < $9 then l.value end as value
+                  l.size, l.bytes_before, case when $8 and l.bytes_before < $9 then l.value end as value, l.place
                 from f left join lateral (
-                  select a.*, octet_length(a.value) as size,
-                    sum(octet_length(a.value)) over (order by a.key) - octet_length(a.value) as bytes_before
+                  select a.*, sum(a.size) over (order by a.key rows unbounded preceding) - a.size as bytes_before
                   from (
                     select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
                       lateral (
-                        select * from rows r
+                        select key, etag_ballot, etag_step, version, expires_at, written_at, content_type,
+                          octet_length(value) as size, case when $8 then value end as value,
+                          row_number() over (order by r.key rows unbounded preceding) as place
+                        from rows r
                         where r.partition = i.partition and r.fill = coalesce(p.fill, 0)
                           and r.key >= $4 and r.key < $5 and r.key <> ''::bytea
                           and r.value is not null and (r.expires_at is null or r.expires_at > $7)
-                        order by r.key limit $6
+                        order by r.key limit $10
                       ) r
                     order by r.key limit $6
                   ) a
@@ -72,7 +91,8 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
                 .addValue(request.limit + 1L)
                 .addValue(request.expiryCutoff)
                 .addValue(request.withValues)
-                .addValue(request.maxBytes);
+                .addValue(request.maxBytes)
+                .addValue(request.partitionLimit + 1L);
     }
 
     /** Returns the smallest key above all keys with this prefix. */
@@ -96,7 +116,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
                 break;
             }
             boolean full = request.withValues && row.getLong("bytes_before") >= request.maxBytes;
-            if (full || items.size() == request.limit) {
+            if (full || items.size() == request.limit || row.getLong("place") > request.partitionLimit) {
                 return List.of(new PostgresStore.ListPage(items, true));
             }
             items.add(item(row, request.withValues));

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.transport.message.EventBusAddresses;
@@ -192,22 +193,28 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     /**
-     * Lists keys in order across the partitions, without values. Recently expired keys are included, because only the
-     * leader may decide that a key has expired.
+     * Lists keys in order across the partitions. Recently expired keys are included, because only the leader may decide
+     * that a key has expired.
+     *
+     * @param valueBytes the page ends once its values reach this size; 0 lists no values
      */
-    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
+    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
         long past = context.scheduler().wallClockMillis() - MAX_CLOCK_SKEW_MILLIS;
-        return list(new ListQuery.Request(partitions, prefix, after, limit, false, MAX_LIST_BYTES, past));
+        return list(partitions, prefix, after, limit, valueBytes, past);
     }
 
     /** Lists the keys that have not expired by this worker's clock. A page holds about 1 MiB of values at most. */
     public Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {
         long now = context.scheduler().wallClockMillis();
-        return list(new ListQuery.Request(partitions, Bytes.EMPTY, after, limit, values, MAX_LIST_BYTES, now));
+        return list(partitions, Bytes.EMPTY, after, limit, values ? MAX_LIST_BYTES : 0, now);
     }
 
-    private Future<ListPage> list(ListQuery.Request request) {
-        return scan(request.partitions(), request.prefix(), () -> queries.list(request));
+    private Future<ListPage> list(
+            List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes, long expiryCutoff) {
+        int partitionLimit = KeyHash.likelyShare(limit, 1, partitions.size());
+        ListQuery.Request request = new ListQuery.Request(
+                partitions, prefix, after, limit, partitionLimit, valueBytes > 0, valueBytes, expiryCutoff);
+        return scan(partitions, prefix, () -> queries.list(request));
     }
 
     /** A scan reads only the table {@code rows}, so its part of the log must be moved there first. */

@@ -150,8 +150,12 @@ final class StoreQueries {
         return expiries.submit(request);
     }
 
+    /** Asks again in the rare case that the keys are spread so unevenly that the page has ended early. */
     Future<PostgresStore.ListPage> list(ListQuery.Request request) {
-        return lists.submit(request);
+        return lists.submit(request)
+                .compose(page -> request.endedEarly(page)
+                        ? lists.submit(request.withoutPartitionLimit())
+                        : Future.succeededFuture(page));
     }
 
     /** Omits partitions that have never made a promise or seen a config. */

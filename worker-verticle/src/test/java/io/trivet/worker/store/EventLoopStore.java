@@ -49,7 +49,7 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     Future<PostgresStore.ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
-        return loop.onLoop(() -> store.list(partitions, prefix, after, limit));
+        return loop.onLoop(() -> store.list(partitions, prefix, after, limit, 0));
     }
 
     Future<PostgresStore.ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {

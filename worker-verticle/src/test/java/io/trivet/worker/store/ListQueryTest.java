@@ -16,6 +16,7 @@ import io.trivet.core.data.TestRows;
 import io.trivet.transport.message.RpcResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -55,6 +56,15 @@ class ListQueryTest {
         assertTrue(list("", "b", 2).hasMore());
         assertFalse(list("", "b", 3).hasMore());
         assertEquals(List.of(), keys(StoreTestLoop.await(store.list(List.of(), Bytes.EMPTY, Bytes.EMPTY, 10))));
+    }
+
+    @Test
+    void fillsAPageWithoutGapsIfOnePartitionHasAlmostAllKeys() {
+        List<String> keys = IntStream.range(100, 200).mapToObj(i -> "k" + i).toList();
+        store(0, keys.stream().map(key -> entry(key, 1, 1, "v")).toArray(Row.Entry[]::new));
+        store(1, entry("z", 1, 1, "v"));
+
+        assertEquals(keys, keys(list("", "", 100)));
     }
 
     @Test

@@ -1,17 +1,19 @@
 package io.trivet.core.consensus.leader;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.codec.RowCodec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -24,6 +26,10 @@ public final class KeyCache {
 
     private final Leader leader;
     private final Map<Bytes, KeyQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Includes all dirty keys, so that a listing does not have to visit the whole cache. */
+    private final Set<KeyQueue> possiblyDirty = new LinkedHashSet<>();
+
     private final PackedRows packed;
     private long bytes;
 
@@ -58,6 +64,9 @@ public final class KeyCache {
             boolean watermark = queue.key().equals(PurgeWatermark.KEY);
             if (!watermark && queue.isIdle() && queue.chosenRow().isStoredLocally()) {
                 eldest.remove();
+                if (queue.isMarkedDirty()) {
+                    possiblyDirty.remove(queue);
+                }
                 addBytes(-queue.chosenRow().valueBytes());
                 pack(queue);
             }
@@ -109,10 +118,12 @@ public final class KeyCache {
      * these keys. For example, a stored tombstone may never be chosen.
      */
     public List<Bytes> dirtyKeys() {
-        return queues.values().stream()
-                .filter(queue -> !queue.chosenRow().isStoredLocally() || queue.hasTasks())
-                .map(KeyQueue::key)
-                .toList();
+        possiblyDirty.removeIf(KeyQueue::tryMarkClean);
+        return possiblyDirty.stream().map(KeyQueue::key).toList();
+    }
+
+    void onMarkedDirty(KeyQueue queue) {
+        possiblyDirty.add(queue);
     }
 
     /** Visits the chosen rows that the local replica may lack. */
@@ -145,6 +156,7 @@ public final class KeyCache {
     void clear(int leaderHint) {
         List<KeyQueue> all = new ArrayList<>(queues.values());
         queues.clear();
+        possiblyDirty.clear();
         leader.lane().cacheBudget().remove(this, bytes);
         bytes = 0;
         // Packed rows are cached rows too, and another leader may have changed them (R15).

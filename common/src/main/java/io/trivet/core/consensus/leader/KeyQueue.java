@@ -34,6 +34,7 @@ final class KeyQueue {
     private List<Caller> inFlight = List.of();
     private boolean batchQueued;
     private boolean ended;
+    private boolean markedDirty;
     private int pendingReads;
 
     KeyQueue(Leader leader, Bytes key) {
@@ -45,7 +46,21 @@ final class KeyQueue {
 
     /** Runs the task after all earlier tasks. The next task starts when this task's future completes. */
     <T> Future<T> enqueue(Supplier<Future<T>> task) {
+        // Only a task can make the local row differ from the chosen row.
+        if (!markedDirty && !ended) {
+            markedDirty = true;
+            leader.cache().onMarkedDirty(this);
+        }
         return executor.submit(task);
+    }
+
+    boolean isMarkedDirty() {
+        return markedDirty;
+    }
+
+    boolean tryMarkClean() {
+        markedDirty = !chosenRow.isStoredLocally() || hasTasks();
+        return !markedDirty;
     }
 
     void startWaitingTasks() {
