@@ -61,38 +61,23 @@ public final class RowDigest {
     }
 
     private static long recent(RecentOperations recent, long seed) {
-        RecentOperations.PackedList operations = recent.operations();
+        PackedOperations operations = recent.operations();
         long hash = add(seed + operations.size(), recent.newestDroppedId());
-        for (int i = 0; i < operations.size(); i++) {
-            hash = add(hash, recorded(operations, i, seed));
+        for (PackedOperations.Cursor each = operations.cursor(); each.next(); ) {
+            hash = add(hash, recorded(each, seed));
         }
         return hash;
     }
 
     /** Each entry is hashed independently, so that the CPU can work on several at once. */
-    private static long recorded(RecentOperations.PackedList operations, int index, long seed) {
-        long hash = add(add(seed, operations.idHigh(index)), operations.idLow(index));
-        hash = add(hash, operations.source(index));
-        hash = add(hash, code(operations.kind(index)));
-        hash = add(add(hash, operations.ballot(index)), operations.step(index));
-        hash = add(hash, operations.version(index));
-        hash = add(hash, operations.counter(index));
-        return operations.fencingNumber(index) == 0 ? hash : add(hash, operations.fencingNumber(index));
-    }
-
-    /** Explicit codes keep digests stable if the enum constants are reordered. */
-    private static long code(WriteReply.Kind kind) {
-        return switch (kind) {
-            case CREATED -> 1;
-            case REPLACED -> 2;
-            case DELETED -> 3;
-            case TOUCHED -> 4;
-            case ABSENT -> 5;
-            case PRECONDITION_FAILED -> 6;
-            case VERSION_CONFLICT -> 7;
-            case NOT_A_NUMBER -> 8;
-            case ANOTHER_REQUEST -> 9;
-        };
+    private static long recorded(PackedOperations.Cursor entry, long seed) {
+        long hash = add(add(seed, entry.idHigh), entry.idLow);
+        hash = add(hash, (long) entry.fingerprint << Integer.SIZE | Integer.toUnsignedLong(entry.gateway));
+        hash = add(hash, entry.kindCode + 1);
+        hash = add(add(hash, entry.ballot), entry.step);
+        hash = add(hash, entry.version);
+        hash = add(hash, entry.counter);
+        return entry.fencingNumber == 0 ? hash : add(hash, entry.fencingNumber);
     }
 
     private static long bytes(byte[] bytes, long seed) {

@@ -1,2 +1,2 @@
-/** Immutable values: keys, rows, stamps and client operations. Start with {@link Row} and {@link Operation}. */
+/** Keys, rows, stamps and client operations, and their bytes. Start with {@link Row} and {@link Operation}. */
 package io.trivet.core.data;

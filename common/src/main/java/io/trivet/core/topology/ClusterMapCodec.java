@@ -1,10 +1,10 @@
 package io.trivet.core.topology;
 
-import static io.trivet.core.codec.ByteReader.malformed;
-import static io.trivet.core.codec.ByteReader.require;
+import static io.trivet.core.data.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

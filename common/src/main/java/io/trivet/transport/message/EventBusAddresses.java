@@ -1,8 +1,8 @@
 package io.trivet.transport.message;
 
-import static io.trivet.core.codec.ByteReader.require;
+import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.codec.ByteReader;
+import io.trivet.core.data.ByteReader;
 
 /**
  * Defines all event bus addresses.

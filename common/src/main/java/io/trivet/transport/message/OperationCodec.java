@@ -1,19 +1,19 @@
 package io.trivet.transport.message;
 
-import static io.trivet.core.codec.ByteReader.malformed;
-import static io.trivet.core.codec.ByteReader.require;
+import static io.trivet.core.data.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.WriteReply;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package io.trivet.transport.message;
 
-import static io.trivet.core.codec.ByteReader.malformed;
-import static io.trivet.core.codec.ByteReader.require;
+import static io.trivet.core.data.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.RowCodec;
 import io.trivet.core.topology.ClusterMapCodec;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.trivet.transport.message;
 
-import static io.trivet.core.codec.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.malformed;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
-import io.trivet.core.codec.RowCodec;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.RowCodec;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.WorkerSet;

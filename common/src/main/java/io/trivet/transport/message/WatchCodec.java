@@ -1,9 +1,9 @@
 package io.trivet.transport.message;
 
-import static io.trivet.core.codec.ByteReader.require;
+import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.Change.Kind;

@@ -1,6 +1,6 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

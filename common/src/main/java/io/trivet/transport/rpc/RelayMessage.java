@@ -1,9 +1,9 @@
 package io.trivet.transport.rpc;
 
-import static io.trivet.core.codec.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.malformed;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;

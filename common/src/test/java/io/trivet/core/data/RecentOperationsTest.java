@@ -143,21 +143,19 @@ class RecentOperationsTest {
         List<RecentOperations.Entry> all = Arrays.stream(WriteReply.Kind.values())
                 .map(kind -> extremeEntry(OLD, kind))
                 .toList();
-        assertEquals(all, RecentOperations.PackedList.of(all));
-        assertEquals(RecentOperations.PackedList.of(all), all);
-        assertEquals(all.hashCode(), RecentOperations.PackedList.of(all).hashCode());
-        assertNotEquals(
-                RecentOperations.PackedList.of(all), RecentOperations.PackedList.of(all.subList(1, all.size())));
-        assertSame(RecentOperations.PackedList.NONE, RecentOperations.PackedList.of(List.of()));
+        assertEquals(all, PackedOperations.of(all));
+        assertEquals(PackedOperations.of(all), all);
+        assertEquals(all.hashCode(), PackedOperations.of(all).hashCode());
+        assertNotEquals(PackedOperations.of(all), PackedOperations.of(all.subList(1, all.size())));
+        assertSame(PackedOperations.NONE, PackedOperations.of(List.of()));
     }
 
     @Test
     void aPackedListFindsItsNewestId() {
         RecentOperations.Entry old = extremeEntry(OLD, WriteReply.Kind.CREATED);
         RecentOperations.Entry young = extremeEntry(NEW, WriteReply.Kind.DELETED);
-        assertEquals(
-                NEW, RecentOperations.PackedList.of(List.of(old, young, old)).newestId());
-        assertEquals(NEW, RecentOperations.PackedList.of(List.of(young, old)).newestId());
-        assertEquals(OperationId.NONE, RecentOperations.PackedList.NONE.newestId());
+        assertEquals(NEW, PackedOperations.of(List.of(old, young, old)).newestId());
+        assertEquals(NEW, PackedOperations.of(List.of(young, old)).newestId());
+        assertEquals(OperationId.NONE, PackedOperations.NONE.newestId());
     }
 }

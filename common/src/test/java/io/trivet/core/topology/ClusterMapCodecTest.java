@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.codec.CodecFuzzing;
+import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.data.KeyHash;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -1,11 +1,11 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.codec.ByteWriter;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.routing.GatewayResult;

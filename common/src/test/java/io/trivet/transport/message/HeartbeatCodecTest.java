@@ -3,8 +3,8 @@ package io.trivet.transport.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.core.codec.CodecFuzzing;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.transport.message.Heartbeat.Node;

@@ -1,6 +1,5 @@
 package io.trivet.transport.message;
 
-import io.trivet.core.codec.RowSamples;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
@@ -9,6 +8,7 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import io.trivet.core.data.RowSamples;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

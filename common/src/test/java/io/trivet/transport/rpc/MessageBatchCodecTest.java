@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.codec.ByteWriter;
-import io.trivet.core.codec.CodecFuzzing;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.transport.message.EventBusAddresses;

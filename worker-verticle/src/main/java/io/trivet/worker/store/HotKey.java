@@ -1,8 +1,8 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.RowStamp;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.codec.ByteReader;
-import io.trivet.core.codec.ByteWriter;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.FutureSequence;
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.sqlclient.PreparedQuery;

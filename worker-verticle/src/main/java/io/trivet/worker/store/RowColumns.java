@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;

@@ -1,9 +1,9 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.codec.RowCodec;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,9 +1,5 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
-import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.RowStamp;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +28,11 @@ public final class ByteReader {
 
     public int position() {
         return position;
+    }
+
+    /** Returns the bytes that were read since the given position. */
+    byte[] copySince(int start) {
+        return Arrays.copyOfRange(bytes, start, position);
     }
 
     public int readByte() {

@@ -1,9 +1,5 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
-import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.RowStamp;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -22,8 +18,16 @@ public final class ByteWriter {
 
     private static final int INITIAL_CAPACITY = 512;
 
-    private byte[] out = new byte[INITIAL_CAPACITY];
+    private byte[] out;
     private int length;
+
+    public ByteWriter() {
+        this(INITIAL_CAPACITY);
+    }
+
+    public ByteWriter(int capacity) {
+        out = new byte[capacity];
+    }
 
     public int length() {
         return length;

@@ -1,4 +1,4 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

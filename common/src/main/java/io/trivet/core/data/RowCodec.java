@@ -1,16 +1,8 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
-import static io.trivet.core.codec.ByteReader.malformed;
-import static io.trivet.core.codec.ByteReader.require;
+import static io.trivet.core.data.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.RecentOperations;
-import io.trivet.core.data.Row;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.Collections;
 import java.util.List;
@@ -18,10 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Encodes rows for messages and for the key cache, and their recent operations for PostgreSQL.
+ * Encodes rows for messages, the key cache and the log, and their recent operations for PostgreSQL.
  *
- * <p>A row starts with a byte of flags, and so does each recent operation. The flags mark fields that have their usual
- * value and are omitted.
+ * <p>A row starts with a byte of flags. The flags mark fields that have their usual value and are omitted.
  */
 public final class RowCodec {
     // Rows
@@ -37,16 +28,6 @@ public final class RowCodec {
     /** The first byte of the stored form. It lets a later release read the data of an earlier one. */
     private static final int RECENT_FORMAT = 1;
 
-    private static final int MIN_OPERATION_BYTES = 23;
-
-    private static final int KIND_MASK = 0x0F;
-    private static final int SAME_BALLOT = 0x10;
-    private static final int SAME_GATEWAY = 0x20;
-    private static final int HAS_COUNTER = 0x40;
-    private static final int HAS_FENCING_NUMBER = 0x80;
-    private static final int OPERATION_FLAGS =
-            KIND_MASK | SAME_BALLOT | SAME_GATEWAY | HAS_COUNTER | HAS_FENCING_NUMBER;
-
     /** The index is the code that databases store. Only append to this list. */
     private static final List<Kind> REPLY_KINDS = List.of(
             Kind.CREATED,
@@ -59,17 +40,25 @@ public final class RowCodec {
             Kind.NOT_A_NUMBER,
             Kind.ANOTHER_REQUEST);
 
+    static final int REPLY_KIND_COUNT = REPLY_KINDS.size();
+
+    /** Enough for all fields of an ordinary row except its value and its recent operations. */
+    private static final int FIXED_FIELD_BYTES = 128;
+
     private RowCodec() {}
 
     // ---------------------------------------------------------------- rows
 
     /** Packs a row into one array, which takes less memory than the row's many small objects. */
     public static byte[] pack(Row row) {
-        ByteWriter out = new ByteWriter();
+        ByteWriter out = new ByteWriter(FIXED_FIELD_BYTES
+                + row.state().recent().operations().encodedLength()
+                + row.state().content().length());
         write(out, row);
         return out.toByteArray();
     }
 
+    /** Ignores any bytes that follow the row. */
     public static Row unpack(byte[] packed) {
         return read(new ByteReader(packed));
     }
@@ -173,7 +162,7 @@ public final class RowCodec {
 
     /** Encodes recent operations on their own, for their column in PostgreSQL. */
     public static byte[] encodeRecentOperations(RecentOperations recent) {
-        ByteWriter out = new ByteWriter();
+        ByteWriter out = new ByteWriter(FIXED_FIELD_BYTES + recent.operations().encodedLength());
         out.writeByte(RECENT_FORMAT);
         writeRecent(out, recent);
         return out.toByteArray();
@@ -188,52 +177,20 @@ public final class RowCodec {
         return recent;
     }
 
-    /** A busy key has many entries, mostly with the same gateway and ballot. Repeats of these two are omitted. */
     private static void writeRecent(ByteWriter out, RecentOperations recent) {
         boolean dropped = !recent.newestDroppedId().equals(OperationId.NONE);
         out.writeBoolean(dropped);
         if (dropped) {
             out.writeOperationId(recent.newestDroppedId());
         }
-        RecentOperations.PackedList operations = recent.operations();
-        out.writeVarint(operations.size());
-        long ballot = Ballot.NONE.bits();
-        int gateway = 0;
-        for (int i = 0; i < operations.size(); i++) {
-            writeOperation(out, operations, i, ballot, gateway);
-            ballot = operations.ballot(i);
-            gateway = operations.gateway(i);
-        }
+        recent.operations().write(out);
     }
 
     private static RecentOperations readRecent(ByteReader in) {
         boolean hasDropped = in.readBoolean();
         OperationId dropped = hasDropped ? in.readOperationId() : OperationId.NONE;
         require(hasDropped != dropped.equals(OperationId.NONE), "redundant empty operation id");
-        int count = in.readCount(MIN_OPERATION_BYTES);
-        if (count == 0) {
-            return hasDropped ? RecentOperations.droppedUpTo(dropped) : RecentOperations.NONE;
-        }
-        RecentOperations.PackedList.Builder operations = new RecentOperations.PackedList.Builder(count);
-        long ballot = Ballot.NONE.bits();
-        int gateway = 0;
-        for (int i = 0; i < count; i++) {
-            int flags = in.readByte(OPERATION_FLAGS);
-            operations.id(in.readFixedLong(), in.readFixedLong());
-            int fingerprint = in.readFixedInt();
-            gateway = readGateway(in, flags, gateway);
-            ballot = readBallot(in, flags, ballot);
-            operations
-                    .source(fingerprint, gateway)
-                    .reply(
-                            replyKind(flags & KIND_MASK),
-                            ballot,
-                            in.readVarint(),
-                            in.readVarint(),
-                            readIfFlagged(in, flags & HAS_COUNTER),
-                            readIfFlagged(in, flags & HAS_FENCING_NUMBER));
-        }
-        return new RecentOperations(operations.build(), dropped);
+        return new RecentOperations(PackedOperations.read(in), dropped);
     }
 
     public static int replyKindCode(Kind kind) {
@@ -243,66 +200,5 @@ public final class RowCodec {
     public static Kind replyKind(int code) {
         require(code < REPLY_KINDS.size(), "unknown reply kind");
         return REPLY_KINDS.get(code);
-    }
-
-    private static void writeOperation(
-            ByteWriter out,
-            RecentOperations.PackedList operations,
-            int index,
-            long previousBallot,
-            int previousGateway) {
-        boolean sameBallot = operations.ballot(index) == previousBallot;
-        boolean sameGateway = operations.gateway(index) == previousGateway;
-        boolean hasCounter = operations.counter(index) != 0;
-        boolean hasFencingNumber = operations.fencingNumber(index) != 0;
-        out.writeByte(replyKindCode(operations.kind(index))
-                | (sameBallot ? SAME_BALLOT : 0)
-                | (sameGateway ? SAME_GATEWAY : 0)
-                | (hasCounter ? HAS_COUNTER : 0)
-                | (hasFencingNumber ? HAS_FENCING_NUMBER : 0));
-        out.writeFixed(operations.idHigh(index));
-        out.writeFixed(operations.idLow(index));
-        out.writeFixed(operations.fingerprint(index));
-        if (!sameGateway) {
-            out.writeFixed(operations.gateway(index));
-        }
-        if (!sameBallot) {
-            out.writeFixed(operations.ballot(index));
-        }
-        out.writeVarint(operations.step(index));
-        out.writeVarint(operations.version(index));
-        if (hasCounter) {
-            out.writeVarint(operations.counter(index));
-        }
-        if (hasFencingNumber) {
-            out.writeVarint(operations.fencingNumber(index));
-        }
-    }
-
-    private static int readGateway(ByteReader in, int flags, int previous) {
-        if ((flags & SAME_GATEWAY) != 0) {
-            return previous;
-        }
-        int gateway = in.readFixedInt();
-        require(gateway != previous, "redundant gateway");
-        return gateway;
-    }
-
-    private static long readBallot(ByteReader in, int flags, long previous) {
-        if ((flags & SAME_BALLOT) != 0) {
-            return previous;
-        }
-        long ballot = in.readBallot().bits();
-        require(ballot != previous, "redundant ballot");
-        return ballot;
-    }
-
-    private static long readIfFlagged(ByteReader in, int flag) {
-        if (flag == 0) {
-            return 0;
-        }
-        long number = in.readVarint();
-        require(number != 0, "redundant zero");
-        return number;
     }
 }

@@ -1,4 +1,4 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,18 +1,6 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
-import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Operation;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
-import io.trivet.core.data.RecentOperations;
-import io.trivet.core.data.Row;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
-import io.trivet.core.data.WriteReply;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import java.util.List;

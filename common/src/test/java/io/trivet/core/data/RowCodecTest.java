@@ -1,19 +1,9 @@
-package io.trivet.core.codec;
+package io.trivet.core.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.RecentOperations;
-import io.trivet.core.data.Row;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
-import io.trivet.core.data.WriteReply;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
