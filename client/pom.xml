@@ -63,6 +63,8 @@
                     <include>io.vertx:vertx-core-logging</include>
                     <include>io.netty</include>
                     <include>com.fasterxml.jackson.core</include>
+                    <!-- From JDK 21 on, vertx-core also brings Jackson 3. -->
+                    <include>tools.jackson.core</include>
                     <include>*:*:*:*:test</include>
                   </includes>
                 </bannedDependencies>
