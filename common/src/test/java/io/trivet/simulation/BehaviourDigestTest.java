@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 final class BehaviourDigestTest {
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("64ae477d0f81622d", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
+        assertEquals("f39e3da7e7cb42d4", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("70bcbf18d8cd1367", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("5036a7cd2a580046", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
     }
 }

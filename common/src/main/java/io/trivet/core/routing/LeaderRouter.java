@@ -141,7 +141,10 @@ final class LeaderRouter {
         }
 
         void onServed(int partition, int worker) {
-            hints.put(partition, new Hint(worker, hintFor(partition).ballot));
+            Hint known = hintFor(partition);
+            if (known.worker != worker) {
+                hints.put(partition, new Hint(worker, known.ballot));
+            }
         }
 
         /**

@@ -83,7 +83,7 @@ final class RetrySafety {
      * Another open attempt could then be applied after the client saw the decline, so it is held back (F4).
      */
     boolean mayReturn(Attempt attempt, WriteReply reply) {
-        boolean othersOpen = openAttempts.stream().anyMatch(other -> other != attempt);
+        boolean othersOpen = openAttempts.size() > (openAttempts.contains(attempt) ? 1 : 0);
         return !reply.isDecline() || attempt.mayBeDuplicate() || !othersOpen;
     }
 

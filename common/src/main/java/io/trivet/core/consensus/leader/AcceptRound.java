@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Row;
@@ -22,6 +23,7 @@ final class AcceptRound {
     private final Row row;
     private final Promise<Void> chosen = Promise.promise();
     private WorkerSet stored = WorkerSet.empty();
+    private Scheduler.Cancellable timer = () -> {};
     private boolean storedLocally;
     private boolean missesRecorded;
 
@@ -50,7 +52,7 @@ final class AcceptRound {
                         .onSuccess(response -> onAccepted(worker, (ReplicaResponse.Accepted) response));
             }
         }
-        leader.env().scheduler().schedule(delayMillis, () -> onTimer(delayMillis, deadlineMillis));
+        timer = leader.env().scheduler().schedule(delayMillis, () -> onTimer(delayMillis, deadlineMillis));
     }
 
     private void onTimer(long delayMillis, long deadlineMillis) {
@@ -91,6 +93,10 @@ final class AcceptRound {
             leader.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
             queue.chosenRow().learn(Optional.of(row), storedLocally);
             chosen.tryComplete();
+        }
+        if (stored.size() == proposer.replicas().size()) {
+            // The timer would keep every row in memory long enough for the garbage collector to copy it.
+            timer.cancel();
         }
     }
 
