@@ -1,6 +1,7 @@
 package io.trivet.transport.rpc;
 
 import io.trivet.core.data.ByteWriter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ interface BatchWriter {
 
         private final RpcEndpoint endpoint;
         private final SendQueue queue;
-        private final ByteWriter messages = new ByteWriter();
+        private final ByteWriter messages;
         private final List<Section> sections = new ArrayList<>(1);
         private final long createdAt;
 
@@ -80,6 +81,7 @@ interface BatchWriter {
         Remote(RpcEndpoint endpoint, SendQueue queue) {
             this.endpoint = endpoint;
             this.queue = queue;
+            this.messages = endpoint.spareBuffers().take();
             this.createdAt = endpoint.scheduler().nowMillis();
         }
 
@@ -130,7 +132,26 @@ interface BatchWriter {
                                 MessageBatchCodec.encode(
                                         self.get(), createdAt, section.count, messages, section.start, section.length));
             }
+            endpoint.spareBuffers().giveBack(messages);
             return sent;
+        }
+    }
+
+    /** Keeps a few buffers of sent batches. Growing a new buffer for each batch costs more than filling it. */
+    final class SpareBuffers {
+        private static final int MAX_BUFFERS = 8;
+
+        private final ArrayDeque<ByteWriter> buffers = new ArrayDeque<>();
+
+        ByteWriter take() {
+            return buffers.isEmpty() ? new ByteWriter() : buffers.pop();
+        }
+
+        void giveBack(ByteWriter buffer) {
+            if (buffers.size() < MAX_BUFFERS && buffer.backingArray().length <= 2 * BatchChunk.SIZE) {
+                buffer.truncate(0);
+                buffers.push(buffer);
+            }
         }
     }
 }

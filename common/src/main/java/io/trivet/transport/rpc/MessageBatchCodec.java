@@ -22,7 +22,7 @@ final class MessageBatchCodec {
     private static final int REQUEST = 0;
     private static final int RESPONSE = 1;
     private static final int MIN_MESSAGE_BYTES = 3;
-    private static final int HEADER_BYTES = 128;
+    private static final int HEADER_BYTES = 256;
 
     private MessageBatchCodec() {}
 
@@ -57,14 +57,14 @@ final class MessageBatchCodec {
     }
 
     static Buffer encode(MessageBatch.Sender from, long sentAt, int count, ByteWriter messages, int start, int length) {
-        ByteWriter header = new ByteWriter();
+        ByteWriter header = new ByteWriter(HEADER_BYTES);
         header.writeByte(FORMAT);
         header.writeString(from.address());
         header.writeOptional(from.state().lineage(), HeartbeatCodec::writeLineage);
         header.writeVarint(from.state().mapVersion());
         header.writeVarint(sentAt);
         header.writeVarint(count);
-        return Buffer.buffer(HEADER_BYTES + length)
+        return Buffer.buffer(header.length() + length)
                 .appendBytes(header.backingArray(), 0, header.length())
                 .appendBytes(messages.backingArray(), start, length);
     }

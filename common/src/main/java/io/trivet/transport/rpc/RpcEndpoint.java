@@ -37,6 +37,7 @@ public final class RpcEndpoint {
     private final RequestDispatcher dispatcher;
     private final BatchFlusher flusher;
     private final ChunkAssembler chunks;
+    private final BatchWriter.SpareBuffers spareBuffers = new BatchWriter.SpareBuffers();
     private long lastId;
     private boolean closed;
 
@@ -257,6 +258,10 @@ public final class RpcEndpoint {
 
     public int pendingCount() {
         return pending.size();
+    }
+
+    BatchWriter.SpareBuffers spareBuffers() {
+        return spareBuffers;
     }
 
     RpcLimits limits() {
