@@ -28,7 +28,8 @@ final class LogRecord {
     private final ByteWriter out = new ByteWriter();
 
     /** @param previousLength 0 if the log has no previous row of this key */
-    void add(RowColumns.PrimaryKey key, byte[] row, byte[] previous, int previousLength) {
+    void add(RowColumns.PrimaryKey key, ByteWriter packed, byte[] previous, int previousLength) {
+        byte[] row = packed.backingArray();
         if (isEmpty()) {
             out.writeByte(FORMAT);
         }
@@ -37,23 +38,23 @@ final class LogRecord {
         out.writeBytes(key.key());
         int lastStart = Math.min(SEARCH_START + MAX_SHIFT, previousLength - MIN_SHARED_BYTES);
         // The fixed fields can grow by a few bytes, and dropped operations shift the others to the front.
-        for (int from = SEARCH_START - 2; from <= lastStart && row.length > SEARCH_START; from++) {
+        for (int from = SEARCH_START - 2; from <= lastStart && packed.length() > SEARCH_START; from++) {
             int shared = row[SEARCH_START] == previous[from]
-                    ? Arrays.mismatch(row, SEARCH_START, row.length, previous, from, previousLength)
+                    ? Arrays.mismatch(row, SEARCH_START, packed.length(), previous, from, previousLength)
                     : 0;
             if (shared >= MIN_SHARED_BYTES) {
-                writeRow(row, SEARCH_START, from, shared);
+                writeRow(packed, SEARCH_START, from, shared);
                 return;
             }
         }
-        writeRow(row, 0, 0, 0);
+        writeRow(packed, 0, 0, 0);
     }
 
-    private void writeRow(byte[] row, int headLength, int sharedFrom, int sharedLength) {
-        out.writeBytes(row, 0, headLength);
+    private void writeRow(ByteWriter packed, int headLength, int sharedFrom, int sharedLength) {
+        out.writeBytes(packed.backingArray(), 0, headLength);
         out.writeVarint(sharedFrom);
         out.writeVarint(sharedLength);
-        out.writeBytes(row, headLength + sharedLength, row.length);
+        out.writeBytes(packed.backingArray(), headLength + sharedLength, packed.length());
     }
 
     boolean isEmpty() {

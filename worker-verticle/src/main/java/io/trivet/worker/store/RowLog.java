@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
-import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -35,6 +35,7 @@ final class RowLog {
     private final StoreSettings.Log settings;
     private final Map<Integer, Map<Bytes, HotKey>> partitions = new HashMap<>();
     private final int[] recentKeyHashes = new int[RECENT_KEYS];
+    private final ByteWriter packedRow = new ByteWriter();
     private Append lastAppend = new Append(0);
     private long heapBytes;
     private long loggedBytes;
@@ -77,6 +78,13 @@ final class RowLog {
         boolean repeated = recentKeyHashes[slot] == (int) hash;
         recentKeyHashes[slot] = (int) hash;
         return repeated;
+    }
+
+    /** The result is valid until the next call. Packing a row twice is cheaper than allocating an array for it. */
+    private ByteWriter pack(Row row) {
+        packedRow.truncate(0);
+        RowCodec.write(packedRow, row);
+        return packedRow;
     }
 
     private static boolean isLarge(Row row) {
@@ -180,7 +188,7 @@ final class RowLog {
         private final List<LoggedRow> rows = new ArrayList<>();
         private final Promise<Void> committed = Promise.promise();
 
-        private record LoggedRow(HotKey key, RowStamp stamp, byte[] packed) {}
+        private record LoggedRow(HotKey key, Row row) {}
 
         private Append(long number) {
             this.number = number;
@@ -191,8 +199,8 @@ final class RowLog {
             if (!busy || !hot.isKnown() || isLarge(row) || loggedBytes >= settings.maxLoggedBytes()) {
                 return false;
             }
-            byte[] packed = RowCodec.pack(row);
-            int missing = hot.missingBytes(packed.length);
+            ByteWriter packed = pack(row);
+            int missing = hot.missingBytes(packed.length());
             if (missing > 0) {
                 if (heapBytes + missing > settings.heapBytes()) {
                     return false;
@@ -203,7 +211,7 @@ final class RowLog {
             int lengthBefore = record.length();
             hot.addTo(record, packed, checkpoint);
             loggedBytes += record.length() - lengthBefore;
-            rows.add(new LoggedRow(hot, row.stamp(), packed));
+            rows.add(new LoggedRow(hot, row));
             lastAppend = this;
             return true;
         }
@@ -213,7 +221,7 @@ final class RowLog {
         }
 
         void onCommitted() {
-            rows.forEach(row -> row.key.onLogged(row.stamp, row.packed, number));
+            rows.forEach(logged -> logged.key.onLogged(logged.row.stamp(), pack(logged.row), number));
             rows.clear();
             committed.complete();
         }
