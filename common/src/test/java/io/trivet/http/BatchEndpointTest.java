@@ -35,7 +35,11 @@ class BatchEndpointTest {
     }
 
     private static RawHttpResponse send(String path, String... operations) {
-        return SERVER.call("POST", path, "{\"operations\": [" + String.join(",", operations) + "]}");
+        return send(SERVER, path, operations);
+    }
+
+    private static RawHttpResponse send(HttpTestServer server, String path, String... operations) {
+        return server.call("POST", path, "{\"operations\": [" + String.join(",", operations) + "]}");
     }
 
     private static List<JsonObject> batch(String... operations) {
@@ -145,17 +149,19 @@ class BatchEndpointTest {
         assertEquals(1_000, results.size());
     }
 
-    /** Otherwise a few large batches would start thousands of operations, and all of them would time out. */
+    /** Otherwise a batch would start all its operations on a cold cluster, and all of them would time out. */
     @Test
-    void limitsParallelOperations() {
-        SERVER.workers.behavior = Behavior.SILENT;
+    void startsWithFewParallelOperations() {
         String[] puts = IntStream.range(0, 200)
                 .mapToObj("{\"op\":\"put\",\"key\":\"k%d\",\"value\":{\"text\":\"1\"}}"::formatted)
                 .toArray(String[]::new);
-        List<Integer> begun = statuses(results("/v1/batch?timeout=1s", puts)).stream()
-                .filter(status -> status == 504)
-                .toList();
-        assertTrue(!begun.isEmpty() && begun.size() <= 32, "started before the timeout: " + begun.size());
+        try (HttpTestServer cold = new HttpTestServer()) {
+            cold.workers.behavior = Behavior.SILENT;
+            long begun = send(cold, "/v1/batch?timeout=1s", puts).json().getJsonArray("results").stream()
+                    .filter(result -> ((JsonObject) result).getInteger("status") == 504)
+                    .count();
+            assertTrue(begun > 0 && begun <= 32, "started before the timeout: " + begun);
+        }
     }
 
     @Test

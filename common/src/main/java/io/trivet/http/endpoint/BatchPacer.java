@@ -51,7 +51,10 @@ final class BatchPacer {
     }
 
     void recordLatency(long tookMillis) {
-        window.recordLatency(tookMillis);
+        // Skipped operations finish at once, and must not widen the window.
+        if (!tooLate || tookMillis > timeoutMillis / SLOW_TIMEOUT_DIVISOR) {
+            window.recordLatency(tookMillis);
+        }
         slowestMillis = Math.max(slowestMillis - slowestMillis / MAX_PARALLELISM, tookMillis);
         parallelism = tookMillis > timeoutMillis / SLOW_TIMEOUT_DIVISOR
                 ? Math.max(MIN_PARALLELISM, parallelism - 1)
