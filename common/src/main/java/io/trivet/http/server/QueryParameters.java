@@ -1,7 +1,6 @@
 package io.trivet.http.server;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,17 +50,17 @@ public final class QueryParameters {
 
     /** Rejects unknown parameters. Otherwise a misspelt {@code ttl} would create a key that never expires. */
     public void allowOnly(Set<String> known) {
-        if (values.isEmpty()) {
+        if (known.containsAll(values.keySet())) {
             return;
         }
-        List<String> unknown =
-                values.keySet().stream().filter(name -> !known.contains(name)).toList();
-        if (!unknown.isEmpty()) {
-            String accepted =
-                    known.isEmpty() ? "no parameters" : known.stream().sorted().collect(Collectors.joining(", "));
-            throw new ProblemException(
-                    ProblemType.UNKNOWN_PARAMETER,
-                    "Unknown query parameter '" + unknown.get(0) + "'. This endpoint accepts " + accepted + ".");
-        }
+        String unknown = values.keySet().stream()
+                .filter(name -> !known.contains(name))
+                .findFirst()
+                .orElseThrow();
+        String accepted =
+                known.isEmpty() ? "no parameters" : known.stream().sorted().collect(Collectors.joining(", "));
+        throw new ProblemException(
+                ProblemType.UNKNOWN_PARAMETER,
+                "Unknown query parameter '" + unknown + "'. This endpoint accepts " + accepted + ".");
     }
 }

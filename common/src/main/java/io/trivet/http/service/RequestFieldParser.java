@@ -10,7 +10,6 @@ import io.trivet.http.server.StrictDecoding;
 import io.vertx.core.http.HttpHeaders;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses and validates the keys, durations, media types and idempotency keys in requests. */
@@ -28,12 +27,10 @@ public final class RequestFieldParser {
     private static final Pattern MEDIA_TYPE = Pattern.compile(
             TOKEN + "/" + TOKEN + "(?:[ \\t]*+;[ \\t]*+(?:" + TOKEN + "=(?:" + TOKEN + "|" + QUOTED + "))?+)*+");
 
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,15})(ms|s|m|h|d)");
+    private static final int MAX_DURATION_DIGITS = 15;
     private static final long MIN_TIMEOUT_MILLIS = 100;
     private static final long MAX_TIMEOUT_MILLIS = 30_000;
     private static final long MAX_TTL_MILLIS = toMillis(36_500, "d");
-
-    private static final Pattern UUID_FORM = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
 
     private RequestFieldParser() {}
 
@@ -94,8 +91,13 @@ public final class RequestFieldParser {
     }
 
     private static long parseDuration(String name, String text, long min, long max, String range) {
-        Matcher matcher = DURATION.matcher(text);
-        long millis = matcher.matches() ? toMillis(Long.parseLong(matcher.group(1)), matcher.group(2)) : -1;
+        int digits = 0;
+        while (digits < Math.min(text.length(), MAX_DURATION_DIGITS)
+                && text.charAt(digits) >= '0'
+                && text.charAt(digits) <= '9') {
+            digits++;
+        }
+        long millis = digits == 0 ? -1 : toMillis(Long.parseLong(text, 0, digits, 10), text.substring(digits));
         if (millis < min || millis > max) {
             throw new ProblemException(
                     ProblemType.MALFORMED_PARAMETER,
@@ -104,22 +106,23 @@ public final class RequestFieldParser {
         return millis;
     }
 
-    /** Returns -1 on overflow. */
+    /** Returns -1 for an unknown unit, and on overflow. */
     private static long toMillis(long number, String unit) {
         long factor = switch (unit) {
             case "ms" -> 1;
             case "s" -> 1_000;
             case "m" -> 60_000;
             case "h" -> 3_600_000;
-            default -> 86_400_000;
+            case "d" -> 86_400_000;
+            default -> 0;
         };
-        return number > Long.MAX_VALUE / factor ? -1 : number * factor;
+        return factor == 0 || number > Long.MAX_VALUE / factor ? -1 : number * factor;
     }
 
     public static String mediaType(ApiRequest request) {
         String header =
                 request.header(HttpHeaders.CONTENT_TYPE).map(String::strip).orElse("");
-        return header.isEmpty() ? OCTET_STREAM : mediaType(header);
+        return header.isEmpty() || header.equals(OCTET_STREAM) ? OCTET_STREAM : mediaType(header);
     }
 
     public static String mediaType(String text) {
@@ -137,11 +140,14 @@ public final class RequestFieldParser {
         String plain = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"")
                 ? text.substring(1, text.length() - 1)
                 : text;
-        if (!UUID_FORM.matcher(plain).matches()) {
+        OperationId id;
+        try {
+            id = OperationId.of(UUID.fromString(plain));
+        } catch (IllegalArgumentException malformed) {
             throw malformedIdempotencyKey();
         }
-        OperationId id = OperationId.of(UUID.fromString(plain));
-        if (!id.isVersion7()) {
+        // Java also accepts signs and groups of other lengths.
+        if (!id.isVersion7() || !id.toString().equalsIgnoreCase(plain)) {
             throw malformedIdempotencyKey();
         }
         return id;
