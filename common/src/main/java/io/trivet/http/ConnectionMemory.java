@@ -7,6 +7,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpObjectDecoder;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
@@ -48,9 +49,13 @@ final class ConnectionMemory extends ChannelDuplexHandler {
                     && field.trySetAccessible())
             .toList();
 
+    private static final List<Field> PARTIAL_REQUEST = DECODER_STATE.stream()
+            .filter(field -> Set.of("message", "cumulation").contains(field.getName()))
+            .toList();
+
     private final MemoryBudget memory;
     private final HttpObjectDecoder decoder;
-    private final LongSupplier tlsBytes;
+    private final LongSupplier earlierBytes;
 
     /** The sizes of the unanswered requests, oldest first. */
     private final ArrayDeque<Long> unanswered = new ArrayDeque<>(2);
@@ -59,27 +64,44 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     private long answeredBytes;
     private long decoderBytes;
     private long reserved;
+    private boolean inRequest;
+    private boolean isLast;
 
-    private ConnectionMemory(MemoryBudget memory, HttpObjectDecoder decoder, LongSupplier tlsBytes) {
+    private ConnectionMemory(MemoryBudget memory, HttpObjectDecoder decoder, LongSupplier earlierBytes) {
         this.memory = memory;
         this.decoder = decoder;
-        this.tlsBytes = tlsBytes;
+        this.earlierBytes = earlierBytes;
     }
 
-    /** @param tlsBytes the size of unfinished TLS records, which count like unfinished headers */
-    static void install(HttpConnection connection, MemoryBudget memory, LongSupplier tlsBytes) {
+    /** @param earlierBytes the bytes that wait in front of the decoder, such as unfinished TLS records */
+    static ConnectionMemory install(HttpConnection connection, MemoryBudget memory, LongSupplier earlierBytes) {
         ChannelHandlerContext vertx = ((ConnectionBase) connection).channelHandlerContext();
+        ConnectionMemory handler =
+                new ConnectionMemory(memory, vertx.pipeline().get(HttpObjectDecoder.class), earlierBytes);
         if (!vertx.isRemoved()) {
-            vertx.pipeline()
-                    .addBefore(
-                            vertx.name(),
-                            null,
-                            new ConnectionMemory(memory, vertx.pipeline().get(HttpObjectDecoder.class), tlsBytes));
+            vertx.pipeline().addBefore(vertx.name(), null, handler);
+        }
+        return handler;
+    }
+
+    /** Whether every byte that the decoder has seen belongs to a valid request that has been answered. */
+    boolean isBetweenRequests() {
+        if (!unanswered.isEmpty() || inRequest || isLast || PARTIAL_REQUEST.size() < 2) {
+            return false;
+        }
+        try {
+            return PARTIAL_REQUEST.get(0).get(decoder) == null
+                    && PARTIAL_REQUEST.get(1).get(decoder) == null;
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        inRequest = !(message instanceof LastHttpContent);
+        isLast |= !(message instanceof HttpObject decoded)
+                || decoded.decoderResult().isFailure();
         if (message instanceof HttpRequest) {
             requestBytes -= answeredBytes;
             answeredBytes = 0;
@@ -104,7 +126,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws IllegalAccessException {
-        decoderBytes = tlsBytes.getAsLong();
+        decoderBytes = earlierBytes.getAsLong();
         for (Field field : DECODER_STATE) {
             decoderBytes += size(field.get(decoder));
         }

@@ -11,6 +11,7 @@ import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.secure.Https;
+import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
@@ -156,7 +157,10 @@ public final class HttpApi {
                 .connectionHandler(connection -> {
                     LongSupplier tlsBytes = https.map(tls -> tls.secure(((ConnectionBase) connection).channel()))
                             .orElse(() -> 0);
-                    ConnectionMemory.install(connection, headerMemory, tlsBytes);
+                    FastPath fastPath = new FastPath(dispatcher, connection);
+                    ConnectionMemory general = ConnectionMemory.install(
+                            connection, headerMemory, () -> tlsBytes.getAsLong() + fastPath.pipelinedBytes());
+                    fastPath.install(() -> general.isBetweenRequests() && !admin.isLeaving());
                     connections.handle(connection);
                 });
     }

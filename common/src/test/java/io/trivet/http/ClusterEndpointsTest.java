@@ -200,6 +200,7 @@ class ClusterEndpointsTest {
                         "http.requests.limit",
                         "http.content.active.bytes",
                         "http.connections",
+                        "http.fast",
                         "http.refused"),
                 SERVER.backend.metrics.keySet());
         SERVER.get("/health/live").is(200);

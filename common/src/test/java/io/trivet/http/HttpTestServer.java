@@ -34,6 +34,7 @@ final class HttpTestServer implements AutoCloseable {
     final FakeBackend backend = new FakeBackend(workers);
     final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);
+    final HttpServer http;
     private final int port;
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
@@ -79,7 +80,8 @@ final class HttpTestServer implements AutoCloseable {
                 .runOnContext(turn -> Future.future(done -> listen(settings).onComplete(done))
                         .map(HttpServer.class::cast)
                         .onComplete(listening));
-        this.port = await(listening.future()).actualPort();
+        this.http = await(listening.future());
+        this.port = http.actualPort();
         this.client = connect();
     }
 

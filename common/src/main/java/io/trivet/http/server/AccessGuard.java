@@ -42,6 +42,11 @@ final class AccessGuard {
         }
     }
 
+    /** Checks a request that has one Host header, no Origin header and no host in its target. */
+    void checkHost(String host) {
+        requireAllowed(host);
+    }
+
     private Optional<Authority> checkHost(HttpServerRequest request, RequestTarget target) {
         List<String> headers = request.headers().getAll(HttpHeaders.HOST);
         if (headers.size() > 1 || headers.isEmpty() && request.version() != HttpVersion.HTTP_1_0) {

@@ -15,7 +15,7 @@ public final class ApiResponse {
     private static final byte[] EMPTY = new byte[0];
 
     private final int status;
-    private final List<Header> headers = new ArrayList<>(8);
+    private final List<Header> headers = new ArrayList<>(16);
     private byte[] body = EMPTY;
     private Optional<StreamedBody> stream = Optional.empty();
 

@@ -6,8 +6,9 @@ import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.Privilege;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpConnection;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -33,8 +34,8 @@ final class CallerVerifier {
     }
 
     /** Fails with a {@link ProblemException}. The future is already complete, unless a token verifier needs time. */
-    Future<Caller> identify(HttpServerRequest request, Privilege privilege) {
-        Credentials credentials = reader.read(request);
+    Future<Caller> identify(MultiMap headers, HttpConnection connection, Privilege privilege) {
+        Credentials credentials = reader.read(headers, connection);
         return authenticate(credentials).map(identity -> new Caller(credentials, identity, privilege));
     }
 

@@ -2,8 +2,9 @@ package io.trivet.http.server;
 
 import io.trivet.auth.Credentials;
 import io.trivet.http.backend.HttpApiSettings;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -29,17 +30,17 @@ final class CredentialsReader {
     }
 
     /** Throws a {@link ProblemException} if the request lacks a certificate that this node requires. */
-    Credentials read(HttpServerRequest request) {
-        if (certificateRequired && !hasValidCertificate(request)) {
+    Credentials read(MultiMap requestHeaders, HttpConnection connection) {
+        if (certificateRequired && !hasValidCertificate(connection)) {
             throw new ProblemException(
                             ProblemType.UNAUTHENTICATED,
                             "This node requires a valid client certificate. Nothing was changed."
                                     + " Connect again with one, such as: curl --cert tls.crt --key tls.key")
                     .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
         }
-        List<String> headers = request.headers().getAll(HttpHeaders.AUTHORIZATION);
+        List<String> headers = requestHeaders.getAll(HttpHeaders.AUTHORIZATION);
         if (headers.isEmpty()) {
-            return request.isSSL() ? readCertificate(request) : NONE;
+            return connection.isSsl() ? readCertificate(connection) : NONE;
         }
         if (headers.size() > 1 || !headers.get(0).regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return NONE;
@@ -50,19 +51,20 @@ final class CredentialsReader {
     }
 
     /** The handshake has verified the certificate, but a connection or a resumed session can outlive it. */
-    private static boolean hasValidCertificate(HttpServerRequest request) {
+    private static boolean hasValidCertificate(HttpConnection connection) {
         try {
-            return request.isSSL()
-                    && request.sslSession().getPeerCertificates()[0] instanceof X509Certificate certificate
+            return connection.isSsl()
+                    && connection.sslSession().getPeerCertificates()[0] instanceof X509Certificate certificate
                     && certificate.getNotAfter().getTime() >= System.currentTimeMillis();
         } catch (SSLPeerUnverifiedException missing) {
             return false;
         }
     }
 
-    private Credentials readCertificate(HttpServerRequest request) {
+    private Credentials readCertificate(HttpConnection connection) {
         try {
-            X509Certificate certificate = (X509Certificate) request.sslSession().getPeerCertificates()[0];
+            X509Certificate certificate =
+                    (X509Certificate) connection.sslSession().getPeerCertificates()[0];
             List<Object> commonNames = new LdapName(
                             certificate.getSubjectX500Principal().getName())
                     .getRdns().stream()

@@ -9,6 +9,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /** Starts an {@link HttpExchange} for each request, and holds the objects that all exchanges share. */
@@ -22,6 +23,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     final RequestLimiter limiter;
     final TelemetrySource telemetry;
     final ResponseWriter writer;
+    final LongAdder fastRequests = new LongAdder();
 
     public HttpDispatcher(
             Vertx vertx,
@@ -41,6 +43,7 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
         this.limiter = limiter;
         this.telemetry = telemetry;
         this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);
+        telemetry.counter("http.fast", "Plain requests for keys that took the fast path", fastRequests::sum);
     }
 
     @Override

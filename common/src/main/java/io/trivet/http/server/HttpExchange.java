@@ -60,7 +60,7 @@ final class HttpExchange {
     }
 
     private void authenticate(Privilege privilege, Runnable next) {
-        Future<Caller> identified = server.callers.identify(request, privilege);
+        Future<Caller> identified = server.callers.identify(request.headers(), request.connection(), privilege);
         boolean waits = !identified.isComplete();
         if (waits) {
             // Otherwise the body would be lost, because it has no handler yet.
@@ -100,7 +100,7 @@ final class HttpExchange {
 
     void fail(Throwable failure) {
         audit.ifPresent(entry -> entry.fail(failure));
-        respond(errorResponse(failure));
+        respond(errorResponse(failure, route));
     }
 
     private void serve(Match match, RequestTarget target) {
@@ -195,7 +195,7 @@ final class HttpExchange {
         throw server.routes.noRoute(request.method(), target.path());
     }
 
-    private ApiResponse errorResponse(Throwable failure) {
+    static ApiResponse errorResponse(Throwable failure, String route) {
         if (failure instanceof ProblemException problem) {
             return problem.toResponse();
         }

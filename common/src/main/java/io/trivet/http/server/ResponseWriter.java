@@ -21,12 +21,8 @@ final class ResponseWriter {
 
     private static final int NOT_MODIFIED = 304;
 
-    private static final CharSequence NO_CACHE = HttpHeaders.createOptimized("no-cache");
-    private static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
     private static final CharSequence CONTENT_TYPE_OPTIONS = HttpHeaders.createOptimized("X-Content-Type-Options");
-    private static final CharSequence NO_SNIFF = HttpHeaders.createOptimized("nosniff");
     private static final CharSequence SECURITY_POLICY = HttpHeaders.createOptimized("Content-Security-Policy");
-    private static final CharSequence SANDBOX = HttpHeaders.createOptimized("sandbox; default-src 'none'");
 
     private final Vertx vertx;
     private final Timeouts timeouts;
@@ -43,8 +39,8 @@ final class ResponseWriter {
     Future<Void> send(HttpServerRequest request, ApiResponse apiResponse) {
         HttpServerResponse response = request.response();
         response.setStatusCode(apiResponse.status());
+        addCommonHeaders(apiResponse);
         apiResponse.headers().forEach(header -> response.headers().add(header.name(), header.value()));
-        addCommonHeaders(response, apiResponse.has(HttpHeaders.ETAG));
         UnreadBody unread = UnreadBody.of(request);
         if (unread.closes()) {
             response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
@@ -57,12 +53,11 @@ final class ResponseWriter {
     }
 
     /** Stops stored HTML from running scripts in the console's origin, and caches from serving stale values. */
-    private void addCommonHeaders(HttpServerResponse response, boolean hasEtag) {
-        response.headers()
-                .add(HttpHeaders.DATE, date.formatCached(wallClock.getAsLong()))
-                .add(HttpHeaders.CACHE_CONTROL, hasEtag ? NO_CACHE : NO_STORE)
-                .add(CONTENT_TYPE_OPTIONS, NO_SNIFF)
-                .add(SECURITY_POLICY, SANDBOX);
+    void addCommonHeaders(ApiResponse response) {
+        response.withHeader(HttpHeaders.DATE, date.formatCached(wallClock.getAsLong()))
+                .withHeader(HttpHeaders.CACHE_CONTROL, response.has(HttpHeaders.ETAG) ? "no-cache" : "no-store")
+                .withHeader(CONTENT_TYPE_OPTIONS, "nosniff")
+                .withHeader(SECURITY_POLICY, "sandbox; default-src 'none'");
     }
 
     private Future<Void> end(HttpServerRequest request, ApiResponse apiResponse) {

@@ -108,6 +108,8 @@ public record ReadResponse(
         /** Returns the row that one worker stores, which may be stale or uncommitted. */
         LOCAL;
 
+        private final String text = name().toLowerCase(Locale.ROOT);
+
         static Consistency of(String text) {
             return switch (text) {
                 case "linearizable" -> LINEARIZABLE;
@@ -120,7 +122,7 @@ public record ReadResponse(
         }
 
         public String text() {
-            return name().toLowerCase(Locale.ROOT);
+            return text;
         }
     }
 }
