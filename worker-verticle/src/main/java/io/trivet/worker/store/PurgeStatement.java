@@ -50,7 +50,7 @@ final class PurgeStatement implements FencedStatement {
         return delete.promise.future();
     }
 
-    /** Waiting is rare, because a tombstone is normally purged long after it has left the log. */
+    /** Waiting is rare, because a key is normally purged long after its last value has left the log. */
     @Override
     public boolean tryPrepare() {
         boolean ready = deletes.stream().allMatch(delete -> log.tryForget(delete.partition, delete.removal.key()));

@@ -63,7 +63,7 @@ final class RowLog {
             // Until a clearing has committed, the memory belongs to the old generation.
             return hot.key().generation() == key.generation() ? Optional.of(hot) : Optional.empty();
         }
-        if (!busy || isLarge(row) || isNearlyFull() || !isRepeated(key.key())) {
+        if (!busy || !mayBeLogged(row) || isNearlyFull() || !isRepeated(key.key())) {
             return Optional.empty();
         }
         hot = new HotKey(key);
@@ -87,8 +87,9 @@ final class RowLog {
         return packedRow;
     }
 
-    private static boolean isLarge(Row row) {
-        return row.state().content().length() > MAX_VALUE_BYTES;
+    /** A leader may send a tombstone just before its purge, which would then have to wait for a checkpoint. */
+    private static boolean mayBeLogged(Row row) {
+        return !row.isTombstone() && row.state().content().length() <= MAX_VALUE_BYTES;
     }
 
     private Map<Bytes, HotKey> keysOf(int partition) {
@@ -196,7 +197,7 @@ final class RowLog {
 
         /** Returns false if the row must go to the table {@code rows}. It must be the key's highest row. */
         boolean tryAdd(HotKey hot, Row row) {
-            if (!busy || !hot.isKnown() || isLarge(row) || loggedBytes >= settings.maxLoggedBytes()) {
+            if (!busy || !hot.isKnown() || !mayBeLogged(row) || loggedBytes >= settings.maxLoggedBytes()) {
                 return false;
             }
             ByteWriter packed = pack(row);

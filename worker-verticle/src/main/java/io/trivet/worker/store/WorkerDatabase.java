@@ -30,7 +30,7 @@ public final class WorkerDatabase {
             select case when reltuples < 10000
                 then (select count(*) from (select from rows where value is not null limit 20000) few)
                 else reltuples::bigint end as rows,
-              pg_total_relation_size(oid) as bytes
+              pg_total_relation_size(oid) + pg_total_relation_size('log') as bytes
             from pg_class where oid = 'rows'::regclass""";
 
     private final StoreContext context;
@@ -64,6 +64,7 @@ public final class WorkerDatabase {
 
     private static Future<StartState> start(
             StoreContext context, PgConnection connection, int lanes, Optional<UUID> identityToReset) {
+        WorkerStartupTransaction startup = new WorkerStartupTransaction(connection, lanes);
         // Migrations have no timeout, because they may take long on large tables.
         return PostgresServerCheck.requireDurability(
                         connection, context.settings().allowDataLoss())
@@ -73,8 +74,8 @@ public final class WorkerDatabase {
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .compose(ended -> SchemaMigrations.migrate(connection))
-                .compose(installed -> new WorkerStartupTransaction(connection, lanes)
-                        .execute(nonce(), identityToReset)
+                .compose(installed -> startup.execute(nonce(), identityToReset)
+                        .compose(state -> startup.recoverLogs().map(state))
                         .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .recover(StoreException::failedFuture);
     }

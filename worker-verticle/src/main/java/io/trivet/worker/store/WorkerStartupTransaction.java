@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -26,6 +27,7 @@ final class WorkerStartupTransaction {
 
     private static final String LANE_COMMITS = "select beat from fences where lane < $1 order by lane";
 
+    private static final String ALL_COMMITS = "select lane, beat from fences";
     private static final String COUNT_START = "update node set incarnation = incarnation + 1, nonce = $1 returning map";
 
     private static final String RESET_IDENTITY =
@@ -35,6 +37,7 @@ final class WorkerStartupTransaction {
 
     private final PgConnection connection;
     private final int lanes;
+    private final Map<Integer, Long> commitCounts = new TreeMap<>();
 
     WorkerStartupTransaction(PgConnection connection, int lanes) {
         this.connection = connection;
@@ -55,18 +58,20 @@ final class WorkerStartupTransaction {
     private Future<WorkerDatabase.StartState> runStatements(long nonce, Optional<UUID> identityToReset) {
         return Fence.raiseAll(connection, lanes)
                 .compose(raised -> identityToReset.map(this::resetIdentity).orElse(Future.succeededFuture()))
-                .compose(done -> recoverLogs())
+                .compose(done -> run(ALL_COMMITS)
+                        .onSuccess(found -> found.forEach(row -> commitCounts.put(row.getInteger(0), row.getLong(1)))))
                 .compose(done -> run(COUNT_START, nonce))
                 .compose(counted -> read(map(counted)));
     }
 
-    /** No lane may start earlier. If the number of lanes has changed, its rows may be in the log of any lane. */
-    private Future<Void> recoverLogs() {
-        return run("select lane, beat from fences")
-                .compose(found -> FutureSequence.forEach(
-                        found.stream().toList(),
-                        fence -> new LogTable(fence.getInteger("lane"), connection::preparedQuery)
-                                .recover(fence.getLong("beat"))));
+    /**
+     * Call this after {@link #execute} and before any lane starts. If the lane count has changed, a lane's rows may
+     * be in any log. This runs outside the transaction, so that a failed attempt keeps its progress.
+     */
+    Future<Void> recoverLogs() {
+        return FutureSequence.forEach(
+                commitCounts.keySet(),
+                lane -> new LogTable(lane, connection::preparedQuery).recover(commitCounts.get(lane)));
     }
 
     private Future<WorkerDatabase.StartState> read(Optional<ClusterMap> map) {

@@ -14,6 +14,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.TestRows;
 import io.trivet.core.data.WriteReply;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -95,6 +96,17 @@ class RowLogTest {
         assertStep(80);
         assertEquals(61, number("select step from rows"));
         assertEquals(1, number("select count(*) from log where octet_length(content) > 200"));
+    }
+
+    @Test
+    void aTombstoneGoesToTheTableAndOutlastsTheRecovery() {
+        start(WITHOUT_CHECKPOINTS);
+        writeSteps(1, 5);
+        await(store.commit(write(P, TestRows.tombstone("hot", 1, 6))));
+
+        assertEquals(6, number("select step from rows"));
+        store = worker.connect();
+        assertTrue(read().orElseThrow().isTombstone());
     }
 
     @Test
