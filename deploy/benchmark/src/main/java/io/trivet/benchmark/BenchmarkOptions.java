@@ -62,9 +62,9 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                 All processes and their data are removed afterwards.
 
                 Presets:
-                  --quick              10,000 keys, 100 bytes, 16 and 64 connections (6 minutes)
-                  --clients            the Java client beside wrk, plain HTTP from Java, and jetcd (6 minutes)
-                  (default)            the measurements for the performance targets (about 40 minutes)
+                  --quick              10,000 keys, 100 bytes, 16 and 64 connections (about 10 minutes)
+                  --clients            the Java client beside wrk, plain HTTP from Java, and jetcd (about 10 minutes)
+                  (default)            the measurements for the performance targets (about an hour)
                   --full               put, get and mix with 1 to 256 connections, 10,000 and 1,000,000 keys,
                                        and values of 100 bytes and 10 kB (hours)
                   --quick and --clients skip crud, batch, list, start and heal, unless --only names them.
@@ -80,7 +80,7 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
                   --connections LIST   connection counts for put, get, mix and crud, such as 64,256
                   --keys LIST          key counts, such as 10000,1000000; heal uses the first (135000)
                   --values LIST        value sizes in bytes, such as 100,10000
-                  --seconds N          length of each measurement, after one second of warm-up (5)
+                  --seconds N          length of each measurement, after one second of warm-up (10)
                   --warm-up N          seconds of JIT warm-up for each workload (40; short presets: 20)
                   --rounds N           repetitions of each measurement (3; short presets: 1)
                   --json FILE          results of all rounds (deploy/benchmark/target/bench.json)
@@ -226,7 +226,8 @@ record BenchmarkOptions(Map<String, String> values, Set<String> flags) {
     }
 
     Duration duration() {
-        return Duration.ofSeconds(number("--seconds", 1, 600).orElse(5));
+        // A shorter measurement could end before the workers' checkpoint, and so leave out part of their work.
+        return Duration.ofSeconds(number("--seconds", 1, 600).orElse(10));
     }
 
     /** Returns the JIT warm-up time for each workload, spent before the first round. */

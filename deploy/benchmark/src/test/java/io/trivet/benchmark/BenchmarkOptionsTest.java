@@ -28,7 +28,7 @@ class BenchmarkOptionsTest {
     void usesDefaultsWithoutOptions() {
         BenchmarkOptions options = parse("");
         assertEquals(3, options.rounds());
-        assertEquals(Duration.ofSeconds(5), options.duration());
+        assertEquals(Duration.ofSeconds(10), options.duration());
         assertEquals(Optional.empty(), options.json());
         assertEquals(5, options.plan().groups().size());
     }
