@@ -72,7 +72,9 @@ final class FastExchange {
         try {
             ticket.reserve(request.body().length);
             ticket.acquireSlot();
-            return route.endpoint().serve(request);
+            return route.endpoint()
+                    .serve(request)
+                    .map(response -> HttpExchange.requireKeyCheck(route, request.authenticated(), response));
         } catch (RuntimeException failure) {
             return Future.failedFuture(failure);
         }

@@ -138,7 +138,7 @@ final class HttpExchange {
                                     disconnected()));
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
-                .map(response -> requireKeyCheck(found, response))
+                .map(response -> requireKeyCheck(found, caller, response))
                 .map(this::reserveMemory)
                 .onComplete(this::succeed, this::fail);
     }
@@ -150,7 +150,7 @@ final class HttpExchange {
     }
 
     /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */
-    private ApiResponse requireKeyCheck(Route found, ApiResponse response) {
+    static ApiResponse requireKeyCheck(Route found, Optional<Caller> caller, ApiResponse response) {
         if (found.needsKeyCheck() && caller.orElseThrow().checks().isEmpty()) {
             response.stream().ifPresent(ApiResponse.StreamedBody::close);
             throw new IllegalStateException("the endpoint has not checked the caller's permissions");
