@@ -159,7 +159,11 @@ public final class BatchEndpoint implements Endpoint {
                     .onComplete(result -> {
                         inFlight--;
                         bytesInFlight -= bytes;
-                        pacer.recordLatency(millis - pacer.millisLeft());
+                        pacer.record(
+                                millis - pacer.millisLeft(),
+                                result.succeeded()
+                                        || result.cause() instanceof ProblemException problem
+                                                && problem.type().status() < 500);
                         if (result.failed()) {
                             audit.ifPresent(write -> write.fail(result.cause()));
                             recordFailure(index, result.cause());

@@ -37,7 +37,8 @@ final class BatchPacer {
     }
 
     int parallelism() {
-        return Math.max(parallelism, window.operationsPerBatch());
+        boolean hasTime = millisLeft() > SLOW_TIMEOUT_DIVISOR * Math.max(slowestMillis, BatchWindow.FAST_MILLIS);
+        return hasTime ? Math.max(parallelism, window.operationsPerBatch()) : parallelism;
     }
 
     long millisLeft() {
@@ -50,11 +51,8 @@ final class BatchPacer {
         return tooLate;
     }
 
-    void recordLatency(long tookMillis) {
-        // Skipped operations finish at once, and must not widen the window.
-        if (!tooLate || tookMillis > timeoutMillis / SLOW_TIMEOUT_DIVISOR) {
-            window.recordLatency(tookMillis);
-        }
+    void record(long tookMillis, boolean served) {
+        window.record(served && tookMillis <= BatchWindow.FAST_MILLIS);
         slowestMillis = Math.max(slowestMillis - slowestMillis / MAX_PARALLELISM, tookMillis);
         parallelism = tookMillis > timeoutMillis / SLOW_TIMEOUT_DIVISOR
                 ? Math.max(MIN_PARALLELISM, parallelism - 1)

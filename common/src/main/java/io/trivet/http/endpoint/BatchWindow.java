@@ -12,7 +12,7 @@ final class BatchWindow {
     private static final int MAX_OPERATIONS = 1_024;
 
     /** Half of the time after which a gateway asks for a failover at the latest. */
-    private static final long SLOW_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis() / 2;
+    static final long FAST_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis() / 2;
 
     /** A round of operations changes the window by at most half of its size. */
     private static final double STEP = 0.5;
@@ -30,7 +30,7 @@ final class BatchWindow {
         return (int) operations / Math.max(1, batches);
     }
 
-    void recordLatency(long tookMillis) {
-        operations = Math.max(0, Math.min(MAX_OPERATIONS, operations + (tookMillis > SLOW_MILLIS ? -STEP : STEP)));
+    void record(boolean servedFast) {
+        operations = Math.max(0, Math.min(MAX_OPERATIONS, operations + (servedFast ? STEP : -STEP)));
     }
 }

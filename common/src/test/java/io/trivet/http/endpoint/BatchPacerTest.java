@@ -16,8 +16,10 @@ class BatchPacerTest {
 
     @Test
     void batchesShareAWideWindowOnlyWhileTheClusterIsFast() {
-        IntStream.range(0, 3_000).forEach(i -> pace.recordLatency(10));
+        IntStream.range(0, 3_000).forEach(i -> pace.record(10, true));
         assertEquals(1_024, new BatchPacer(5_000, () -> now, window).parallelism());
+
+        assertEquals(32, new BatchPacer(200, () -> now, window).parallelism(), "with a short timeout");
 
         Promise<Void> running = Promise.promise();
         IntStream.range(0, 4).forEach(i -> window.share(running::future));
@@ -25,25 +27,25 @@ class BatchPacerTest {
         running.fail("ended");
         assertEquals(1_024, pace.parallelism());
 
-        IntStream.range(0, 3_000).forEach(i -> pace.recordLatency(150));
+        IntStream.range(0, 3_000).forEach(i -> pace.record(i % 2 == 0 ? 150 : 0, i % 2 == 0));
         assertEquals(64, pace.parallelism());
     }
 
     @Test
     void runsMoreAtOnceWhileOperationsAreFastAndFewerWhileTheyAreSlow() {
         assertEquals(32, pace.parallelism());
-        IntStream.range(0, 100).forEach(i -> pace.recordLatency(10));
+        IntStream.range(0, 100).forEach(i -> pace.record(10, true));
         assertEquals(64, pace.parallelism());
-        IntStream.range(0, 100).forEach(i -> pace.recordLatency(1_500));
+        IntStream.range(0, 100).forEach(i -> pace.record(1_500, true));
         assertEquals(4, pace.parallelism());
     }
 
     @Test
     void stopsEarlierOnASlowCluster() {
         now = 4_000;
-        pace.recordLatency(10);
+        pace.record(10, true);
         assertFalse(pace.isTooLate());
-        pace.recordLatency(600);
+        pace.record(600, true);
         assertTrue(pace.isTooLate());
     }
 }

@@ -63,8 +63,10 @@ class CrowdTest {
     private void importOnColdCluster() {
         MeasuredTimes results = await(() -> crowd.firstImport(nodes.get(0)));
         walk.log("The 1,000 puts of the first batch: %s.", results);
-        // If the machine stalls, the 64 operations in flight may time out.
-        assertTrue(results.count(200) > 0 && results.count(504) <= 64, "the first import");
+        // If the machine stalls, the operations in flight may time out. Their number grows with each success.
+        assertTrue(
+                results.count(200) > 0 && results.count(504) <= Math.max(64, results.count(200) / 2),
+                "the first import");
     }
 
     private void readOneValue() {
