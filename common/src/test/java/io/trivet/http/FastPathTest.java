@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.http.backend.HttpApiSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -131,6 +132,30 @@ class FastPathTest {
 
             long before = fastRequests(server);
             awaitThat(() -> client.send(GET).read().status() == 404 && fastRequests(server) > before);
+        }
+    }
+
+    @Test
+    void onlyAnIdleConnectionTimesOut() {
+        long idleNanos = TimeUnit.MILLISECONDS.toNanos(400);
+        try (HttpTestServer impatient = new HttpTestServer(
+                HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 5_000, 5_000, 400)))) {
+            long start = System.nanoTime();
+            try (RawHttpClient client = impatient.connect()) {
+                for (long lastSent = start; System.nanoTime() - start < 3 * idleNanos; ) {
+                    long now = System.nanoTime();
+                    if (client.trySend(GET.getBytes(StandardCharsets.US_ASCII))
+                            .readAny()
+                            .isEmpty()) {
+                        assertTrue(
+                                System.nanoTime() - lastSent >= idleNanos,
+                                "closed, although the machine did not stall");
+                        return;
+                    }
+                    lastSent = now;
+                }
+                assertTrue(client.isClosedByServer());
+            }
         }
     }
 
