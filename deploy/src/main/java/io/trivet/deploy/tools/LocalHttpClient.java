@@ -23,6 +23,9 @@ public final class LocalHttpClient {
     /** A server that was given the same timeout may respond at the last moment. */
     private static final Duration GRACE_PERIOD = Duration.ofMillis(200);
 
+    /** Below the idle timeout of nodes, so that no request meets a connection that a node is closing. */
+    private static final int KEEP_ALIVE_SECONDS = 25;
+
     private final Vertx vertx;
     private final HttpClient client;
     private final Duration timeout;
@@ -64,7 +67,9 @@ public final class LocalHttpClient {
         this.vertx = vertx;
         this.timeout = timeout;
         this.client = vertx.httpClientBuilder()
-                .with(access.clientOptions().setConnectTimeout(Math.toIntExact(timeout.toMillis())))
+                .with(access.clientOptions()
+                        .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
+                        .setConnectTimeout(Math.toIntExact(timeout.toMillis())))
                 .with(new PoolOptions().setHttp1MaxSize(maxConnectionsPerServer))
                 // Do not log broken connections: their requests fail with the same error.
                 .withConnectHandler(connection -> connection.exceptionHandler(ignored -> {}))
