@@ -25,8 +25,8 @@ public final class KeyHash {
     private KeyHash() {}
 
     /**
-     * Returns how many of some keys fall into {@code some} of {@code all} partitions at most, with high probability:
-     * the mean plus four standard deviations, and a margin for small numbers.
+     * Returns a number of keys that {@code some} of {@code all} partitions are very unlikely to exceed. It is the mean
+     * plus four standard deviations, and a margin for small numbers.
      */
     public static int likelyShare(int keys, int some, int all) {
         double mean = (double) keys * some / Math.max(1, all);

@@ -20,10 +20,12 @@ import java.util.function.Consumer;
  * writes join the last waiting statement, so batches grow with the load.
  */
 final class CommitPipeline {
+
+    static final int MAX_IN_FLIGHT = 2;
     private final Map<String, PreparedStatement> prepared;
     private final Fence fence;
     private final Scheduler scheduler;
-    private final int maxInFlight;
+
     private final StatementPacer pacer;
     private final PostgresResponseTimeout timeout;
     private final Consumer<StoreException> onFailure;
@@ -43,7 +45,7 @@ final class CommitPipeline {
         this.prepared = prepared;
         this.fence = fence;
         this.scheduler = context.scheduler();
-        this.maxInFlight = context.settings().maxInFlight();
+
         this.pacer = new StatementPacer(scheduler, context.settings().maxBatchDelayMillis());
         this.onFailure = onFailure;
         this.timeout = new PostgresResponseTimeout(
@@ -60,7 +62,7 @@ final class CommitPipeline {
 
     void add(FencedStatement statement) {
         waiting.add(statement);
-        if (!flushing && sent.size() < maxInFlight) {
+        if (!flushing && sent.size() < MAX_IN_FLIGHT) {
             flushing = true;
             scheduler.runAtEndOfTurn(this::flush);
         }
@@ -70,7 +72,7 @@ final class CommitPipeline {
         flushing = false;
         while (!closed
                 && !waiting.isEmpty()
-                && sent.size() < maxInFlight
+                && sent.size() < MAX_IN_FLIGHT
                 && pacer.mayStart(this::flush)
                 && waiting.peek().tryPrepare()) {
             send(waiting.poll());

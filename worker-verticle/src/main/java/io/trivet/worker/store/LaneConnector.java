@@ -56,7 +56,7 @@ final class LaneConnector {
             Map<Integer, AcceptorStateTable.PartitionState> acceptorStates) {}
 
     Future<Connected> connect() {
-        return open(OldSessionTerminator.commitLabel(lane), context.settings().maxInFlight())
+        return open(OldSessionTerminator.commitLabel(lane), CommitPipeline.MAX_IN_FLIGHT)
                 .compose(this::connect)
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .recover(cause -> {

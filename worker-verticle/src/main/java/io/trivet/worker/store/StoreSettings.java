@@ -3,7 +3,6 @@ package io.trivet.worker.store;
 /**
  * The limits and timeouts of a store. Only {@code allowDataLoss} affects safety.
  *
- * @param maxInFlight the number of write statements that may await a response
  * @param maxBatchDelayMillis the longest time that a busy lane delays a statement to grow its batch
  * @param batchRows the row limit of a statement, which a single write may exceed
  * @param batchBytes a statement accepts no more writes once it has this size
@@ -12,7 +11,6 @@ package io.trivet.worker.store;
  * @param allowDataLoss whether to accept a server that can lose commits
  */
 public record StoreSettings(
-        int maxInFlight,
         int maxBatchDelayMillis,
         int batchRows,
         int batchBytes,
@@ -22,7 +20,7 @@ public record StoreSettings(
         boolean allowDataLoss,
         Log log) {
     public static final StoreSettings DEFAULT =
-            new StoreSettings(2, 6, 256, 1 << 20, 500, 10, 15_000, false, Log.within(Log.MAX_HEAP_BYTES));
+            new StoreSettings(6, 256, 1 << 20, 500, 10, 15_000, false, Log.within(Log.MAX_HEAP_BYTES));
 
     /**
      * The limits of a lane's {@link RowLog}.
@@ -44,8 +42,7 @@ public record StoreSettings(
     }
 
     public StoreSettings {
-        if (maxInFlight < 1
-                || maxBatchDelayMillis < 0
+        if (maxBatchDelayMillis < 0
                 || batchRows < 1
                 || batchBytes < 1
                 || cleanupRows < 1
@@ -65,7 +62,6 @@ public record StoreSettings(
 
     private StoreSettings with(boolean dataLoss, Log logLimits) {
         return new StoreSettings(
-                maxInFlight,
                 maxBatchDelayMillis,
                 batchRows,
                 batchBytes,

@@ -20,7 +20,7 @@ class DroppedRowCleanupTest {
     private static final int P = 4;
     private static final String LEFT = "select 1 where (select count(*) from rows) = ";
     private static final StoreSettings SMALL_PAGES =
-            new StoreSettings(2, 6, 256, 1 << 20, 10, 10, 15_000, false, StoreSettings.DEFAULT.log());
+            new StoreSettings(6, 256, 1 << 20, 10, 10, 15_000, false, StoreSettings.DEFAULT.log());
 
     private TestDatabase database;
 

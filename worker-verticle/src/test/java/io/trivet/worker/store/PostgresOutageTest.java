@@ -25,7 +25,7 @@ class PostgresOutageTest {
 
     /** The connect timeout must expire on a paused server, but not on a busy server. */
     private static final StoreSettings SHORT_TIMEOUTS =
-            new StoreSettings(2, 6, 256, 1 << 20, 500, 1, 3_000, false, StoreSettings.DEFAULT.log());
+            new StoreSettings(6, 256, 1 << 20, 500, 1, 3_000, false, StoreSettings.DEFAULT.log());
 
     private final PostgresServer server = PostgresServer.temporary();
     private final TestDatabase database = new TestDatabase(server);

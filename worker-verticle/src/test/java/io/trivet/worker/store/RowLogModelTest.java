@@ -33,7 +33,7 @@ class RowLogModelTest {
 
     /** With one row in each statement, every write has exactly one possible outcome. */
     private static final StoreSettings TINY =
-            new StoreSettings(2, 0, 1, 1 << 20, 500, 30, 15_000, false, new StoreSettings.Log(12 << 10, 1, 0));
+            new StoreSettings(0, 1, 1 << 20, 500, 30, 15_000, false, new StoreSettings.Log(12 << 10, 1, 0));
 
     private final Random random = new Random(1);
     private final Map<Bytes, Row> model = new HashMap<>();
