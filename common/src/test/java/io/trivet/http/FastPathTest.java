@@ -21,7 +21,7 @@ class FastPathTest {
 
     private static final String GET = "GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n";
     private static final String SLOW_GET = GET.replace("/a", "/slow?timeout=300ms");
-    private static final List<String> METHODS = List.of("GET", "PUT", "DELETE");
+    private static final List<String> METHODS = List.of("GET", "PUT", "DELETE", "POST");
     private static final List<String> TARGETS = List.of(
             "a",
             "a",
@@ -32,6 +32,8 @@ class FastPathTest {
             "%FF",
             "a#",
             "a?ttl=1h",
+            "n?increment=1",
+            "n/increment",
             "a?ttl=x",
             "a?x=1",
             "a?consistency=local",

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A plain GET, PUT or DELETE of a key that has arrived in one piece. The parser accepts only a strict subset of HTTP,
+ * A plain read or write of a key that has arrived in one piece. The parser accepts only a strict subset of HTTP,
  * about whose meaning no two parsers can disagree.
  */
 record FastRequest(HttpMethod method, String uri, MultiMap headers, byte[] body) {
@@ -22,7 +22,7 @@ record FastRequest(HttpMethod method, String uri, MultiMap headers, byte[] body)
     private static final String LINE_END = "\r\n";
     private static final String VERSION = " HTTP/1.1\r\n";
     private static final String KEY_PATH = " /v1/kv/";
-    private static final HttpMethod[] METHODS = {HttpMethod.GET, HttpMethod.PUT, HttpMethod.DELETE};
+    private static final HttpMethod[] METHODS = {HttpMethod.GET, HttpMethod.PUT, HttpMethod.DELETE, HttpMethod.POST};
 
     /** These headers affect the body or the connection, or need a check that only the general path makes. */
     private static final String[] UNUSUAL_HEADERS = {
