@@ -117,6 +117,7 @@ final class RemoteNode {
             client.context().owner().cancelTimer(limit);
             probe = null;
             if (response.succeeded()) {
+                client.times().recordProbe(ResponseTimes.now() - probedAt);
                 onProbed(response.result());
             } else {
                 onConnectionFailure();

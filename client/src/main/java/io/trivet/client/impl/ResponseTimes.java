@@ -8,7 +8,12 @@ final class ResponseTimes {
     private static final long MIN_PATIENCE_MILLIS = 120;
     private static final long MAX_PATIENCE_MILLIS = 2_000;
     private static final long MAX_BACKOFF_MILLIS = 1_000;
+    /** A false alarm is forgotten at this many milliseconds of patience per second. */
+    private static final long FORGET_PER_SECOND = 200;
+
     private double averageMillis;
+    private long falseAlarmMillis;
+    private long falseAlarmAt;
 
     /** Returns a monotonic time in milliseconds, which is never negative. */
     static long now() {
@@ -26,8 +31,21 @@ final class ResponseTimes {
         averageMillis += (Math.min(millis, 2 * patienceMillis()) - averageMillis) / 32;
     }
 
+    /**
+     * Notes that a node has answered a probe after all. The average follows too slowly when a whole cluster is cold or
+     * overloaded. Until then, every call would go to several nodes and multiply the load.
+     */
+    void recordProbe(long millis) {
+        if (millis > patienceMillis() && millis <= MAX_PATIENCE_MILLIS) {
+            falseAlarmMillis = Math.min(MAX_PATIENCE_MILLIS, 2 * millis);
+            falseAlarmAt = now();
+        }
+    }
+
     /** Returns how long a silence is normal. */
     long patienceMillis() {
-        return Math.max(MIN_PATIENCE_MILLIS, Math.min(MAX_PATIENCE_MILLIS, (long) (3 * averageMillis)));
+        long afterFalseAlarm = falseAlarmMillis - (now() - falseAlarmAt) * FORGET_PER_SECOND / 1_000;
+        long wanted = Math.max(afterFalseAlarm, (long) (3 * averageMillis));
+        return Math.max(MIN_PATIENCE_MILLIS, Math.min(MAX_PATIENCE_MILLIS, wanted));
     }
 }
