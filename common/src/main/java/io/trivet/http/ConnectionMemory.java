@@ -65,7 +65,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     private long decoderBytes;
     private long reserved;
     private boolean inRequest;
-    private boolean isLast;
+    private boolean hasFailed;
 
     private ConnectionMemory(MemoryBudget memory, HttpObjectDecoder decoder, LongSupplier earlierBytes) {
         this.memory = memory;
@@ -86,7 +86,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
 
     /** Whether every byte that the decoder has seen belongs to a valid request that has been answered. */
     boolean isBetweenRequests() {
-        if (!unanswered.isEmpty() || inRequest || isLast || PARTIAL_REQUEST.size() < 2) {
+        if (!unanswered.isEmpty() || inRequest || hasFailed || PARTIAL_REQUEST.size() < 2) {
             return false;
         }
         try {
@@ -100,7 +100,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         inRequest = !(message instanceof LastHttpContent);
-        isLast |= !(message instanceof HttpObject decoded)
+        hasFailed |= !(message instanceof HttpObject decoded)
                 || decoded.decoderResult().isFailure();
         if (message instanceof HttpRequest) {
             requestBytes -= answeredBytes;

@@ -169,6 +169,20 @@ final class UserAccessTest {
     }
 
     @Test
+    void aSlowVerifierIsAskedOnceForEachRequest() throws InterruptedException {
+        byte[] put = HttpTestServer.request("PUT", "/v1/kv/own-a", new byte[1], "Authorization: Bearer slow");
+        try (RawHttpClient client = SERVER.connect()) {
+            client.send(put);
+            nextVerification().fail(AuthenticationException.unknownToken());
+            client.read().problem(401, "unauthenticated");
+            client.send(put);
+            nextVerification().complete(new Identity(CLIENT, "test", Optional.empty()));
+            client.read().is(201);
+        }
+        assertEquals(0, VERIFICATIONS.size());
+    }
+
+    @Test
     void pipelinedRequestsKeepTheirBodiesWhileAVerifierIsSlow() throws InterruptedException {
         Identity identity = new Identity(CLIENT, "test", Optional.empty());
         String slow = "Authorization: Bearer slow";

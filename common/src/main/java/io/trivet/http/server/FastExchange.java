@@ -17,50 +17,41 @@ final class FastExchange {
     private static final int HEAD_BYTES = 640;
 
     private final HttpDispatcher server;
+    private final FastRequest request;
     private final Route route;
-    private final ApiRequest request;
+    private final String pathVariable;
+    private final QueryParameters query;
+    private final Ticket ticket;
     private final long startNanos = System.nanoTime();
 
-    private FastExchange(HttpDispatcher server, Route route, ApiRequest request) {
+    private FastExchange(HttpDispatcher server, FastRequest request, Match match, QueryParameters query) {
         this.server = server;
-        this.route = route;
         this.request = request;
+        this.route = match.route();
+        this.pathVariable = match.variable();
+        this.query = query;
+        this.ticket = server.limiter.newTicket();
     }
 
-    /** If a check fails or needs time, the general path repeats it and explains a refusal. */
-    static Optional<FastExchange> admit(HttpDispatcher server, FastRequest plain, HttpConnection connection) {
+    /** If a check fails, the general path repeats it and explains the refusal. So no check may have side effects. */
+    static Optional<FastExchange> admit(HttpDispatcher server, FastRequest request) {
         try {
-            RequestTarget target = RequestTarget.parse(plain.uri());
-            Match match = server.routes.find(plain.method(), target.path()).orElseThrow();
+            RequestTarget target = RequestTarget.parse(request.uri());
+            Match match = server.routes.find(request.method(), target.path()).orElseThrow();
             Route route = match.route();
-            server.guard.checkHost(plain.headers().get(HttpHeaders.HOST));
+            server.guard.checkHost(request.headers().get(HttpHeaders.HOST));
             QueryParameters query = QueryParameters.parse(target.query());
             query.allowOnly(route.parameters());
-            Future<Caller> caller = server.callers.identify(plain.headers(), connection, route.privilege());
-            if (!caller.succeeded() || route.isLongPoll(query) || plain.body().length > route.maxBodyBytes()) {
-                return Optional.empty();
-            }
-            caller.result().requireRole();
-            return Optional.of(new FastExchange(
-                    server,
-                    route,
-                    new ApiRequest(
-                            plain.headers(),
-                            match.variable(),
-                            query,
-                            plain.body(),
-                            Optional.of(caller.result()),
-                            Optional.empty(),
-                            server.limiter.newTicket(),
-                            Optional.empty())));
+            return route.isLongPoll(query) || request.body().length > route.maxBodyBytes()
+                    ? Optional.empty()
+                    : Optional.of(new FastExchange(server, request, match, query));
         } catch (ProblemException refused) {
             return Optional.empty();
         }
     }
 
-    void serve(Consumer<ApiResponse> sender) {
-        Ticket ticket = request.ticket();
-        callEndpoint(ticket).onComplete((result, failure) -> {
+    void serve(HttpConnection connection, Consumer<ApiResponse> sender) {
+        identify(connection).compose(this::callEndpoint).onComplete((result, failure) -> {
             ApiResponse response = failure == null ? reserveMemory(result) : errorResponse(failure);
             ticket.releaseSlot();
             ticket.resize(response.body().length);
@@ -68,21 +59,35 @@ final class FastExchange {
         });
     }
 
-    private Future<ApiResponse> callEndpoint(Ticket ticket) {
+    /** The body counts against the budget from the start, because a token verifier may take seconds. */
+    private Future<Caller> identify(HttpConnection connection) {
         try {
             ticket.reserve(request.body().length);
-            ticket.acquireSlot();
-            return route.endpoint()
-                    .serve(request)
-                    .map(response -> HttpExchange.requireKeyCheck(route, request.authenticated(), response));
+            return server.callers.identify(request.headers(), connection, route.privilege());
         } catch (RuntimeException failure) {
             return Future.failedFuture(failure);
         }
     }
 
+    private Future<ApiResponse> callEndpoint(Caller caller) {
+        caller.requireRole();
+        ticket.acquireSlot();
+        return route.endpoint()
+                .serve(new ApiRequest(
+                        request.headers(),
+                        pathVariable,
+                        query,
+                        request.body(),
+                        Optional.of(caller),
+                        Optional.empty(),
+                        ticket,
+                        Optional.empty()))
+                .map(response -> HttpExchange.requireKeyCheck(route, Optional.of(caller), response));
+    }
+
     /** A write must not fail here, because it has already taken effect. */
     private ApiResponse reserveMemory(ApiResponse response) {
-        boolean fits = route.method() != HttpMethod.GET || request.ticket().hasRoomForResponse(response.body().length);
+        boolean fits = route.method() != HttpMethod.GET || ticket.hasRoomForResponse(response.body().length);
         return fits ? response : errorResponse(server.limiter.overloaded());
     }
 
@@ -117,7 +122,7 @@ final class FastExchange {
 
     /** Call this when the response has been sent or the connection has failed. */
     void finish(ApiResponse response) {
-        request.ticket().release();
+        ticket.release();
         server.telemetry.recordRequest(
                 route.path().toString(), route.method().name(), response.status(), System.nanoTime() - startNanos);
     }

@@ -83,12 +83,14 @@ public final class FastPath extends ChannelDuplexHandler {
     }
 
     private void serve(FastRequest request) {
-        FastExchange.admit(server, request, (HttpConnection) connection).ifPresent(exchange -> {
+        FastExchange.admit(server, request).ifPresent(exchange -> {
             serving = true;
             server.fastRequests.increment();
             idleTimeout.resetReadTimeout();
             // Sending all responses of a turn together keeps the code for each step in the CPU's caches.
-            exchange.serve(response -> context.executor().execute(() -> send(exchange, response)));
+            exchange.serve(
+                    (HttpConnection) connection,
+                    response -> context.executor().execute(() -> send(exchange, response)));
         });
     }
 
