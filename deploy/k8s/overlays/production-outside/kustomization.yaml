@@ -7,6 +7,7 @@ resources:
   - network.yaml
 components:
   - ../../components/production
+  - ../../components/postgres-tls
 patches:
   # The variable must come after TRIVET_NAME, which it refers to. Workers must not share a database, and should not
   # share a server.

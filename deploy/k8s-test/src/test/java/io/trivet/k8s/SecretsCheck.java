@@ -47,6 +47,11 @@ final class SecretsCheck implements ManifestCheck {
                 users.equals(Optional.ofNullable(settings.get("TRIVET_USERS_FILE"))),
                 "%s does not use the mounted users",
                 node.name());
+        Optional<String> postgresCa = mountPath(node, "postgres-ca").map(path -> path + "/ca.crt");
+        problems.require(
+                postgresCa.equals(Optional.ofNullable(settings.get("TRIVET_POSTGRES_CA"))),
+                "%s does not use the mounted authority of PostgreSQL",
+                node.name());
         problems.require(mountPath(node, "trivet-authority").isEmpty(), "%s can read the authority's key", node.name());
     }
 
