@@ -27,6 +27,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -203,6 +205,37 @@ final class UserAccessTest {
             nextVerification().complete(identity);
             client.read().hasBody("3");
         }
+    }
+
+    @Test
+    void unverifiedBodiesShareASmallPartOfTheMemory() throws InterruptedException {
+        // Small bodies take the fast path. The first seven bodies fill this server's 4.8 MiB.
+        int large = 1_000_000;
+        int small = 15_000;
+        List<RawHttpClient> strangers = new ArrayList<>();
+        List<Promise<Identity>> verifications = new ArrayList<>();
+        try {
+            for (int bodyBytes : List.of(large, large, large, large, large, small, small, small, large)) {
+                strangers.add(startUpload(bodyBytes));
+                verifications.add(nextVerification());
+            }
+            strangers.subList(7, 9).forEach(stranger -> stranger.read().problem(503, "overloaded"));
+            SERVER.put("/v1/kv/own-a", "x".repeat(large), as(CLIENT)).is(201);
+
+            verifications.forEach(verification -> verification.fail(AuthenticationException.unknownToken()));
+            strangers.subList(0, 7).forEach(stranger -> stranger.read().is(401));
+        } finally {
+            strangers.forEach(RawHttpClient::close);
+        }
+        HttpTestServer.awaitThat(() -> SERVER.memory.used() == 0);
+    }
+
+    /** Sends only the start of a large body, because the rest could block this thread. */
+    private static RawHttpClient startUpload(int bodyBytes) {
+        byte[] put = HttpTestServer.request("PUT", "/v1/kv/own-a", new byte[bodyBytes], "Authorization: Bearer slow");
+        RawHttpClient client = SERVER.connect();
+        client.send(Arrays.copyOf(put, Math.min(put.length, 16_000)));
+        return client;
     }
 
     private static Promise<Identity> nextVerification() throws InterruptedException {

@@ -59,11 +59,10 @@ final class FastExchange {
         });
     }
 
-    /** The body counts against the budget from the start, because a token verifier may take seconds. */
     private Future<Caller> identify(HttpConnection connection) {
         try {
-            ticket.reserve(request.body().length);
-            return server.callers.identify(request.headers(), connection, route.privilege());
+            return server.limiter.holdUntilVerified(
+                    server.callers.identify(request.headers(), connection, route.privilege()), request.body().length);
         } catch (RuntimeException failure) {
             return Future.failedFuture(failure);
         }
@@ -71,6 +70,7 @@ final class FastExchange {
 
     private Future<ApiResponse> callEndpoint(Caller caller) {
         caller.requireRole();
+        ticket.reserve(request.body().length);
         ticket.acquireSlot();
         return route.endpoint()
                 .serve(new ApiRequest(

@@ -60,7 +60,9 @@ final class HttpExchange {
     }
 
     private void authenticate(Privilege privilege, Runnable next) {
-        Future<Caller> identified = server.callers.identify(request.headers(), request.connection(), privilege);
+        Future<Caller> identified = server.limiter.holdUntilVerified(
+                server.callers.identify(request.headers(), request.connection(), privilege),
+                BodyFraming.of(request).maxBytesWhilePaused());
         boolean waits = !identified.isComplete();
         if (waits) {
             // Otherwise the body would be lost, because it has no handler yet.

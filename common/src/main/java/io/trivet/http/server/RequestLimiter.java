@@ -4,6 +4,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
+import io.vertx.core.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -24,8 +25,12 @@ public final class RequestLimiter {
     /** Requests above this size are bulk work, which has a lower priority than single values. */
     private static final int BULK_BYTES = 3 << 20;
 
+    /** Strangers can fill the memory for unverified requests, so it is only 1/8 of the client memory. */
+    private static final int UNVERIFIED_DIVISOR = 8;
+
     private final MemoryBudget clients;
     private final MemoryBudget memory;
+    private final MemoryBudget unverified;
     private final AdaptiveRequestLimit adaptiveLimit;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicLong refused = new AtomicLong();
@@ -37,6 +42,7 @@ public final class RequestLimiter {
     public RequestLimiter(Capacity limits, long slowMillis, MemoryBudget clients) {
         this.clients = clients;
         this.memory = clients.part(limits.bytes());
+        this.unverified = clients.part(clients.limit() / UNVERIFIED_DIVISOR);
         this.adaptiveLimit = new AdaptiveRequestLimit(limits.requests(), slowMillis, System.nanoTime());
     }
 
@@ -70,6 +76,16 @@ public final class RequestLimiter {
 
     boolean isFull() {
         return !memory.hasRoom(0, Priority.SMALL);
+    }
+
+    /** Counts a request's body while its token is being verified, which may take seconds. Fails if it does not fit. */
+    Future<Caller> holdUntilVerified(Future<Caller> caller, long bodyBytes) {
+        if (caller.isComplete()) {
+            return caller;
+        }
+        return unverified.tryReserve(bodyBytes, Priority.SMALL)
+                ? caller.andThen(verified -> unverified.release(bodyBytes))
+                : Future.failedFuture(overloaded());
     }
 
     public Ticket newTicket() {
