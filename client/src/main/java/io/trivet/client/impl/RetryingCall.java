@@ -29,6 +29,7 @@ final class RetryingCall<T> {
     private final CallDispatcher client;
     private final NodeRequest<T> request;
     private final long waitUntil;
+    private final long callersDeadline;
     private final Promise<T> result = Promise.promise();
     private final List<Attempt> open = new ArrayList<>(1);
     private final FailedAttempts failed = new FailedAttempts();
@@ -48,6 +49,7 @@ final class RetryingCall<T> {
     RetryingCall(CallDispatcher client, NodeRequest<T> request, long deadline) {
         this.client = client;
         this.request = request;
+        this.callersDeadline = deadline;
         this.deadline = deadline;
         this.waitUntil = ResponseTimes.now() + request.waitMillis;
     }
@@ -204,6 +206,7 @@ final class RetryingCall<T> {
             client.keys().onRejected(response, problem);
             if (open.isEmpty() && request.certainty.renewKey()) {
                 rejection = null;
+                deadline = callersDeadline;
                 failed.setProblem(problem);
                 retryAfter(attempts <= IMMEDIATE_RETRIES ? 0 : CallDispatcher.TICK_MILLIS);
                 return;
