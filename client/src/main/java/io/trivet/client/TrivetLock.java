@@ -19,7 +19,7 @@ public interface TrivetLock {
      * Waits for the lock, also while the cluster is unavailable. Fails with the type {@code lock-timeout} if others
      * keep the lock, or with the last failure if the cluster is still unavailable.
      *
-     * @param maxWait zero or more; the first attempt always runs to its end, even if that takes longer
+     * @param maxWait zero or more; the first attempt may take the client's timeout, even if that is longer
      */
     Future<Lease> acquire(Duration maxWait);
 

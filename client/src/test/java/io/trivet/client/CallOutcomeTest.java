@@ -92,6 +92,22 @@ class CallOutcomeTest extends ScriptedClientFixture {
     }
 
     @Test
+    void theStepsOfALockRequestShareOneTimeout() {
+        options.setTimeout(Duration.ofSeconds(4));
+        ScriptedNode node = node(
+                noWaiters -> noWaiters
+                        .response()
+                        .setStatusCode(404)
+                        .putHeader("Trivet-Replica", "w1")
+                        .end(),
+                SILENCE);
+        TrivetLock lock = clientOf(node).lock("a");
+        // If each step had its own timeout, the failure would be that of the last step.
+        NotDoneException failure = assertThrows(NotDoneException.class, lock.tryAcquire()::await);
+        assertEquals("unavailable", failure.type());
+    }
+
+    @Test
     void aQueuedWriteTimesOutAsNotDoneAndIsNeverSent() {
         options.setMaxConnections(1);
         ScriptedNode node = node(SILENCE, sum(2, "w1"));

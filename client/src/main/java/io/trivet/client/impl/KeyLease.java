@@ -9,6 +9,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Renews a key that this client has created, and gives it up before the cluster can expire it. Any thread may call the
@@ -25,6 +26,7 @@ final class KeyLease implements Lease {
     private final WriteResult created;
     private final Promise<String> lost = Promise.promise();
     private final Promise<Void> removed = Promise.promise();
+    private final AtomicBoolean deleting = new AtomicBoolean();
     private long renewalTimer = -1;
     private long expiryTimer = -1;
     private String lastFailure = "";
@@ -56,10 +58,10 @@ final class KeyLease implements Lease {
     /** Counts from sending, because the cluster may have started the lease at any moment since then. */
     private synchronized void extend(long sentAt) {
         if (isHeld()) {
-            // The last fifth covers differences between the clocks of the workers.
+            // The last fifth covers differences between the clocks of the workers, and gives the holder time to stop.
             heldUntil = sentAt + length.toMillis() * 4 / 5;
             cancelTimers();
-            expiryTimer = runAt(heldUntil, () -> lose("it was not renewed in time." + lastFailure));
+            expiryTimer = runAt(heldUntil, () -> expire(sentAt + length.toMillis()));
             renewalTimer = runAt(sentAt + length.toMillis() / 4, this::renew);
             lastFailure = "";
         }
@@ -89,19 +91,28 @@ final class KeyLease implements Lease {
         dispatcher.context().owner().cancelTimer(expiryTimer);
     }
 
+    /** The key stays until the full lease is over. Otherwise the next holder could start while this one still stops. */
+    private void expire(long overAt) {
+        if (reportLoss("it was not renewed in time." + lastFailure)) {
+            expiryTimer = runAt(overAt, this::deleteKey);
+        }
+    }
+
     /** Tells the holder, and then deletes the key. If the deletion fails, the key expires. */
     void lose(String reason) {
-        if (markEnded()) {
-            lost.complete("The lease of '" + key + "' is lost: " + reason);
-            deleteKey().otherwiseEmpty().onComplete(removed);
+        if (reportLoss(reason)) {
+            deleteKey();
         }
+    }
+
+    private boolean reportLoss(String reason) {
+        return markEnded() && lost.tryComplete("The lease of '" + key + "' is lost: " + reason);
     }
 
     /** Like {@link #release}, but completes on the client's event loop. */
     Future<Void> end() {
-        if (markEnded()) {
-            dispatcher.context().emit(now -> deleteKey().onComplete(removed));
-        }
+        markEnded();
+        deleteKey();
         return removed.future();
     }
 
@@ -111,9 +122,15 @@ final class KeyLease implements Lease {
         return first;
     }
 
-    private Future<Void> deleteKey() {
-        cancelTimers();
-        return store.delete(key, created.etag());
+    /** After a loss, a failed deletion is not worth reporting: the holder has nothing left to release. */
+    private void deleteKey() {
+        if (deleting.compareAndSet(false, true)) {
+            dispatcher.context().emit(now -> {
+                cancelTimers();
+                Future<Void> deleted = store.delete(key, created.etag());
+                (lost.future().isComplete() ? deleted.otherwiseEmpty() : deleted).onComplete(removed);
+            });
+        }
     }
 
     String key() {

@@ -52,8 +52,24 @@ final class LockAcquisition implements LockRequest {
         deadline = ResponseTimes.now() + waitMillis;
     }
 
+    /** The first attempt gets at least the client's timeout, so that even a request that does not wait can succeed. */
+    void start() {
+        wake();
+        // Set after the first call has started, so that the more exact failure of that call comes first.
+        if (!finished && timer < 0) {
+            long limit = Math.max(deadline, dispatcher.deadline(null)) - ResponseTimes.now();
+            timer = dispatcher.context().setTimer(Math.max(1, limit), fired -> abort(tooSlow()));
+        }
+    }
+
+    private Problem tooSlow() {
+        return Problem.local(
+                "unavailable",
+                "'" + spec.name() + "' was not acquired, because the cluster did not answer in time. Try again.");
+    }
+
     /** Starts an attempt now, or after the one in progress. */
-    void wake() {
+    private void wake() {
         woken = true;
         if (finished || attempting) {
             return;

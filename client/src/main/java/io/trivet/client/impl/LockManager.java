@@ -48,7 +48,7 @@ final class LockManager {
         } else {
             requests.add(request);
             request.ended().onComplete(ended -> forget(request));
-            dispatcher.context().runOnContext(now -> request.wake());
+            dispatcher.context().runOnContext(now -> request.start());
         }
         return request;
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.junit5.WithTrivet;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -117,11 +118,26 @@ class LockMessagesTest extends LockFixture {
         proxy.dropsResponse = line -> line.startsWith("PUT");
         TrivetClient unlucky = impatientClient();
         // On a slow machine the deletion can time out too, so each try has its own lock.
+        List<String> names = new ArrayList<>();
         awaitTrue(() -> {
-            String name = UUID.randomUUID().toString();
-            refusal(unlucky.lock(name, LONG).tryAcquire());
-            return proxy.hasSeen("DELETE /v1/kv/locks/" + name) && keys(name).isEmpty();
+            names.add(UUID.randomUUID().toString());
+            refusal(unlucky.lock(names.get(names.size() - 1), LONG).tryAcquire());
+            return names.stream()
+                    .anyMatch(name -> proxy.hasSeen("DELETE /v1/kv/locks/" + name)
+                            && keys(name).isEmpty());
         });
+    }
+
+    @Test
+    void aHolderWithoutRenewalsKeepsItsKeyForTheWholeLease() {
+        Duration length = Duration.ofSeconds(4);
+        TrivetLock lock = newClient(proxy.clientOptions()).lock("a", new LockOptions().setLease(length));
+        proxy.holdsRequest = line -> line.startsWith("POST");
+        long start = System.nanoTime();
+        lossOf(granted(lock.request())).await();
+        awaitTrue(() -> proxy.hasSeen("DELETE"));
+        // A slow machine can only make this time longer.
+        assertTrue(System.nanoTime() - start > length.minusMillis(10).toNanos());
     }
 
     @Test
