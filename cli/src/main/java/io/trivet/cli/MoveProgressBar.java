@@ -13,7 +13,7 @@ final class MoveProgressBar implements AutoCloseable {
     }
 
     /**
-     * @param remaining at least 1
+     * @param remaining at least 1 in the first call
      * @param secondsLeft null if the cluster has no estimate
      */
     void update(int remaining, Integer secondsLeft) {
@@ -25,6 +25,13 @@ final class MoveProgressBar implements AutoCloseable {
                 streams.errorIsTerminal()
                         ? "[" + "#".repeat(filled) + "-".repeat(WIDTH - filled) + "] " + count + estimate
                         : "Moved " + count + ".");
+    }
+
+    /** Without a last line, a log would end with moves that seem unfinished. */
+    void finish() {
+        if (total > 0) {
+            update(0, null);
+        }
     }
 
     void show(String line) {

@@ -47,6 +47,7 @@ abstract class MovingCommand extends ClientCommand {
                 if (cluster.isPresent()) {
                     int remaining = remaining(cluster.get());
                     if (remaining == 0) {
+                        bar.finish();
                         return cluster.get();
                     }
                     bar.update(

@@ -79,4 +79,9 @@ class CliAdminTest {
         trivet("2", "", "drain w4").exits(0);
         assertTrue(polls.get() >= 3);
     }
+
+    @Test
+    void aLogOfTheProgressEndsWithAllMoves() {
+        assertTrue(trivet("", "", "drain w4").exits(0).err().strip().endsWith("Moved 9 of 9 partitions."));
+    }
 }
