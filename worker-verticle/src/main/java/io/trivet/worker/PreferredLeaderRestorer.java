@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
@@ -31,8 +32,16 @@ final class PreferredLeaderRestorer {
 
     private static final int MAX_TRANSFERS_PER_ROUND = 8;
 
+    /**
+     * A restarted worker gets its partitions back evenly over this time. Until Java has compiled its code, it is many
+     * times slower than the others, and its full share of the load would stall the clients.
+     */
+    private static final long SLOW_START_MILLIS = 30_000;
+
     private final NodeList nodes;
     private final Map<Integer, Long> healthySince = new HashMap<>();
+    private final Map<Integer, Long> incarnations = new HashMap<>();
+    private final Map<Integer, Long> restartedAt = new HashMap<>();
     private final Map<Integer, Long> ledSince = new HashMap<>();
     private final Map<Integer, Attempt> lastAttempts = new HashMap<>();
 
@@ -56,12 +65,19 @@ final class PreferredLeaderRestorer {
                 if (assignment.preferredLeader() != self
                         && isStable(ledSince.get(partition), now)
                         && isStablyHealthy(assignment.preferredLeader(), now)
+                        && !isWarmingUp(assignment.preferredLeader(), partition, map, now)
                         && !isBackingOff(assignment.preferredLeader(), partition, now)) {
                     due.add(new Transfer(partition, assignment.preferredLeader()));
                 }
             }
         }
         return due;
+    }
+
+    /** The partition's number decides its turn, so that all workers follow one schedule. */
+    private boolean isWarmingUp(int worker, int partition, ClusterMap map, long now) {
+        long turnMillis = SLOW_START_MILLIS * partition / map.partitions().size();
+        return restartedAt.containsKey(worker) && now - restartedAt.get(worker) < STABLE_MILLIS + turnMillis;
     }
 
     /** The last transfer of a partition. Its backoff applies only while the target stays healthy. */
@@ -100,14 +116,21 @@ final class PreferredLeaderRestorer {
 
     private void updateHealth(ClusterMap map, long now) {
         map.workers().forEach(worker -> {
-            if (nodes.liveWorker(worker.number())
-                    .filter(node -> isHealthy(node, map))
-                    .isPresent()) {
+            Optional<NodeInfo> healthy = nodes.liveWorker(worker.number()).filter(node -> isHealthy(node, map));
+            if (healthy.isPresent()) {
                 healthySince.putIfAbsent(worker.number(), now);
+                healthy.get().heartbeat().lineage().ifPresent(lineage -> noteStart(worker.number(), lineage, now));
             } else {
                 healthySince.remove(worker.number());
             }
         });
+    }
+
+    private void noteStart(int worker, DatabaseLineage lineage, long now) {
+        Long earlier = incarnations.put(worker, lineage.incarnation());
+        if (earlier != null && earlier != lineage.incarnation()) {
+            restartedAt.put(worker, now);
+        }
     }
 
     /** A worker with an older map may not know yet that it is the preferred leader. */

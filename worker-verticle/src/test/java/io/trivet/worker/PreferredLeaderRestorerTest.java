@@ -6,8 +6,10 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.Heartbeat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -21,6 +23,20 @@ final class PreferredLeaderRestorerTest {
     private final PreferredLeaderRestorer restorer = new PreferredLeaderRestorer(here.nodeList());
     private ClusterMap map = MembershipSamples.map(6);
     private Set<Integer> led = Set.of(0, 1, 2, 3, 4, 5);
+    private long incarnation = 1;
+
+    private Heartbeat heartbeat(long mapVersion) {
+        Heartbeat sample = MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of());
+        return new Heartbeat(
+                sample.node(),
+                sample.cluster(),
+                Optional.of(MembershipSamples.lineage(0, incarnation, 0)),
+                mapVersion,
+                sample.partitions(),
+                sample.store(),
+                0,
+                0);
+    }
 
     private List<Integer> due(Set<Integer> led) {
         return restorer.dueTransfers(1, map, led, here.scheduler().nowMillis()).stream()
@@ -30,11 +46,11 @@ final class PreferredLeaderRestorerTest {
 
     private void pass(long millis, long mapVersion) {
         for (long passed = 0; passed < millis; passed += 500) {
-            here.nodeList().onHeartbeat(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
+            here.nodeList().onHeartbeat(heartbeat(mapVersion));
             due(led);
             network.advance(500);
         }
-        here.nodeList().onHeartbeat(MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of()));
+        here.nodeList().onHeartbeat(heartbeat(mapVersion));
     }
 
     @Test
@@ -43,6 +59,18 @@ final class PreferredLeaderRestorerTest {
         assertEquals(List.of(), due(Set.of(0, 1, 3)));
         pass(500, 1);
         assertEquals(List.of(0, 3), due(Set.of(0, 1, 3)));
+    }
+
+    @Test
+    void aRestartedWorkerGetsItsPartitionsBackGradually() {
+        pass(2_000, 1);
+        incarnation++;
+        pass(1_500, 1);
+        assertEquals(List.of(), due(led));
+        pass(15_000, 1);
+        assertEquals(List.of(0), due(led));
+        pass(500, 1);
+        assertEquals(List.of(0, 3), due(led));
     }
 
     @Test
