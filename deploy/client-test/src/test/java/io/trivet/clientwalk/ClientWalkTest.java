@@ -44,6 +44,9 @@ final class ClientWalkTest {
     /** Longer than a call's timeout, and long enough for the node to count as down. */
     private static final Duration FAULT = Duration.ofSeconds(7);
 
+    /** A fault in a cluster that has only just started would measure the compiler of Java. */
+    private static final Duration WARM_UP = Duration.ofSeconds(MINUTES == 1 ? 20 : 60);
+
     private static final Duration REST = Duration.ofSeconds(3);
 
     /** Enough to kill and to pause both a worker and a controller. */
@@ -84,13 +87,15 @@ final class ClientWalkTest {
         List<Future<Void>> loops = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> Future.<Void>future(ended -> increment(number, clients.get(number), ended)))
                 .toList();
-        for (int round = 0; round < MIN_ROUNDS || tally.seconds() < MINUTES * 60; round++) {
+        Cancellation.sleepUncancellably(WARM_UP);
+        int from = tally.seconds();
+        for (int round = 0; round < MIN_ROUNDS || tally.seconds() - from < MINUTES * 60; round++) {
             causeFault(cluster, round);
         }
-        int seconds = tally.seconds();
+        int until = tally.seconds();
         stopped = true;
         Future.all(loops).await(1, TimeUnit.MINUTES);
-        check(clients.get(0), seconds);
+        check(clients.get(0), from, until);
     }
 
     private void increment(int number, TrivetClient client, Promise<Void> ended) {
@@ -126,14 +131,16 @@ final class ClientWalkTest {
                 until, kill ? "killed" : "paused", node, tally.clientSecondsWithoutSuccess(from, until), tally);
     }
 
-    private void check(TrivetClient reader, int seconds) {
+    private void check(TrivetClient reader, int from, int until) {
+        int seconds = until - from;
         List<String> wrong = COUNTERS.stream()
                 .flatMap(key -> tally.check(key, read(reader, key)).stream())
                 .toList();
-        int missed = tally.clientSecondsWithoutSuccess(0, seconds);
+        int missed = tally.clientSecondsWithoutSuccess(from, until);
         double perThousand = 1_000.0 * missed / (CLIENTS * seconds);
         Duration stall = Duration.ofNanos(longestStallNanos.get());
-        System.out.printf("Increments: %s, by %d clients in %d s%n", tally, CLIENTS, seconds);
+        System.out.printf(
+                "Increments: %s, by %d clients in %d s, of which %d s were warm-up%n", tally, CLIENTS, until, from);
         System.out.println("Unknown outcomes by reason: " + tally.unknownByReason());
         System.out.printf("Wrong counters: %d of %,d%n", wrong.size(), COUNTERS.size());
         System.out.printf(
