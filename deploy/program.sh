@@ -145,7 +145,7 @@ build() {
 warm_up() {
   unset $(compgen -A export TRIVET_)
   exec "$java" -XX:ArchiveClassesAtExit="$archive" -Xlog:cds*=off -XX:+UseSerialGC -cp "$jar" \
-    io.vertx.launcher.application.VertxApplication io.trivet.deploy.local.ClassArchiveVerticle
+    io.trivet.deploy.local.NodeLauncher io.trivet.deploy.local.ClassArchiveVerticle
 }
 
 # A node spends half of its startup loading classes. A class data sharing archive saves most of that time.

@@ -44,7 +44,10 @@ public final class ClassArchiveVerticle extends VerticleBase {
                 .compose(deployed -> awaitReady(0, ATTEMPTS).compose(ready -> awaitReady(1, ATTEMPTS)))
                 .compose(ready -> accessKey(HttpMethod.PUT, 0))
                 .compose(put -> accessKey(HttpMethod.GET, 1))
-                .compose(got -> accessKey(HttpMethod.DELETE, 0));
+                .compose(got -> accessKey(HttpMethod.DELETE, 0))
+                .compose(deleted -> request(HttpMethod.GET, 1, "/v1/kv?limit=1"))
+                .compose(listed -> request(HttpMethod.GET, 1, "/v1/routing"))
+                .compose(routed -> request(HttpMethod.GET, 1, "/v1/cluster"));
     }
 
     private Future<String> deploy(String verticle, JsonObject settings) {

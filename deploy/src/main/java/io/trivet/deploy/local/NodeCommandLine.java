@@ -16,11 +16,6 @@ import java.util.stream.Collectors;
  */
 record NodeCommandLine(
         String java, String classPath, Optional<String> archive, String workerVerticle, String controllerVerticle) {
-    private static final String LAUNCHER = "io.vertx.launcher.application.VertxApplication";
-
-    /** All nodes share a few cores, so one event loop per node is faster than several. */
-    private static final String VERTX_OPTIONS = "{\"preferNativeTransport\": true, \"eventLoopPoolSize\": 1}";
-
     /** Sized so that five nodes and four PostgreSQL servers fit on a small laptop. */
     private static final List<String> JVM_OPTIONS = List.of(
             // Some of these options exist only on some platforms and Java versions.
@@ -35,22 +30,38 @@ record NodeCommandLine(
             "-XX:MaxDirectMemorySize=96m",
             // Reduces TLB misses, which are frequent when processes share a core.
             "-XX:+UseTransparentHugePages",
-            // Compile rare branches too. Otherwise the JIT discards and recompiles hot code exactly when another node
-            // fails.
-            "-XX:PerMethodTrapLimit=0",
-            // With the defaults (325, 2500), the nodes keep compiling for minutes and end up no faster.
-            "-XX:FreqInlineSize=180",
-            "-XX:InlineSmallCode=1500",
-            // Code runs at half speed while it is profiled for C2. A fifth of the default thresholds halves the warm-up
-            // time.
-            "-XX:Tier4InvocationThreshold=1000",
-            "-XX:Tier4MinInvocationThreshold=120",
-            "-XX:Tier4CompileThreshold=3000",
             // Netty's default allocator is slightly slower for short messages.
             "-Dio.netty.allocator.type=pooled",
             "-Xss512k",
             "-XX:-UsePerfData",
             "-XX:+ExitOnOutOfMemoryError");
+
+    /**
+     * With its defaults, the optimizing compiler (C2) of five nodes takes half of two cores for minutes. These options
+     * let it finish in a quarter of that time.
+     */
+    private static final List<String> COMPILER_OPTIONS = List.of(
+            // Compile rare branches too. Otherwise Java discards its hot code exactly when another node fails.
+            "-XX:PerMethodTrapLimit=0",
+            // Deep inlining compiles the same methods of Netty and Vert.x again for each of their callers.
+            "-XX:MaxInlineLevel=4",
+            "-XX:FreqInlineSize=50",
+            "-XX:InlineSmallCode=500",
+            // A node has few hot loops, and most of its objects escape into futures.
+            "-XX:-DoEscapeAnalysis",
+            "-XX:-OptimizeStringConcat",
+            "-XX:LoopOptsCount=5",
+            "-XX:LoopUnrollLimit=0",
+            "-XX:-UseSuperWord",
+            "-XX:-PartialPeelLoop",
+            "-XX:-LoopUnswitching",
+            // Code runs at half speed while it is profiled for C2. So profile few methods at a time, and only briefly.
+            "-XX:Tier3DelayOn=0",
+            "-XX:Tier3DelayOff=0",
+            "-XX:Tier2InvokeNotifyFreqLog=13",
+            "-XX:Tier4InvocationThreshold=400",
+            "-XX:Tier4MinInvocationThreshold=100",
+            "-XX:Tier4CompileThreshold=2000");
 
     /** From Java 24 on, Netty is slower without this option, and Hazelcast causes a warning at every start. */
     private static final List<String> UNSAFE_ACCESS_OPTIONS =
@@ -75,12 +86,12 @@ record NodeCommandLine(
         // This marker identifies the process. It comes first because the system may truncate long command lines.
         command.add("-Dtrivet.node=" + settings);
         command.addAll(JVM_OPTIONS);
+        command.addAll(COMPILER_OPTIONS);
         command.addAll(UNSAFE_ACCESS_OPTIONS);
         // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
         archive.ifPresent(file -> command.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off")));
-        command.addAll(List.of("-cp", classPath, LAUNCHER));
-        command.addAll(List.of(node.isWorker() ? workerVerticle : controllerVerticle, "-conf", settings.toString()));
-        command.addAll(List.of("-options", VERTX_OPTIONS));
+        command.addAll(List.of("-cp", classPath, NodeLauncher.class.getName()));
+        command.addAll(List.of(node.isWorker() ? workerVerticle : controllerVerticle, settings.toString()));
         return command;
     }
 }

@@ -11,7 +11,7 @@ import io.vertx.core.VertxOptions;
  */
 public final class VertxCli extends Launcher {
     /** The same code that {@code VertxApplication} uses. */
-    private static final int EXIT_DEPLOYMENT_FAILED = 15;
+    static final int EXIT_DEPLOYMENT_FAILED = 15;
 
     public static void main(String[] arguments) {
         new VertxCli().dispatch(arguments);

@@ -110,7 +110,7 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
     private void createClassArchive(Path directory) throws IOException {
         Process process = java(
                         List.of("-XX:ArchiveClassesAtExit=" + directory.resolve(ARCHIVE)),
-                        "io.vertx.launcher.application.VertxApplication",
+                        "io.trivet.deploy.local.NodeLauncher",
                         "io.trivet.deploy.local.ClassArchiveVerticle")
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();

@@ -1,0 +1,48 @@
+package io.trivet.deploy.local;
+
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one verticle of a local cluster until the process is stopped. The launcher of Vert.x does the same, but takes
+ * half a second longer: it builds a command line parser, and verifies every signed jar on the class path.
+ */
+public final class NodeLauncher {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLauncher.class);
+    private static final long STOP_TIMEOUT_MINUTES = 2;
+
+    private NodeLauncher() {}
+
+    /** The arguments are the verticle's class name and, optionally, a JSON file with its settings. */
+    public static void main(String[] arguments) throws IOException {
+        JsonObject settings = new JsonObject(arguments.length > 1 ? Files.readString(Path.of(arguments[1])) : "{}");
+        // All nodes share a few cores, so one event loop per node is faster than several.
+        Vertx vertx =
+                Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(1));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx), "trivet-stop"));
+        try {
+            vertx.deployVerticle(arguments[0], new DeploymentOptions().setConfig(settings))
+                    .await();
+        } catch (Exception | LinkageError failure) {
+            LOG.error("The node could not start", failure);
+            System.exit(VertxCli.EXIT_DEPLOYMENT_FAILED);
+        }
+    }
+
+    private static void stop(Vertx vertx) {
+        try {
+            vertx.close().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        } catch (TimeoutException late) {
+            LOG.error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);
+        }
+    }
+}
