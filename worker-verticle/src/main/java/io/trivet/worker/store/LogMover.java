@@ -18,6 +18,11 @@ final class LogMover {
 
     private static final long TICK_MILLIS = 250;
 
+    /** A checkpoint rests this many times as long as it works. At full speed, it would take the CPU from the commits. */
+    private static final int REST_FACTOR = 3;
+
+    private static final long MAX_REST_MILLIS = 500;
+
     private final RowLog log;
     private final LogTable table;
     private final Scheduler scheduler;
@@ -26,6 +31,7 @@ final class LogMover {
     private final Runnable afterCheckpoint;
     private long lastCheckpointAt;
     private boolean inCheckpoint;
+    private boolean awaited;
     private boolean stopped;
 
     LogMover(RowLog log, LogTable table, StoreQueries queries, StoreContext context, Runnable afterCheckpoint) {
@@ -60,31 +66,50 @@ final class LogMover {
         scheduler.schedule(TICK_MILLIS, this::tick);
     }
 
+    /** Starts a checkpoint unless one is running, and lets it work without rest. */
+    void hurryCheckpoint() {
+        awaited = true;
+        startCheckpoint();
+    }
+
     /** Moves all rows and deletes their records. A failure closes the store, and the next store recovers the log. */
-    void startCheckpoint() {
+    private void startCheckpoint() {
         if (inCheckpoint) {
             return;
         }
         inCheckpoint = true;
         log.startCheckpoint()
-                .compose(checkpoint -> move(checkpoint.keys())
+                .compose(checkpoint -> moveWithRests(checkpoint.keys())
                         .compose(moved -> queries.runBetweenScans(() -> table.deleteUpTo(checkpoint.lastRecord())))
                         .map(checkpoint))
                 .onSuccess(checkpoint -> {
                     log.finishCheckpoint(checkpoint);
                     lastCheckpointAt = scheduler.nowMillis();
                     inCheckpoint = false;
+                    awaited = false;
                     afterCheckpoint.run();
                 });
     }
 
     /** Completes when the table {@code rows} has all matching rows that were committed before this call. */
     Future<Void> move(Collection<Integer> partitions, Bytes prefix) {
-        return move(log.keysToMove(partitions, prefix));
+        return FutureSequence.forEach(LogTable.inMoves(log.keysToMove(partitions, prefix)), this::moveBetweenScans);
     }
 
-    private Future<Void> move(List<HotKey> keys) {
-        return FutureSequence.forEach(LogTable.inMoves(keys), some -> queries.runBetweenScans(() -> moveNow(some)));
+    private Future<Void> moveWithRests(List<HotKey> keys) {
+        return FutureSequence.forEach(LogTable.inMoves(keys), some -> {
+            long startedAt = scheduler.nowMillis();
+            return moveBetweenScans(some).compose(moved -> restAfter(scheduler.nowMillis() - startedAt));
+        });
+    }
+
+    private Future<Void> restAfter(long workMillis) {
+        boolean urgent = awaited || log.loggedBytes() > settings.maxLoggedBytes() / 4 * 3;
+        return urgent ? Future.succeededFuture() : scheduler.delay(Math.min(MAX_REST_MILLIS, REST_FACTOR * workMillis));
+    }
+
+    private Future<Void> moveBetweenScans(List<HotKey> keys) {
+        return queries.runBetweenScans(() -> moveNow(keys));
     }
 
     private Future<Void> moveNow(List<HotKey> candidates) {

@@ -55,7 +55,7 @@ final class PurgeStatement implements FencedStatement {
     public boolean tryPrepare() {
         boolean ready = deletes.stream().allMatch(delete -> log.tryForget(delete.partition, delete.removal.key()));
         if (!ready) {
-            mover.startCheckpoint();
+            mover.hurryCheckpoint();
         }
         return ready;
     }
