@@ -40,8 +40,7 @@ final class PreferredLeaderRestorer {
 
     private final NodeList nodes;
     private final Map<Integer, Long> healthySince = new HashMap<>();
-    private final Map<Integer, Long> incarnations = new HashMap<>();
-    private final Map<Integer, Long> restartedAt = new HashMap<>();
+    private final Map<Integer, Start> starts = new HashMap<>();
     private final Map<Integer, Long> ledSince = new HashMap<>();
     private final Map<Integer, Attempt> lastAttempts = new HashMap<>();
 
@@ -77,8 +76,12 @@ final class PreferredLeaderRestorer {
     /** The partition's number decides its turn, so that all workers follow one schedule. */
     private boolean isWarmingUp(int worker, int partition, ClusterMap map, long now) {
         long turnMillis = SLOW_START_MILLIS * partition / map.partitions().size();
-        return restartedAt.containsKey(worker) && now - restartedAt.get(worker) < STABLE_MILLIS + turnMillis;
+        Start start = starts.get(worker);
+        return start != null && start.isRestart() && now - start.noticedAt() < STABLE_MILLIS + turnMillis;
     }
+
+    /** The newest start of a worker. It is a restart only if this worker has seen an earlier one. */
+    private record Start(long incarnation, long noticedAt, boolean isRestart) {}
 
     /** The last transfer of a partition. Its backoff applies only while the target stays healthy. */
     private record Attempt(int to, long at, long backoffMillis) {}
@@ -127,9 +130,9 @@ final class PreferredLeaderRestorer {
     }
 
     private void noteStart(int worker, DatabaseLineage lineage, long now) {
-        Long earlier = incarnations.put(worker, lineage.incarnation());
-        if (earlier != null && earlier != lineage.incarnation()) {
-            restartedAt.put(worker, now);
+        Start earlier = starts.get(worker);
+        if (earlier == null || earlier.incarnation() != lineage.incarnation()) {
+            starts.put(worker, new Start(lineage.incarnation(), now, earlier != null));
         }
     }
 
