@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 final class LineageCollector {
     private static final long RETRY_MILLIS = 500;
     /** Three heartbeats, to learn the newest map. The map in an old backup may list no other workers. */
-    private static final long MAP_WAIT_MILLIS = 1_500;
+    static final long MAP_WAIT_MILLIS = 1_500;
 
     private final Supplier<DatabaseLineage> ownLineage;
     private final RpcEndpoint endpoint;
@@ -39,7 +39,7 @@ final class LineageCollector {
     private final Predicate<UUID> declaredLost;
     private final Map<Integer, Optional<DatabaseLineage>> responses = new TreeMap<>();
     private final Promise<Void> result = Promise.promise();
-    private final long startedAt;
+    private final long mayBeAloneAt;
 
     private LineageCollector(
             Supplier<DatabaseLineage> ownLineage,
@@ -47,14 +47,15 @@ final class LineageCollector {
             Scheduler scheduler,
             AddressLookup directory,
             Supplier<ClusterMap> newestMap,
-            Predicate<UUID> declaredLost) {
+            Predicate<UUID> declaredLost,
+            long mapWaitMillis) {
         this.ownLineage = ownLineage;
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.directory = directory;
         this.newestMap = newestMap;
         this.declaredLost = declaredLost;
-        this.startedAt = scheduler.nowMillis();
+        this.mayBeAloneAt = scheduler.nowMillis() + mapWaitMillis;
     }
 
     /**
@@ -63,6 +64,7 @@ final class LineageCollector {
      * @param ownLineage the lineage as last announced, so that reports about the current run never exceed it
      * @param newestMap is read repeatedly, because workers may be replaced during the check
      * @param declaredLost tells whether an operator has declared the worker with this identity lost
+     * @param mapWaitMillis how long to wait for a newer map if this one lists no other workers
      */
     static Future<Void> run(
             Supplier<DatabaseLineage> ownLineage,
@@ -70,9 +72,10 @@ final class LineageCollector {
             Scheduler scheduler,
             AddressLookup directory,
             Supplier<ClusterMap> newestMap,
-            Predicate<UUID> declaredLost) {
-        LineageCollector collector =
-                new LineageCollector(ownLineage, endpoint, scheduler, directory, newestMap, declaredLost);
+            Predicate<UUID> declaredLost,
+            long mapWaitMillis) {
+        LineageCollector collector = new LineageCollector(
+                ownLineage, endpoint, scheduler, directory, newestMap, declaredLost, mapWaitMillis);
         collector.ask();
         return collector.result.future();
     }
@@ -115,7 +118,7 @@ final class LineageCollector {
 
     private void decide() {
         List<WorkerInfo> others = workersToAsk();
-        if (others.isEmpty() && scheduler.nowMillis() - startedAt < MAP_WAIT_MILLIS) {
+        if (others.isEmpty() && scheduler.nowMillis() < mayBeAloneAt) {
             return;
         }
         List<Optional<DatabaseLineage>> seen = others.stream()

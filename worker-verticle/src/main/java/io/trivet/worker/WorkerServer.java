@@ -212,7 +212,8 @@ final class WorkerServer implements LineageSource {
                         scheduler,
                         membership.directory(),
                         () -> membership.maps().newest().orElseThrow(),
-                        database -> declaredLost.contains(database))
+                        database -> declaredLost.contains(database),
+                        settings.isLoneTestWorker() ? 0 : LineageCollector.MAP_WAIT_MILLIS)
                 .onSuccess(confirmed -> {
                     LOG.info("Database verified. Serving partitions");
                     lineageConfirmed = true;

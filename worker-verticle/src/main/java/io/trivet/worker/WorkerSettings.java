@@ -4,9 +4,11 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
+import io.trivet.settings.HostPort;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
+import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
 import java.time.Duration;
@@ -168,5 +170,12 @@ record WorkerSettings(
                         limits.pendingOperations(),
                         limits.missedKeys(),
                         limits.pageSize()));
+    }
+
+    /** Whether this worker may lose its data, and contacts no other node. Such a worker does not wait for others. */
+    boolean isLoneTestWorker() {
+        ClusterSettings cluster = server.cluster();
+        return store.allowDataLoss()
+                && cluster.seedNodes().equals(List.of(new HostPort(cluster.host(), cluster.port())));
     }
 }

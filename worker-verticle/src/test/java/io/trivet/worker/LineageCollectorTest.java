@@ -61,7 +61,8 @@ final class LineageCollectorTest {
                 here.scheduler(),
                 new FakeDirectory(),
                 () -> newest,
-                identity -> declaredLost.contains(identity));
+                identity -> declaredLost.contains(identity),
+                LineageCollector.MAP_WAIT_MILLIS);
     }
 
     private Future<Void> runCheck() {

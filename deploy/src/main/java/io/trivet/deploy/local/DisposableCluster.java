@@ -86,6 +86,10 @@ final class DisposableCluster implements AutoCloseable {
         nodes.forEach(node -> cluster.postgresOf(node.name())
                 .ifPresent(postgres ->
                         PostgresServer.in(database).copyTo(postgres.server().home())));
+        if (nodes.size() == 1) {
+            // Java takes longer to start than PostgreSQL, so it goes first.
+            nodes.get(0).start();
+        }
         startAll();
     }
 

@@ -44,8 +44,10 @@ record PostgresProcess(NodeSpec worker, PostgresServer server) implements Manage
         server.stop();
     }
 
+    /** The server need not be running. A copied database still remembers the port of its original. */
     PostgresAccess access() {
-        return server.access();
+        PostgresAccess last = server.access();
+        return new PostgresAccess(last.host(), worker.postgresPort(), last.database(), last.user(), last.password());
     }
 
     @Override
