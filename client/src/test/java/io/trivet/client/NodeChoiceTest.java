@@ -38,6 +38,22 @@ class NodeChoiceTest extends ScriptedClientFixture {
     }
 
     @Test
+    void prefersNodesThatLeadToIdleOnesDuringAFailover() {
+        ScriptedNode controller = node(sum(1, "w2"));
+        ScriptedNode paused = node(sum(2, "w2"));
+        ScriptedNode other = node(sum(3, "w2"));
+        controller.routing = JsonObject.of(
+                "nodes",
+                JsonArray.of(controller.advertisedAs("c1"), paused.advertisedAs("w2"), other.advertisedAs("w3")),
+                "leaders",
+                JsonArray.of("w2", "w3"));
+        paused.paused = true;
+        TrivetClient client = clientOf(controller);
+        awaitThat(() ->
+                IntStream.range(0, 10).allMatch(i -> client.increment("a", 1).await() == 3));
+    }
+
+    @Test
     void followsTheWorkerThatAnswered() {
         ScriptedNode seed = node(sum(1, "w3"));
         ScriptedNode former = node(sum(2, "w3"));

@@ -4,8 +4,10 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ final class NodeDirectory {
     private List<RemoteNode> nodes;
     private Map<String, RemoteNode> byName = Map.of();
     private RemoteNode[] leaders = {};
+    private Set<RemoteNode> leading = Set.of();
     private long refreshedAt;
     private long refreshAt;
     private boolean refreshing;
@@ -65,13 +68,24 @@ final class NodeDirectory {
         for (int i = 1; i <= nodes.size() && best > 0; i++) {
             int index = (start + i) % nodes.size();
             RemoteNode node = nodes.get(index);
-            int rank = (node.isReady() ? 0 : 4) + (avoid.contains(node) ? 2 : 0) + (mayBeAlias(node) ? 1 : 0);
+            int rank = (node.isReady() ? 0 : 8)
+                    + (avoid.contains(node) ? 4 : 0)
+                    + (mayBeAlias(node) ? 2 : 0)
+                    + (key != null && isIdle(node) ? 1 : 0);
             if (node.isVerified() && rank < best) {
                 best = rank;
                 turn = index;
             }
         }
         return nodes.get(turn);
+    }
+
+    /**
+     * A controller or a restarted worker leads nothing. It gets no calls for keys, so Java has not compiled its code.
+     * In a failover, such a node is several times slower than the others.
+     */
+    private boolean isIdle(RemoteNode node) {
+        return !leading.contains(node);
     }
 
     /** A seed that no node advertises may be another name of the node that has just failed. */
@@ -134,6 +148,7 @@ final class NodeDirectory {
                     .ifPresent(address -> named.put(entry.getString("name"), nodeFor(entry, address)));
         }
         leaders = table.getJsonArray("leaders").stream().map(named::get).toArray(RemoteNode[]::new);
+        leading = new HashSet<>(Arrays.asList(leaders));
         byName = named;
         Set<RemoteNode> current = new LinkedHashSet<>(seeds.values());
         current.addAll(named.values());
