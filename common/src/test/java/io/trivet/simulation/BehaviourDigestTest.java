@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 final class BehaviourDigestTest {
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("f39e3da7e7cb42d4", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
+        assertEquals("6bcf8100c733da4d", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("5036a7cd2a580046", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("b73b50b6183c9fff", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
     }
 }

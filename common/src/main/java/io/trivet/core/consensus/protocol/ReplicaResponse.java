@@ -46,7 +46,7 @@ public sealed interface ReplicaResponse {
 
     record KeyPage(List<RowSummary> keys, boolean hasMore) implements ReplicaResponse {}
 
-    /** The worker leads the partition under this ballot. */
+    /** The worker leads the partition under this ballot. If no quorum was needed, it may still be a candidate. */
     record Leading(Ballot ballot) implements ReplicaResponse {}
 
     /** The worker does not lead the partition, or no quorum confirmed it. */

@@ -58,12 +58,15 @@ final class PartitionReplica {
         return acceptor.hasPromised(ballot);
     }
 
+    /** A candidate counts as a busy leader. Otherwise each slow election would be overtaken by the next voter's. */
     Future<ReplicaResponse> answerProbe(boolean needsQuorum) {
-        Optional<Leader> leading = leader.filter(Leader::isLeading);
+        Optional<Leader> leading = leader.filter(present -> !present.hasEnded());
         if (leading.isEmpty()) {
             return Future.succeededFuture(new ReplicaResponse.NotLeading());
         }
-        Future<Void> confirmed = needsQuorum ? leading.get().confirmLeadership() : Future.succeededFuture();
+        Future<Void> confirmed = needsQuorum
+                ? leading.get().elected().compose(won -> leading.get().confirmLeadership())
+                : Future.succeededFuture();
         return confirmed
                 .<ReplicaResponse>map(
                         done -> new ReplicaResponse.Leading(leading.get().ballot()))
@@ -84,11 +87,13 @@ final class PartitionReplica {
         return request.failover() ? failOver(request, known) : reject(Rejected.notLeader(known));
     }
 
-    /** Starts an election only if the known leader fails the probe. */
+    /** Starts an election only if the known leader fails the probe, and no other worker has started one meanwhile. */
     private Future<OperationResponse> failOver(OperationRequest request, int known) {
         return new LeaderProbe(env, partition, known).run().compose(stillLeading -> {
-            boolean elsewhere = stillLeading && leader.isEmpty();
-            return elsewhere ? reject(Rejected.notLeader(known)) : executeAsLeader(request);
+            int newest = mayLead() ? knownLeader() : Rejected.NO_HINT;
+            boolean replaced = newest != known && newest != Rejected.NO_HINT;
+            boolean elsewhere = (stillLeading || replaced) && leader.isEmpty();
+            return elsewhere ? reject(Rejected.notLeader(replaced ? newest : known)) : executeAsLeader(request);
         });
     }
 

@@ -171,6 +171,31 @@ class LaneReplicasTest {
     }
 
     @Test
+    void aFailoverYieldsToAnElectionThatStartedDuringTheProbe() {
+        cluster.open(OTHER);
+        otherLeads();
+        cluster.othersAreSilent = true;
+        Future<OperationResponse> response = cluster.execute("k", 1, new Operation.Action.Get(), true);
+        cluster.replicas.get(3).tryToLead(P);
+        scheduler.advance(TIMES.probeTimeoutMillis());
+        assertFalse(cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Prepare));
+        assertEquals(3, rejection(response).leaderHint());
+    }
+
+    @Test
+    void aCandidateCountsAsBusyUntilItsElectionEnds() {
+        cluster.open(SELF);
+        cluster.othersAreSilent = true;
+        cluster.replica().tryToLead(P);
+        Future<ReplicaResponse> answer = cluster.replica().handle(new ReplicaRequest.ProbeLeader(P, false));
+        Future<ReplicaResponse> proof = cluster.replica().handle(new ReplicaRequest.ProbeLeader(P, true));
+        assertTrue(answer.result() instanceof ReplicaResponse.Leading);
+        assertFalse(proof.isComplete());
+        scheduler.advance(2 * TIMES.prepareTimeoutMillis());
+        assertEquals(new ReplicaResponse.NotLeading(), proof.result());
+    }
+
+    @Test
     void aPreferredLeaderDoesNotLeadAfterClosing() {
         cluster.open(SELF);
         cluster.replica().close("test");
