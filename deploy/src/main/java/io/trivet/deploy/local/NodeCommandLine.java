@@ -38,7 +38,7 @@ record NodeCommandLine(
 
     /**
      * With its defaults, the optimizing compiler (C2) of five nodes takes half of two cores for minutes. With these
-     * options it finishes in about a minute, and its code is as fast.
+     * options it finishes in about a minute, and its code is about as fast.
      */
     private static final List<String> COMPILER_OPTIONS = List.of(
             // Compile rare branches too. Otherwise Java discards its hot code exactly when another node fails.

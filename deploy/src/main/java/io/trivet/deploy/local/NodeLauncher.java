@@ -1,6 +1,7 @@
 package io.trivet.deploy.local;
 
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
@@ -29,11 +30,10 @@ public final class NodeLauncher {
         Vertx vertx =
                 Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(1));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx), "trivet-stop"));
-        try {
-            vertx.deployVerticle(arguments[0], new DeploymentOptions().setConfig(settings))
-                    .await();
-        } catch (Exception | LinkageError failure) {
-            LOG.error("The node could not start", failure);
+        Future<String> deployed = vertx.deployVerticle(arguments[0], new DeploymentOptions().setConfig(settings));
+        deployed.otherwiseEmpty().await();
+        if (deployed.failed()) {
+            LOG.error("The node could not start", deployed.cause());
             System.exit(VertxCli.EXIT_DEPLOYMENT_FAILED);
         }
     }

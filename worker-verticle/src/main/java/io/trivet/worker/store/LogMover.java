@@ -18,7 +18,7 @@ final class LogMover {
 
     private static final long TICK_MILLIS = 250;
 
-    /** A checkpoint rests this many times as long as it works. At full speed, it would take the CPU from the commits. */
+    /** A checkpoint rests this many times as long as it works. At full speed, it would slow the commits down. */
     private static final int REST_FACTOR = 3;
 
     private static final long MAX_REST_MILLIS = 500;
