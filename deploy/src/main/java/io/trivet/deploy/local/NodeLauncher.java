@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs one verticle of a local cluster until the process is stopped. The launcher of Vert.x does the same, but takes
- * half a second longer: it builds a command line parser, and verifies every signed jar on the class path.
+ * half a second longer. It builds a command line parser, and verifies every signed jar on the class path.
  */
 public final class NodeLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLauncher.class);
