@@ -2,6 +2,7 @@ package io.trivet.worker.store;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
@@ -18,10 +19,8 @@ final class LogMover {
 
     private static final long TICK_MILLIS = 250;
 
-    /** A checkpoint rests this many times as long as it works. At full speed, it would slow the commits down. */
-    private static final int REST_FACTOR = 3;
-
-    private static final long MAX_REST_MILLIS = 500;
+    /** A checkpoint rests three times as long as it works. At full speed, it would slow the commits down. */
+    private static final Cooldown REST = new Cooldown(3, 500);
 
     private final RowLog log;
     private final LogTable table;
@@ -105,7 +104,7 @@ final class LogMover {
 
     private Future<Void> restAfter(long workMillis) {
         boolean urgent = awaited || log.loggedBytes() > settings.maxLoggedBytes() / 4 * 3;
-        return urgent ? Future.succeededFuture() : scheduler.delay(Math.min(MAX_REST_MILLIS, REST_FACTOR * workMillis));
+        return urgent ? Future.succeededFuture() : scheduler.delay(REST.millisAfter(workMillis));
     }
 
     private Future<Void> moveBetweenScans(List<HotKey> keys) {
