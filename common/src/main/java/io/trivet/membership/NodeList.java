@@ -5,7 +5,9 @@ import io.trivet.transport.cluster.SessionId;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.HeartbeatCodec;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,11 +32,14 @@ public final class NodeList {
     /** How long a silent node stays in the list if it is not a worker of the cluster map. */
     private static final long FORGET_AFTER_MILLIS = 600_000;
 
+    private static final long EXPIRY_CHECK_MILLIS = 1_000;
+
     private final LongSupplier clock;
     private final long silentAfterMillis;
     private final Listener listener;
     private final Map<String, NodeInfo> byProcess = new TreeMap<>();
     private volatile Snapshot snapshot = new Snapshot(List.of());
+    private long nextExpiryCheck = Long.MIN_VALUE;
 
     /**
      * @param clock a monotonic, thread-safe clock in milliseconds
@@ -98,12 +103,35 @@ public final class NodeList {
         }
     }
 
+    /** Every node hears every other node, so an ordinary heartbeat must not make this node sort all of them. */
     public void onHeartbeat(Heartbeat heartbeat) {
         SessionId session = SessionId.parse(heartbeat.node().session());
-        dropOthers(session, this::isExpired);
         Optional<NodeInfo> known = Optional.ofNullable(byProcess.get(session.process()));
-        Optional<SessionId> last = known.map(node -> SessionId.parse(node.session()));
         long now = clock.getAsLong();
+        if (now < nextExpiryCheck
+                && known.isPresent()
+                && keepsItsPlace(known.get().heartbeat(), heartbeat)) {
+            NodeInfo updated = known.get().withHeartbeat(heartbeat, now);
+            byProcess.put(session.process(), updated);
+            snapshot = snapshot.with(updated);
+        } else {
+            nextExpiryCheck = now + EXPIRY_CHECK_MILLIS;
+            dropOthers(session, this::isExpired);
+            record(session, known, heartbeat, now);
+        }
+    }
+
+    /** Whether both agree in everything by which a {@link Snapshot} sorts and finds nodes. */
+    private static boolean keepsItsPlace(Heartbeat before, Heartbeat after) {
+        return before.node().equals(after.node()) && incarnation(before) == incarnation(after);
+    }
+
+    private static long incarnation(Heartbeat heartbeat) {
+        return heartbeat.lineage().map(DatabaseLineage::incarnation).orElse(0L);
+    }
+
+    private void record(SessionId session, Optional<NodeInfo> known, Heartbeat heartbeat, long now) {
+        Optional<SessionId> last = known.map(node -> SessionId.parse(node.session()));
         if (last.isEmpty()) {
             add(session, new NodeInfo(heartbeat, now, now));
         } else if (session.equals(last.get())) {
@@ -185,21 +213,43 @@ public final class NodeList {
                 .thenComparing(NodeInfo::session);
 
         /** If two nodes claim the same worker number, the one with the later database start wins. */
-        private static final Comparator<NodeInfo> BY_START = Comparator.comparing((NodeInfo node) -> node.heartbeat()
-                        .lineage()
-                        .map(DatabaseLineage::incarnation)
-                        .orElse(0L))
+        private static final Comparator<NodeInfo> BY_START = Comparator.comparing(
+                        (NodeInfo node) -> incarnation(node.heartbeat()))
                 .thenComparing(NodeInfo::firstSeenMillis);
 
         private final List<NodeInfo> nodes;
-        private final Map<Integer, NodeInfo> byNumber = new HashMap<>();
+        private final Map<Integer, Integer> indexByNumber;
+        private final Map<String, Integer> indexBySession;
 
-        Snapshot(Collection<NodeInfo> nodes) {
-            this.nodes = nodes.stream().sorted(ORDER).toList();
-            this.nodes.forEach(node -> node.heartbeat()
-                    .node()
-                    .number()
-                    .ifPresent(number -> byNumber.merge(number, node, (a, b) -> BY_START.compare(a, b) >= 0 ? a : b)));
+        Snapshot(Collection<NodeInfo> unsorted) {
+            this(unsorted.stream().sorted(ORDER).toList(), new HashMap<>(), new HashMap<>());
+            for (int i = 0; i < nodes.size(); i++) {
+                int index = i;
+                indexBySession.put(nodes.get(i).session(), index);
+                nodes.get(i)
+                        .heartbeat()
+                        .node()
+                        .number()
+                        .ifPresent(number -> indexByNumber.merge(number, index, this::laterStart));
+            }
+        }
+
+        private Snapshot(
+                List<NodeInfo> nodes, Map<Integer, Integer> indexByNumber, Map<String, Integer> indexBySession) {
+            this.nodes = nodes;
+            this.indexByNumber = indexByNumber;
+            this.indexBySession = indexBySession;
+        }
+
+        private int laterStart(int first, int second) {
+            return BY_START.compare(nodes.get(first), nodes.get(second)) >= 0 ? first : second;
+        }
+
+        /** Replaces a node that keeps its place. */
+        private Snapshot with(NodeInfo updated) {
+            List<NodeInfo> copy = new ArrayList<>(nodes);
+            copy.set(indexBySession.get(updated.session()), updated);
+            return new Snapshot(Collections.unmodifiableList(copy), indexByNumber, indexBySession);
         }
 
         /** All nodes including this one, sorted by role and name. */
@@ -208,11 +258,11 @@ public final class NodeList {
         }
 
         public Optional<NodeInfo> worker(int number) {
-            return Optional.ofNullable(byNumber.get(number));
+            return Optional.ofNullable(indexByNumber.get(number)).map(nodes::get);
         }
 
         public Optional<NodeInfo> bySession(String session) {
-            return nodes.stream().filter(node -> node.session().equals(session)).findFirst();
+            return Optional.ofNullable(indexBySession.get(session)).map(nodes::get);
         }
 
         /** Names are not unique. If several nodes share the name, returns the one with the latest heartbeat. */

@@ -60,6 +60,25 @@ final class NodeListTest implements NodeList.Listener {
     }
 
     @Test
+    void aHeartbeatChangesOnlyItsOwnNodeAndNoEarlierSnapshot() {
+        nodeList.onHeartbeat(worker("w1", A1, 1));
+        nodeList.onHeartbeat(worker("w2", B1, 2));
+        NodeList.Snapshot before = nodeList.snapshot();
+
+        now += 10;
+        nodeList.onHeartbeat(worker("w2", B1, 2));
+
+        assertEquals(now, nodeList.snapshot().worker(2).orElseThrow().lastSeenMillis());
+        assertEquals(before.worker(1), nodeList.snapshot().bySession(A1));
+        assertEquals(now - 10, before.worker(2).orElseThrow().lastSeenMillis());
+
+        nodeList.onHeartbeat(worker("w2", B1, 7));
+
+        assertEquals(Optional.empty(), nodeList.snapshot().worker(2));
+        assertEquals(B1, nodeList.snapshot().worker(7).orElseThrow().session());
+    }
+
+    @Test
     void aWorkerWithARecentHeartbeatIsLive() {
         assertTrue(nodeList.isWorkerSilent(3), "no heartbeat yet");
         nodeList.onHeartbeat(worker("w3", A1, 3));
