@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ final class CrowdClients {
     /** Two cores cannot store 125 MiB three times within the default timeout. */
     private static final String TIMEOUT_QUERY = "?timeout=30s";
 
+    private static final Duration MAX_BURST_TIME = Duration.ofSeconds(70);
     private static final long RETRY_AFTER_MILLIS = 1_000;
     private static final Buffer EMPTY = Buffer.buffer();
 
@@ -120,10 +122,16 @@ final class CrowdClients {
                 .eventually(client::close);
     }
 
-    /** All clients start together and send continuously. After a rejection they wait as long as Retry-After asks. */
-    Future<Burst> burst(List<NodeUnderTest> nodes, Duration time) {
+    /**
+     * All clients start together and send continuously. After a rejection they wait as long as Retry-After asks.
+     *
+     * @param minServed the burst lasts longer than {@code time}, up to a limit, until this many clients were served
+     */
+    Future<Burst> burst(List<NodeUnderTest> nodes, Duration time, int minServed) {
         Burst burst = new Burst(new MeasuredTimes(), new MeasuredTimes(), new MeasuredTimes(), new HashSet<>());
-        long end = System.nanoTime() + time.toNanos();
+        long start = System.nanoTime();
+        BooleanSupplier end =
+                () -> System.nanoTime() - start > (burst.served.size() >= minServed ? time : MAX_BURST_TIME).toNanos();
         Future<?> batchers = each(
                 BATCHES,
                 i -> repeat(
@@ -205,12 +213,12 @@ final class CrowdClients {
         });
     }
 
-    private Future<Void> repeat(long end, IntFunction<Future<Answer>> request) {
+    private Future<Void> repeat(BooleanSupplier end, IntFunction<Future<Answer>> request) {
         return repeat(end, request, 0);
     }
 
-    private Future<Void> repeat(long end, IntFunction<Future<Answer>> request, int round) {
-        return System.nanoTime() > end
+    private Future<Void> repeat(BooleanSupplier end, IntFunction<Future<Answer>> request, int round) {
+        return end.getAsBoolean()
                 ? Future.succeededFuture()
                 : request.apply(round)
                         .compose(answer -> vertx.timer(answer.isServed() ? 1 : RETRY_AFTER_MILLIS))

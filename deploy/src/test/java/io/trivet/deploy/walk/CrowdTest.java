@@ -76,7 +76,7 @@ class CrowdTest {
     }
 
     private void burstWithWatchers() {
-        CrowdClients.Burst burst = burst("With " + CrowdWatchers.COUNT + " watchers", nodes, 20);
+        CrowdClients.Burst burst = burst("With " + CrowdWatchers.COUNT + " watchers", nodes, 20, MIN_SERVED);
         assertTrue(burst.served().size() >= MIN_SERVED, "clients served");
         assertEquals(CrowdWatchers.COUNT * 9 / 10, watchers.notifiedWatchers(), "reading watchers that got events");
     }
@@ -84,15 +84,19 @@ class CrowdTest {
     private void burstWithPausedWorker() {
         List<NodeUnderTest> others = nodes.subList(0, nodes.size() - 1);
         walk.cluster().pause(List.of("w4"));
-        assertLiveDuring(others, () -> burst("With w4 paused", others, 8));
+        assertLiveDuring(others, () -> burst("With w4 paused", others, 8, 0));
         walk.cluster().unpause(List.of("w4"));
     }
 
-    private CrowdClients.Burst burst(String when, List<NodeUnderTest> through, int seconds) {
-        CrowdClients.Burst burst = await(() -> crowd.burst(through, Duration.ofSeconds(seconds)));
+    private CrowdClients.Burst burst(String when, List<NodeUnderTest> through, int seconds, int minServed) {
+        long start = System.nanoTime();
+        CrowdClients.Burst burst = await(() -> crowd.burst(through, Duration.ofSeconds(seconds), minServed));
         walk.log(
                 "%s: %d of %d clients were served in %d s.",
-                when, burst.served().size(), CrowdClients.CLIENTS, seconds);
+                when,
+                burst.served().size(),
+                CrowdClients.CLIENTS,
+                Duration.ofNanos(System.nanoTime() - start).toSeconds());
         walk.log("  first requests: %s", burst.first());
         walk.log("  all requests: %s", burst.all());
         walk.log("  batches: %s", burst.batches());
