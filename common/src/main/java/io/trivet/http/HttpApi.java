@@ -1,18 +1,14 @@
 package io.trivet.http;
 
-import io.trivet.auth.Authenticator;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
-import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.FastPath;
-import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.RouteTable;
@@ -36,13 +32,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Assembles the HTTP API of one node. Call {@link #mount} on a router, then pass that router to {@link #createServer}.
+ * Assembles the HTTP API on one event loop. Call {@link #mount} on a router, and pass it to {@link #createServer}.
  */
 public final class HttpApi {
     private static final String OPENAPI_FILE = "openapi.yaml";
-    /** An operation counts as slow if it takes longer than the default timeout divided by this number. */
-    private static final int SLOW_TIMEOUT_DIVISOR = 25;
-
     private static final String KEY_PATH_PREFIX = "/v1/kv/";
     private static final int MAX_CHUNK_BYTES = 64 << 10;
     private static final int ACCEPT_BACKLOG = 1_024;
@@ -59,42 +52,19 @@ public final class HttpApi {
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
 
-    public HttpApi(
-            Vertx vertx,
-            Scheduler scheduler,
-            Backend backend,
-            WatchService watchService,
-            HttpApiSettings settings,
-            Authenticator authenticator,
-            Optional<HttpAuditor> auditor,
-            MemoryBudget memory) {
-        // Clients must not be able to take the memory that replication needs.
-        MemoryBudget clients = memory.part(memory.limit() * 4 / 5);
+    public HttpApi(Vertx vertx, Scheduler scheduler, Backend backend, WatchService watchService, HttpResources shared) {
         this.vertx = vertx;
         this.admin = backend.admin();
-        this.settings = settings;
-        this.limiter = new RequestLimiter(
-                settings.capacity(), settings.timeouts().requestMillis() / SLOW_TIMEOUT_DIVISOR, clients);
-        this.headerMemory = clients.part(clients.limit() / 4);
-        this.connections = new ConnectionLimiter(settings.capacity());
-
+        this.settings = shared.settings;
+        this.limiter = shared.limiter;
+        this.headerMemory = shared.headerMemory;
+        this.connections = shared.connections;
         Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations())));
-        Backend queued = LargeValueClassifier.wrap(checked, limiter, scheduler, memory);
-        RebalanceEstimator rebalance = startRebalanceTracker(backend.cluster());
-        this.routes = new RouteTable(
-                new ApiRoutes(vertx, scheduler, queued, watchService, settings, rebalance, clients).all(readOpenApi()));
-        this.dispatcher = new HttpDispatcher(
-                vertx, settings, routes, authenticator, auditor, limiter, backend.telemetry(), backend.wallClock());
-        registerMetrics(backend.telemetry());
-    }
-
-    /** The timer stops when the verticle is undeployed. */
-    private RebalanceEstimator startRebalanceTracker(ClusterInfo cluster) {
-        RebalanceEstimator estimator = new RebalanceEstimator(System::nanoTime);
-        vertx.setPeriodic(
-                RebalanceEstimator.INTERVAL_MILLIS,
-                tick -> estimator.sample(cluster.progress().remaining()));
-        return estimator;
+        Backend queued = LargeValueClassifier.wrap(checked, limiter, scheduler, shared.memory, shared.loops);
+        ApiRoutes all = new ApiRoutes(
+                vertx, scheduler, queued, watchService, settings, shared.rebalance, shared.shareOfClientMemory());
+        this.routes = new RouteTable(all.all(readOpenApi()));
+        this.dispatcher = shared.newDispatcher(vertx, routes, backend);
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
@@ -114,14 +84,6 @@ public final class HttpApi {
                 }
             });
         };
-    }
-
-    private void registerMetrics(TelemetrySource telemetry) {
-        telemetry.gauge("http.requests.limit", "Current limit on concurrent requests for keys", limiter::limit);
-        telemetry.gauge("http.requests.active", "Requests for keys in progress", limiter::requests);
-        telemetry.gauge("http.content.active.bytes", "Bytes held by request and response bodies", limiter::bytes);
-        telemetry.gauge("http.connections", "Open HTTP connections", connections::open);
-        telemetry.counter("http.refused", "Requests rejected because this node was overloaded", limiter::refused);
     }
 
     RequestLimiter limiter() {
@@ -145,13 +107,13 @@ public final class HttpApi {
     }
 
     /** Creates a server that is not listening yet. */
-    public HttpServer createServer(Router router, String host, int port, Optional<Https> https) {
+    public HttpServer createServer(Router router, Optional<Https> https) {
         // With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
         // once, when the JVM's first server is created.
         if (System.getProperty(DISABLE_WEBSOCKETS) == null) {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
         }
-        return vertx.createHttpServer(options().setHost(host).setPort(port))
+        return vertx.createHttpServer(options())
                 .requestHandler(request -> handle(withResourcePolicy(request), router))
                 .invalidRequestHandler(request -> dispatcher.handleMalformed(withResourcePolicy(request)))
                 .connectionHandler(connection -> {

@@ -17,6 +17,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -74,7 +75,8 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         this.connection = new ClusterConnection(name, cluster, this);
         this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
         this.relayNodes = new RelayView(nodeList, this::receiveHeartbeat);
-        this.relays = new RelayTransport(connection, relayNodes, scheduler, connection.memory());
+        this.relays = new RelayTransport(
+                connection, relayNodes, scheduler, ((ContextInternal) main)::execute, connection.memory());
         this.endpoints = new RpcEndpointRegistry(relays, RpcLimits.DEFAULT, connection.memory());
     }
 
@@ -200,6 +202,9 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         connection.warmUpRoute(node.address(EventBusAddresses.RELAY_ENDPOINT));
         for (int lane = 0; lane < node.heartbeat().node().lanes(); lane++) {
             connection.warmUpRoute(node.address(EventBusAddresses.laneEndpoint(lane)));
+            if (EventBusAddresses.lanesHaveGateways(node.heartbeat().node().lanes())) {
+                connection.warmUpRoute(node.address(EventBusAddresses.gatewayEndpoint(lane)));
+            }
         }
     }
 

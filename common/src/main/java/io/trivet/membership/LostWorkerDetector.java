@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /**
  * Tracks which workers in the cluster map are up, down or lost. Heartbeats count only while a worker serves from its
- * database. Without its PostgreSQL, the worker's replicas cannot be read.
+ * database. Without its PostgreSQL, the worker's replicas cannot be read. This class is thread-safe.
  */
 public final class LostWorkerDetector {
     private static final long TICK_MILLIS = 500;
@@ -39,7 +39,7 @@ public final class LostWorkerDetector {
     }
 
     /** Starts periodic updates. Without them, the detector would mistake the gap between two queries for a freeze. */
-    public void start(ClusterMapTracker maps) {
+    public synchronized void start(ClusterMapTracker maps) {
         scheduler.schedule(TICK_MILLIS, () -> start(maps));
         detector.tick(scheduler.nowMillis());
         maps.newest().ifPresent(this::update);
@@ -93,16 +93,16 @@ public final class LostWorkerDetector {
     }
 
     /** The health of a worker or controller that has been silent for the given time. */
-    public NodeHealth health(long silenceMillis) {
+    public synchronized NodeHealth health(long silenceMillis) {
         return detector.health(silenceMillis, scheduler.nowMillis());
     }
 
     /** Skips the rest of {@code REPLACE_AFTER} for all workers that are down now. */
-    public void markDownWorkersLost() {
+    public synchronized void markDownWorkersLost() {
         downSince.replaceAll((identity, since) -> since - replaceAfterMillis);
     }
 
-    public ClusterHealth clusterHealth(ClusterMap map) {
+    public synchronized ClusterHealth clusterHealth(ClusterMap map) {
         update(map);
         long now = scheduler.nowMillis();
         WorkerSet up = detector.isReliable(now) ? workersMatching(map, worker -> isUp(worker, now)) : WorkerSet.empty();

@@ -13,14 +13,15 @@ import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.internal.ContextInternal;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the user of a provider's token. Runs on the main event loop, where a token costs only one hash. One other
- * thread checks new tokens, so forged tokens cannot delay the clients whose tokens are known.
+ * Finds the user of a provider's token. A known token costs only one hash, on any event loop. New tokens wait on the
+ * event loop that created this verifier. One other thread checks them, so forged tokens cannot delay other clients.
  */
 public final class OidcVerifier implements TokenVerifier {
     static final int MAX_WAITING_REQUESTS = 2_048;
@@ -30,6 +31,7 @@ public final class OidcVerifier implements TokenVerifier {
 
     private static final long DOWNLOAD_TIMEOUT_MILLIS = 5_000;
 
+    private final ContextInternal home;
     private final Scheduler scheduler;
     private final ProviderKeys keys;
     private final JwtValidator validator;
@@ -39,6 +41,7 @@ public final class OidcVerifier implements TokenVerifier {
     private int waiting;
 
     public OidcVerifier(Vertx vertx, Scheduler scheduler, OidcSettings settings) {
+        this.home = (ContextInternal) vertx.getOrCreateContext();
         this.scheduler = scheduler;
         this.keys = new ProviderKeys(new OidcDiscovery(vertx, settings, DOWNLOAD_TIMEOUT_MILLIS), scheduler);
         this.validator = new JwtValidator(settings);
@@ -67,7 +70,7 @@ public final class OidcVerifier implements TokenVerifier {
         Bytes hash = StoredToken.hash(token);
         return verified.find(hash, keys.current(), scheduler.wallClockMillis())
                 .map(Future::succeededFuture)
-                .orElseGet(() -> awaitCheck(token, hash))
+                .orElseGet(() -> awaitCheckAtHome(token, hash))
                 .map(owner -> identify(owner, users));
     }
 
@@ -79,6 +82,10 @@ public final class OidcVerifier implements TokenVerifier {
                                 + "' or one of its groups. Ask an operator to add them to the users file.",
                         subject));
         return new Identity(user, "oidc", Optional.of(Instant.ofEpochMilli(owner.validUntil())), subject);
+    }
+
+    private Future<OidcIdentity> awaitCheckAtHome(String token, Bytes hash) {
+        return Future.future(result -> home.emit(turn -> awaitCheck(token, hash).onComplete(result)));
     }
 
     /** Concurrent requests with the same token share one check. */

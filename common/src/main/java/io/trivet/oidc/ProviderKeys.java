@@ -19,7 +19,7 @@ final class ProviderKeys {
 
     private final OidcDiscovery discovery;
     private final Scheduler scheduler;
-    private JWKSet keys = new JWKSet();
+    private volatile JWKSet keys = new JWKSet();
     private Future<Void> download = Future.succeededFuture();
     private long earliestDownload = Long.MIN_VALUE;
     private volatile boolean reachable;
@@ -30,7 +30,7 @@ final class ProviderKeys {
         this.scheduler = scheduler;
     }
 
-    /** Returns the same instance until the keys change. */
+    /** Returns the same instance until the keys change. Any thread may call this. */
     JWKSet current() {
         return keys;
     }

@@ -18,12 +18,12 @@ final class VerifiedTokens {
     private JWKSet verifiedWith = new JWKSet();
     private long bytes;
 
-    Optional<OidcIdentity> find(Bytes hash, JWKSet keys, long wallClockMillis) {
+    synchronized Optional<OidcIdentity> find(Bytes hash, JWKSet keys, long wallClockMillis) {
         forgetUnlessVerifiedWith(keys);
         return Optional.ofNullable(identities.get(hash)).filter(identity -> wallClockMillis < identity.validUntil());
     }
 
-    void add(Bytes hash, JWKSet keys, OidcIdentity identity) {
+    synchronized void add(Bytes hash, JWKSet keys, OidcIdentity identity) {
         forgetUnlessVerifiedWith(keys);
         if (identities.putIfAbsent(hash, identity) == null) {
             bytes += sizeOf(identity);

@@ -19,6 +19,21 @@ final class NodeRpcHandler implements RpcHandler {
         this.commandHandler = commandHandler;
     }
 
+    /** For the endpoint of a gateway that only sends requests. */
+    static RpcHandler responsesOnly(LineageSource lineages) {
+        return new RpcHandler() {
+            @Override
+            public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+                return Future.failedFuture("a gateway's endpoint handles no requests");
+            }
+
+            @Override
+            public void onResponseBatch(MessageBatch.Sender from) {
+                from.state().lineage().ifPresent(lineages::recordLineage);
+            }
+        };
+    }
+
     @Override
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
         if (request instanceof RpcRequest.GetMap) {

@@ -1,6 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.core.routing.Gateway;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.NodeList;
@@ -11,14 +10,20 @@ import io.trivet.transport.rpc.RelayTransport;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
+import java.util.List;
 import java.util.Locale;
 
 /** Registers the metrics that workers and controllers have in common. */
 public final class ServerMetrics {
     private ServerMetrics() {}
 
-    static void register(Metrics metrics, Gateway gateway, ClusterMembership membership, RpcEndpoint endpoint) {
-        metrics.gauge("operations.active", "Client operations in progress", gateway, Gateway::inFlight);
+    static void register(Metrics metrics, List<GatewayLoop> loops, ClusterMembership membership, RpcEndpoint endpoint) {
+        metrics.gauge(
+                "operations.active",
+                "Client operations in progress",
+                loops,
+                all -> all.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
+        metrics.gauge("watchers", "Open watch streams and long polls", loops, GatewayLoop::countWatchers);
         metrics.gauge(
                 "map.version",
                 "Version of the newest cluster map on this node",

@@ -100,18 +100,17 @@ final class HttpTestServer implements AutoCloseable {
                 new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         workers.onChange = leaders::changed;
         context.complete(vertx.getOrCreateContext());
+        HttpResources shared = new HttpResources(settings, authenticator, auditor, memory, 1);
+        shared.start(vertx, cluster, backend);
         api = new HttpApi(
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx),
                 all,
                 new WatchService(hub::watch, watch.backlogBytes()),
-                settings,
-                authenticator,
-                auditor,
-                memory);
+                shared);
         Router router = Router.router(vertx);
         api.mount(router);
-        return api.createServer(router, "127.0.0.1", 0, https).listen();
+        return api.createServer(router, https).listen(0, "127.0.0.1");
     }
 
     static void awaitThat(BooleanSupplier holds) {

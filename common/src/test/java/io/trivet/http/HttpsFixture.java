@@ -41,7 +41,8 @@ abstract class HttpsFixture {
         return new Https(
                 new HttpsSettings(certificate.writeTo(directory.resolve(name)), clientCertificates),
                 handshakeBytes,
-                handshakeTimeout);
+                handshakeTimeout,
+                1);
     }
 
     HttpTestServer startServer(HttpApiSettings settings) {

@@ -171,10 +171,10 @@ class HttpsTest extends HttpsFixture {
         Path files = directory.resolve("server");
         Files.delete(files.resolve("ca.crt"));
 
-        assertTrue(isServed(new Https(new HttpsSettings(files, ClientCertificates.OFF), 1, handshakeTimeout)));
+        assertTrue(isServed(new Https(new HttpsSettings(files, ClientCertificates.OFF), 1, handshakeTimeout, 1)));
         assertThrows(
                 InvalidSettingsException.class,
-                () -> new Https(new HttpsSettings(files, ClientCertificates.OPTIONAL), 1, handshakeTimeout));
+                () -> new Https(new HttpsSettings(files, ClientCertificates.OPTIONAL), 1, handshakeTimeout, 1));
     }
 
     @Test

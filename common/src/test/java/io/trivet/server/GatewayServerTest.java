@@ -12,7 +12,6 @@ import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.settings.Configuration;
 import io.trivet.transport.cluster.ClusterTestPorts;
-import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -62,7 +61,7 @@ final class GatewayServerTest {
                 vertx,
                 settings,
                 membership,
-                Heartbeat.Role.WORKER,
+                1,
                 new NoLineages(),
                 command -> Future.failedFuture("no controller"),
                 Future::succeededFuture);

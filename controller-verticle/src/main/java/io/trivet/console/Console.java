@@ -33,16 +33,16 @@ public final class Console {
     public Console(Vertx vertx, GatewayServer server, ConsoleSettings settings, Scheduler scheduler) {
         this.scheduler = scheduler;
 
-        this.cluster = server.backend().cluster();
+        this.cluster = server.mainLoop().backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
         this.eventLog = new EventLog(scheduler::wallClockMillis);
         this.probes =
                 new ProbeClientManager(vertx, cluster, server::localUrl, server::clientOptions, updates, scheduler);
-        server.onOperation(this::recordTraffic);
+        server.mainLoop().onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =
-                new KeyReplicasEndpoint(cluster, server.backend().storage());
-        RouteTable routes = server.routes();
+                new KeyReplicasEndpoint(cluster, server.mainLoop().backend().storage());
+        RouteTable routes = server.mainLoop().routes();
         routes.add(route(
                 "about",
                 Route.Kind.STATUS,
@@ -50,7 +50,7 @@ public final class Console {
                         ApiResponse.json(200, settings.toJson(request.caller().user())))));
         routes.add(route("events", Route.Kind.STATUS, this::subscribe));
         routes.add(route("key", Route.Kind.DATA, keys).withParameters("key"));
-        new ConsolePage(vertx, settings.faultServer()).mount(server.router());
+        new ConsolePage(vertx, settings.faultServer()).mount(server.mainLoop().router());
     }
 
     private static Route route(String name, Route.Kind kind, Route.Endpoint endpoint) {

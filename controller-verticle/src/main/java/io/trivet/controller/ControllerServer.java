@@ -17,11 +17,11 @@ import io.trivet.transport.message.RpcResponse.CommandResult;
 import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Starts and stops a controller: its gateway, its map manager and its console. A controller stores nothing on disk. */
 final class ControllerServer implements LineageSource {
@@ -31,14 +31,13 @@ final class ControllerServer implements LineageSource {
     private final ControllerCandidacy candidacy;
     private final ClusterMapManager mapManager;
     private final Console console;
-    private final Map<UUID, DatabaseLineage> lineages = new HashMap<>();
+    private final Map<UUID, DatabaseLineage> lineages = new ConcurrentHashMap<>();
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         this.membership = new ClusterMembership(
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
-        this.server = new GatewayServer(
-                vertx, settings.server(), membership, Heartbeat.Role.CONTROLLER, this, this::execute, this::leave);
+        this.server = new GatewayServer(vertx, settings.server(), membership, 0, this, this::execute, this::leave);
         this.candidacy = new ControllerCandidacy(server.endpoint(), scheduler);
         WorkerDiscovery discovery = new WorkerDiscovery(membership.nodeList());
         ClusterBootstrap bootstrap =
@@ -84,7 +83,7 @@ final class ControllerServer implements LineageSource {
 
     private Heartbeat heartbeat(String session) {
         return new Heartbeat(
-                server.describeNode(session, OptionalInt.empty(), 0),
+                server.describeNode(session, OptionalInt.empty()),
                 membership.maps().newest().map(ClusterMap::clusterId),
                 Optional.empty(),
                 membership.maps().version(),

@@ -15,7 +15,6 @@ import io.trivet.server.NoLineages;
 import io.trivet.server.ServerSettings;
 import io.trivet.server.VertxScheduler;
 import io.trivet.settings.Configuration;
-import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -79,11 +78,11 @@ final class ConsolePermissionsTest {
                 vertx,
                 settings,
                 membership,
-                Heartbeat.Role.CONTROLLER,
+                0,
                 new NoLineages(),
                 command -> Future.failedFuture("no cluster"),
                 Future::succeededFuture);
-        apiRoutes = server.routes().all();
+        apiRoutes = server.mainLoop().routes().all();
         ConsoleSettings console = new ConsoleSettings(
                 Optional.of(URI.create("http://127.0.0.1:1")), Optional.of(FAULT_KEY), Optional.empty());
         new Console(vertx, server, console, scheduler).start();
@@ -114,14 +113,17 @@ final class ConsolePermissionsTest {
     @Test
     void everyRouteIsListed() {
         assertEquals(
-                server.routes().all().stream()
+                server.mainLoop().routes().all().stream()
                         .filter(route -> !apiRoutes.contains(route))
                         .map(route -> route.method() + " " + route.path())
                         .collect(Collectors.toSet()),
                 ALLOWED_USERS.keySet().stream()
                         .map(target -> "GET " + target.split("\\?")[0])
                         .collect(Collectors.toSet()));
-        assertEquals(3, server.router().getRoutes().size(), "the router has only the page, its files and the API");
+        assertEquals(
+                3,
+                server.mainLoop().router().getRoutes().size(),
+                "the router has only the page, its files and the API");
         assertEquals(200, status("/", ""));
         assertEquals(200, status("/console/js/main.js", ""));
     }

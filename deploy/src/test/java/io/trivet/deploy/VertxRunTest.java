@@ -1,6 +1,7 @@
 package io.trivet.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.deploy.local.SingleWorkerCluster;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts a worker and a controller with {@code vertx run VERTICLE -conf FILE}. */
 class VertxRunTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final int LANES = 2;
 
     @TempDir
     Path directory;
@@ -63,6 +65,42 @@ class VertxRunTest {
             assertTrue(process.waitFor(30, TimeUnit.SECONDS), "exits on SIGTERM");
         }
         assertTrue(log("w1").matches("(?s).*\"key\":\"plum\",\"status\":201.*\"audit\":\"stop\".*"), this::logs);
+    }
+
+    @Test
+    void severalStorageThreadsShareTheConnectionsAndTheLimits() throws Exception {
+        run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"));
+        run(
+                "io.trivet.worker.WorkerVerticle",
+                cluster.worker(postgres.access()).put("STORAGE_THREADS", LANES).put("MAX_WATCHERS", 2));
+        awaitReady(1);
+
+        // Each new client has a new connection, and the event loops take connections in turn.
+        List<Integer> watches = new ArrayList<>();
+        for (int i = 1; i <= 2 * (1 + LANES); i++) {
+            HttpClient own = HttpClient.newHttpClient();
+            HttpRequest increment = toWorker("/v1/kv/plum/increment")
+                    .POST(HttpRequest.BodyPublishers.noBody())
+                    .build();
+            assertEquals(
+                    i + "", own.send(increment, BodyHandlers.ofString()).body().strip());
+            watches.add(own.send(toWorker("/v1/watch").build(), BodyHandlers.ofInputStream())
+                    .statusCode());
+        }
+
+        assertEquals(List.of(200, 200, 503, 503, 503, 503), watches);
+        String metrics = metrics(1);
+        for (int lane = 0; lane < LANES; lane++) {
+            String sent = "(?sm).*^trivet_rpc_requests_started_total\\{endpoint=\"gateway" + lane + "\"[^}]*} [1-9].*";
+            assertTrue(metrics.matches(sent), metrics);
+        }
+        processes.get(1).destroy();
+        assertTrue(processes.get(1).waitFor(30, TimeUnit.SECONDS), "exits on SIGTERM");
+        assertFalse(log("w1").contains("ERROR"), this::logs);
+    }
+
+    private HttpRequest.Builder toWorker(String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + cluster.httpPort(1) + path));
     }
 
     /** After a pause, a node could not rejoin a cluster that the launcher has created. */

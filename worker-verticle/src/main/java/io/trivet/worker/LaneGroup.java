@@ -58,6 +58,7 @@ final class LaneGroup {
                 index,
                 membership,
                 gateway.metrics(),
+                laneScheduler -> gateway.listenOnLane(index, laneScheduler),
                 laneScheduler -> new LaneEnvironment(
                         index,
                         settings.lanes(),

@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.server.GatewayLoop;
 import io.trivet.server.ServerMetrics;
 import io.trivet.server.VertxScheduler;
 import io.trivet.telemetry.Metrics;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs a {@link Lane} on its own event loop, with its own RPC endpoint. */
+/** Runs a {@link Lane} on its own event loop, with its own RPC endpoint. A {@link GatewayLoop} may share it. */
 final class LaneVerticle extends VerticleBase {
     private static final long REPORT_INTERVAL_MILLIS = 200;
     private static final long PROBE_INTERVAL_MILLIS = 1_000;
@@ -28,23 +29,27 @@ final class LaneVerticle extends VerticleBase {
     private final int index;
     private final ClusterMembership membership;
     private final Metrics metrics;
+    private final Function<Scheduler, Future<Optional<GatewayLoop>>> gatewayFactory;
     private final Function<Scheduler, LaneEnvironment> environmentFactory;
     private final Consumer<LaneStatus> statusListener;
     private final Supplier<Future<Void>> beforeStop;
     private LaneEnvironment environment;
     private Lane lane;
     private LaneRpcHandler handler;
+    private Optional<GatewayLoop> clients = Optional.empty();
 
     LaneVerticle(
             int index,
             ClusterMembership membership,
             Metrics metrics,
+            Function<Scheduler, Future<Optional<GatewayLoop>>> gatewayFactory,
             Function<Scheduler, LaneEnvironment> environmentFactory,
             Consumer<LaneStatus> statusListener,
             Supplier<Future<Void>> beforeStop) {
         this.index = index;
         this.membership = membership;
         this.metrics = metrics;
+        this.gatewayFactory = gatewayFactory;
         this.environmentFactory = environmentFactory;
         this.statusListener = statusListener;
         this.beforeStop = beforeStop;
@@ -66,15 +71,22 @@ final class LaneVerticle extends VerticleBase {
         ServerMetrics.registerEndpoint(metrics, endpoint.name(), endpoint.metrics());
         vertx.setPeriodic(REPORT_INTERVAL_MILLIS, tick -> statusListener.accept(status()));
         vertx.setPeriodic(PROBE_INTERVAL_MILLIS, tick -> lane.probe());
-        return Future.succeededFuture();
+        return gatewayFactory.apply(scheduler).onSuccess(listening -> clients = listening);
     }
 
     /** {@code beforeStop} completes on another event loop. Pending requests must be answered on the lane's loop. */
     @Override
     public Future<?> stop() {
         Promise<Void> stopped = Promise.promise();
-        beforeStop.get().onComplete(done -> execute(running -> running.stop().onComplete(stopped)));
+        beforeStop
+                .get()
+                .onComplete(done -> execute(running ->
+                        running.stop().eventually(this::stopServingClients).onComplete(stopped)));
         return stopped.future();
+    }
+
+    private Future<Void> stopServingClients() {
+        return clients.map(GatewayLoop::close).orElseGet(Future::succeededFuture);
     }
 
     /** Reports only durable commits. A higher count would make the database look restored after a crash. */

@@ -60,7 +60,7 @@ final class WorkerServer implements LineageSource {
     private final LaneGroup lanes;
     private Optional<PostgresLogin> login = Optional.empty();
     private Optional<WorkerDatabase> database = Optional.empty();
-    private Optional<WorkerState> workerState = Optional.empty();
+    private volatile Optional<WorkerState> workerState = Optional.empty();
     private Optional<LeadershipManager> leadership = Optional.empty();
     private String lastOpenError = "";
     private int number = UNNUMBERED;
@@ -80,7 +80,7 @@ final class WorkerServer implements LineageSource {
                 vertx,
                 settings.server(),
                 membership,
-                Heartbeat.Role.WORKER,
+                settings.lanes(),
                 this,
                 AdminCommandHandler::rejectAll,
                 this::prepareShutdown);
@@ -278,7 +278,7 @@ final class WorkerServer implements LineageSource {
     private Heartbeat heartbeat(String session, WorkerState state) {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
         return new Heartbeat(
-                gateway.describeNode(session, known, settings.lanes()),
+                gateway.describeNode(session, known),
                 membership.maps().newest().map(ClusterMap::clusterId),
                 Optional.of(state.commitCounter().lineage()),
                 membership.maps().version(),

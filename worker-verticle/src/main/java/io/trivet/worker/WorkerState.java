@@ -10,13 +10,13 @@ import io.trivet.worker.store.WorkerDatabase;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
@@ -38,7 +38,7 @@ final class WorkerState {
     WorkerState(WorkerDatabase.StartState start) {
         this.start = start;
         this.commitCounter = new CommitCounter(start.lineage(), start.laneCommits());
-        this.seenLineages = new HashMap<>(start.seenLineages());
+        this.seenLineages = new ConcurrentHashMap<>(start.seenLineages());
         this.laneStatuses = new CopyOnWriteArrayList<>(
                 Collections.nCopies(start.laneCommits().size(), LaneStatus.NOT_STARTED));
     }
@@ -56,7 +56,7 @@ final class WorkerState {
         return commitCounter;
     }
 
-    /** Ignores reports about this worker's own database. */
+    /** Ignores reports about this worker's own database. Any event loop may call this. */
     void recordLineage(DatabaseLineage lineage) {
         if (!lineage.identity().equals(identity())) {
             seenLineages.merge(lineage.identity(), lineage, DatabaseLineage::merge);

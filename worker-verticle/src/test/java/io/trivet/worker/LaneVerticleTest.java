@@ -18,6 +18,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,7 @@ class LaneVerticleTest {
                     0,
                     membership,
                     new Metrics("w1"),
+                    scheduler -> Future.succeededFuture(Optional.empty()),
                     scheduler -> new LaneEnvironment(
                             0,
                             1,

@@ -5,8 +5,9 @@ import io.vertx.core.Future;
 import java.util.function.Supplier;
 
 /**
- * The number of operations that all batches of one node may run together. On a fast cluster it covers a whole batch,
- * which then reaches each leader in one message. It shrinks before the gateway would mistake the load for a failure.
+ * The number of operations that the batches of one event loop may run together. On a fast cluster it covers a whole
+ * batch, which then reaches each leader in one message. It shrinks before the gateway would mistake the load for a
+ * failure.
  */
 final class BatchWindow {
     private static final int MAX_OPERATIONS = 1_024;

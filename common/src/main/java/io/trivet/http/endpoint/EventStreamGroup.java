@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Shares memory and the event loop among all event streams of a node. */
+/** Shares memory and the event loop among all event streams on that loop. */
 final class EventStreamGroup {
     private static final int CLIENT_MEMORY_DIVISOR = 4;
 

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Estimates the speed and remaining time of a rebalance from the last minute. Only completed moves count, so newly
- * planned moves do not lower the rate.
+ * planned moves do not lower the rate. This class is thread-safe.
  */
 public final class RebalanceEstimator {
     /** Call {@link #sample} at this interval. */
@@ -32,7 +32,7 @@ public final class RebalanceEstimator {
     private record Sample(long at, int left, long done) {}
 
     /** Records how many partitions still have to move. */
-    public void sample(int left) {
+    public synchronized void sample(int left) {
         if (left == 0) {
             // The speed of a finished rebalance says nothing about the next one.
             samples.clear();
@@ -57,7 +57,7 @@ public final class RebalanceEstimator {
         return json;
     }
 
-    double donePerSecond() {
+    synchronized double donePerSecond() {
         if (samples.size() < 2) {
             return 0;
         }

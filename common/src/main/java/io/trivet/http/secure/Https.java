@@ -1,6 +1,7 @@
 package io.trivet.http.secure;
 
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.trivet.settings.HttpsSettings;
 import io.trivet.telemetry.Metrics;
 import io.trivet.tls.ReloadingTls;
@@ -16,9 +17,12 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 /**
@@ -34,33 +38,41 @@ public final class Https {
     private final HttpsSettings settings;
     private final ReloadingTls certificates;
     private final TrustOptions otherNodes;
-    private final PendingHandshakes handshakes;
+    private final Supplier<PendingHandshakes> newHandshakes;
+    private final Map<EventLoop, PendingHandshakes> handshakesByLoop = new ConcurrentHashMap<>();
 
     /**
      * Reads the certificates, so it blocks.
      *
      * @param handshakeBytes the memory for all unfinished handshakes
+     * @param loops the number of event loops that share this memory
      */
-    public Https(HttpsSettings settings, long handshakeBytes, Duration handshakeTimeout) {
+    public Https(HttpsSettings settings, long handshakeBytes, Duration handshakeTimeout, int loops) {
         this.settings = settings;
         this.certificates = ReloadingTls.load(files(settings), Https::requireServerCertificate);
         this.otherNodes = TrustOptions.wrap(certificates.otherNodeTrustManager());
-        this.handshakes = new PendingHandshakes(handshakeBytes, handshakeTimeout);
+        this.newHandshakes = () -> new PendingHandshakes(handshakeBytes, handshakeTimeout, loops);
     }
 
     /** Reads the certificates on a worker thread, and follows their files until the calling verticle is undeployed. */
-    public static Future<Https> start(Vertx vertx, HttpsSettings settings, Metrics metrics) {
+    public static Future<Https> start(Vertx vertx, HttpsSettings settings, Metrics metrics, int loops) {
         long handshakeBytes = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
-        return vertx.executeBlocking(() -> new Https(settings, handshakeBytes, TlsPolicy.HANDSHAKE_TIMEOUT))
+        return vertx.executeBlocking(() -> new Https(settings, handshakeBytes, TlsPolicy.HANDSHAKE_TIMEOUT, loops))
                 .map(https -> {
                     https.certificates.watch(vertx).registerMetrics(metrics);
                     metrics.functionCounter(
                             "https.handshakes.failed",
                             "TLS handshakes of HTTP clients that did not finish",
-                            https.handshakes,
-                            PendingHandshakes::failures);
+                            https,
+                            Https::failedHandshakes);
                     return https;
                 });
+    }
+
+    private long failedHandshakes() {
+        return handshakesByLoop.values().stream()
+                .mapToLong(PendingHandshakes::failures)
+                .sum();
     }
 
     /** A public authority's certificate usually comes with an empty {@code ca.crt}, or with none. */
@@ -89,7 +101,7 @@ public final class Https {
     }
 
     /**
-     * Adds TLS to a connection that has not read anything yet. All connections must share one event loop.
+     * Adds TLS to a connection that has not read anything yet. Call this on the connection's event loop.
      *
      * @return the bytes that TLS holds for this connection; ask only between reads
      */
@@ -99,6 +111,8 @@ public final class Https {
         engine.setUseClientMode(false);
         // A missing certificate is rejected for each request instead, because health probes have none.
         engine.setWantClientAuth(settings.asksForClientCertificates());
+        PendingHandshakes handshakes =
+                handshakesByLoop.computeIfAbsent(channel.eventLoop(), first -> newHandshakes.get());
         HttpsHandshake handshake = new HttpsHandshake(channel, handshakes);
         HttpsRecordHandler records = new HttpsRecordHandler(engine, handshake);
         records.setHandshakeTimeoutMillis(handshakes.timeout().toMillis());

@@ -26,20 +26,14 @@ import org.slf4j.LoggerFactory;
 final class PendingHandshakes {
     private static final Logger LOG = LoggerFactory.getLogger(PendingHandshakes.class);
     private static final int MAX_REASON_LENGTH = 200;
-    private static final int THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
-    /** More than one step for each thread, so that the threads have work while the event loop is busy. */
-    private static final int MAX_RUNNING = 4 * THREADS;
+    /** More than one, so that the threads have work while the event loop is busy. */
+    private static final int STEPS_PER_THREAD = 4;
 
     private final long maxBytes;
     private final Duration timeout;
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(MAX_RUNNING),
-            new DefaultThreadFactory("https-handshake", true));
+    private final int maxRunning;
+    private final ThreadPoolExecutor threads;
 
     /** Holds at most one step of each open connection. */
     private final Deque<Step> waiting = new ArrayDeque<>();
@@ -57,9 +51,19 @@ final class PendingHandshakes {
         }
     }
 
-    PendingHandshakes(long maxBytes, Duration timeout) {
-        this.maxBytes = maxBytes;
+    /** @param loops the number of event loops that divide {@code totalBytes} and half of the cores among them */
+    PendingHandshakes(long totalBytes, Duration timeout, int loops) {
+        int threadCount = Math.max(1, Runtime.getRuntime().availableProcessors() / 2 / loops);
+        this.maxBytes = totalBytes / loops;
         this.timeout = timeout;
+        this.maxRunning = STEPS_PER_THREAD * threadCount;
+        this.threads = new ThreadPoolExecutor(
+                threadCount,
+                threadCount,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(maxRunning),
+                new DefaultThreadFactory("https-handshake", true));
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -82,7 +86,7 @@ final class PendingHandshakes {
     }
 
     private void runWaiting() {
-        while (running < MAX_RUNNING && !waiting.isEmpty()) {
+        while (running < maxRunning && !waiting.isEmpty()) {
             Step step = waiting.remove();
             running++;
             // The task reports its own failure to the connection.

@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Starts a {@link RequestAudit} for each request, and tracks unfinished changes. Runs on the server's event loop. */
+/** Starts a {@link RequestAudit} for each request, and tracks unfinished changes. This class is thread-safe. */
 public final class HttpAuditor {
     private final AuditLog log;
     private final Set<RequestAudit> unfinished = new LinkedHashSet<>();
@@ -26,7 +26,7 @@ public final class HttpAuditor {
         return new RequestAudit(this, address, request.method());
     }
 
-    void track(RequestAudit change) {
+    synchronized void track(RequestAudit change) {
         if (stopped) {
             throw new ProblemException(
                     ProblemType.UNAVAILABLE, "This node is shutting down. Nothing was changed. Use another node.");
@@ -34,14 +34,18 @@ public final class HttpAuditor {
         unfinished.add(change);
     }
 
-    void forget(RequestAudit change) {
+    synchronized void forget(RequestAudit change) {
         unfinished.remove(change);
     }
 
     /** Records the unfinished changes, because they may still take effect. Later changes are rejected. */
     public void stop() {
-        stopped = true;
         ProblemException unknown = new ProblemException(ProblemType.OUTCOME_UNKNOWN, "This node has stopped.");
-        List.copyOf(unfinished).forEach(change -> change.fail(unknown));
+        stopTracking().forEach(change -> change.fail(unknown));
+    }
+
+    private synchronized List<RequestAudit> stopTracking() {
+        stopped = true;
+        return List.copyOf(unfinished);
     }
 }

@@ -43,7 +43,11 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
         this.limiter = limiter;
         this.telemetry = telemetry;
         this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);
-        telemetry.counter("http.fast", "Plain requests for keys that took the fast path", fastRequests::sum);
+    }
+
+    /** Any thread may call this. */
+    public long fastRequests() {
+        return fastRequests.sum();
     }
 
     @Override

@@ -103,7 +103,8 @@ public final class RequestAudit {
         return match.isPresent() && match.get().route().kind() == kind;
     }
 
-    private void record(String event, int status, Optional<ProblemException> problem) {
+    /** Synchronized, because {@link HttpAuditor#stop} may run on another event loop. */
+    private synchronized void record(String event, int status, Optional<ProblemException> problem) {
         if (recorded) {
             return;
         }

@@ -54,9 +54,11 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
         this.pages = new LargeValueQueue(scheduler, 2 * window, limiter::overloaded);
     }
 
-    public static Backend wrap(Backend backend, RequestLimiter limiter, Scheduler scheduler, MemoryBudget memory) {
-        LargeValueClassifier queued = new LargeValueClassifier(
-                backend, limiter, scheduler, Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR));
+    /** @param loops the number of event loops that divide the windows among them */
+    public static Backend wrap(
+            Backend backend, RequestLimiter limiter, Scheduler scheduler, MemoryBudget memory, int loops) {
+        long window = Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR) / loops;
+        LargeValueClassifier queued = new LargeValueClassifier(backend, limiter, scheduler, window);
         return new Backend(
                 queued, queued, queued, backend.cluster(), backend.admin(), backend.telemetry(), backend.wallClock());
     }

@@ -23,7 +23,7 @@ public final class EventBusAddresses {
     public static final String HEARTBEATS = "trivet.heartbeats";
     public static final String MAPS = "trivet.maps";
 
-    /** The RPC endpoint on a node's main event loop. The gateway and the controller use it. */
+    /** The RPC endpoint on a node's main event loop. That loop's gateway and the controller use it. */
     public static final String MAIN_ENDPOINT = "main";
 
     /** Receives heartbeats that are sent to this node only. */
@@ -39,6 +39,16 @@ public final class EventBusAddresses {
 
     public static String laneEndpoint(int number) {
         return "lane" + number;
+    }
+
+    /** The RPC endpoint of the gateway that shares a lane's event loop. */
+    public static String gatewayEndpoint(int lane) {
+        return "gateway" + lane;
+    }
+
+    /** A single lane leaves HTTP to the main event loop. A second gateway would only halve the batches. */
+    public static boolean lanesHaveGateways(int lanes) {
+        return lanes > 1;
     }
 
     /** Returns the lane that owns a partition. Lane 0 owns the cluster map's partition, -1. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * before the direct one, all messages take that relay until a direct probe comes back. Each message takes one route,
  * so it is still delivered at most once. A wrong decision only costs a hop.
  *
- * <p>Any thread may send. Everything else runs on the main event loop.
+ * <p>Any thread may send or suspect. Everything else runs on the main event loop.
  */
 public final class RelayTransport implements ClusterTransport {
     private static final Logger LOG = LoggerFactory.getLogger(RelayTransport.class);
@@ -53,6 +54,7 @@ public final class RelayTransport implements ClusterTransport {
     private final ClusterTransport direct;
     private final Nodes nodes;
     private final Scheduler scheduler;
+    private final Executor mainLoop;
     private final Forwarder forwarder;
     private final Map<String, Route> routes = new ConcurrentHashMap<>();
     private final Map<String, Long> lastRelayed = new HashMap<>();
@@ -86,7 +88,9 @@ public final class RelayTransport implements ClusterTransport {
         }
     }
 
-    public RelayTransport(ClusterTransport direct, Nodes nodes, Scheduler scheduler, MemoryBudget memory) {
+    public RelayTransport(
+            ClusterTransport direct, Nodes nodes, Scheduler scheduler, Executor mainLoop, MemoryBudget memory) {
+        this.mainLoop = mainLoop;
         this.direct = direct;
         this.nodes = nodes;
         this.scheduler = scheduler;
@@ -143,7 +147,7 @@ public final class RelayTransport implements ClusterTransport {
     @Override
     public void suspect(String address) {
         if (!EventBusAddresses.isLocal(address)) {
-            probe(EventBusAddresses.sessionPrefixOf(address), true);
+            mainLoop.execute(() -> probe(EventBusAddresses.sessionPrefixOf(address), true));
         }
     }
 

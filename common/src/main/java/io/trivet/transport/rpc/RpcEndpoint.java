@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends requests and answers those of other endpoints. Each lane has one endpoint, and so does each node's main event
- * loop. Messages to the same address within one turn of the event loop travel as one batch.
+ * Sends requests and answers those of other endpoints. Each lane has one endpoint, and so does each gateway. Messages
+ * to the same address within one turn of the event loop travel as one batch.
  *
  * <p>Use an endpoint only on its event loop. Any thread may read its metrics.
  */

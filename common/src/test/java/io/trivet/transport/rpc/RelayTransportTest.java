@@ -34,7 +34,7 @@ class RelayTransportTest {
         private final String prefix;
         private final MemoryBudget memory = new MemoryBudget(1 << 20);
         private final RelayTransport relays =
-                new RelayTransport(this, this, new SimScheduler(time, 0, SimWallClock.exact()), memory);
+                new RelayTransport(this, this, new SimScheduler(time, 0, SimWallClock.exact()), Runnable::run, memory);
         private final Map<String, Long> lastHeartbeatAt = new TreeMap<>();
         private int received;
 

@@ -21,14 +21,16 @@ public final class NodeLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLauncher.class);
     private static final long STOP_TIMEOUT_MINUTES = 2;
 
+    /** Enough for every lane to get its own loop. A loop starts its thread only when it is used. */
+    private static final int MAX_EVENT_LOOPS = 72;
+
     private NodeLauncher() {}
 
     /** The arguments are the verticle's class name and, optionally, a JSON file with its settings. */
     public static void main(String[] arguments) throws IOException {
         JsonObject settings = new JsonObject(arguments.length > 1 ? Files.readString(Path.of(arguments[1])) : "{}");
-        // All nodes share a few cores, so one event loop per node is faster than several.
-        Vertx vertx =
-                Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(1));
+        Vertx vertx = Vertx.vertx(
+                new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(eventLoops(settings)));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx), "trivet-stop"));
         Future<String> deployed = vertx.deployVerticle(arguments[0], new DeploymentOptions().setConfig(settings));
         deployed.otherwiseEmpty().await();
@@ -36,6 +38,13 @@ public final class NodeLauncher {
             LOG.error("The node could not start", deployed.cause());
             System.exit(VertxCli.EXIT_DEPLOYMENT_FAILED);
         }
+    }
+
+    /** All nodes share a few cores, so one event loop per node is faster, unless the user asks for several lanes. */
+    private static int eventLoops(JsonObject settings) {
+        boolean oneLane =
+                String.valueOf(settings.getValue("STORAGE_THREADS", 1)).equals("1");
+        return oneLane ? 1 : MAX_EVENT_LOOPS;
     }
 
     private static void stop(Vertx vertx) {

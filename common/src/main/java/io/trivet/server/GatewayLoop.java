@@ -1,0 +1,192 @@
+package io.trivet.server;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.watch.WatchCursor;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchListener;
+import io.trivet.http.HttpApi;
+import io.trivet.http.HttpResources;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.backend.WatchService;
+import io.trivet.http.backend.WatchSettings;
+import io.trivet.http.secure.Https;
+import io.trivet.http.server.RouteTable;
+import io.trivet.membership.AddressLookup;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Serves the clients whose connections belong to one event loop. It has its own HTTP server, gateway and watch hub, so
+ * a request stays on this loop until it leaves for a lane. Create and use it on its event loop.
+ */
+public final class GatewayLoop {
+    private static final long MAP_TIMEOUT_MILLIS = 500;
+    private static final long SHUTDOWN_GRACE_SECONDS = 2;
+
+    private final Node node;
+    private final Gateway gateway;
+    private final WatchHub watchHub;
+    private final Backend backend;
+    private final Router router;
+    private final HttpApi api;
+    private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
+
+    private Optional<HttpServer> server = Optional.empty();
+
+    /**
+     * The objects that all loops of a node share.
+     *
+     * @param loops all loops of the node, including this one
+     * @param leave hands over the node's duties before a shutdown
+     */
+    record Node(
+            ServerSettings settings,
+            ClusterMembership membership,
+            ClusterInfo cluster,
+            TelemetrySource telemetry,
+            HttpResources http,
+            List<GatewayLoop> loops,
+            Supplier<Future<Void>> leave,
+            BooleanSupplier isLeaving) {}
+
+    GatewayLoop(Vertx vertx, Node node, Scheduler scheduler, RpcEndpoint endpoint) {
+        WatchSettings watch = node.settings.watch();
+        this.node = node;
+        this.gateway = createGateway(scheduler, endpoint);
+        this.watchHub = new WatchHub(
+                new RpcChangeSource(endpoint, node.cluster, node.membership.directory()),
+                scheduler,
+                new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
+        this.backend = createBackend(scheduler, endpoint);
+        this.router = Router.router(vertx);
+        this.api = new HttpApi(
+                vertx,
+                VertxScheduler.forCurrentEventLoop(vertx),
+                backend,
+                new WatchService(this::watch, watch.backlogBytes()),
+                node.http);
+        api.mount(router);
+    }
+
+    private Gateway createGateway(Scheduler scheduler, RpcEndpoint endpoint) {
+        // Idempotency keys must be unique but not secret, because clients may choose their own. So a fast generator is
+        // enough.
+        SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
+        return new Gateway(
+                random.nextInt(),
+                GatewaySettings.DEFAULTS.withDefaultTimeout(
+                        node.settings.api().timeouts().requestMillis()),
+                scheduler,
+                random::nextLong,
+                new RpcWorkerClient(endpoint, scheduler, node.membership.directory(), MAP_TIMEOUT_MILLIS));
+    }
+
+    private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint) {
+        AddressLookup directory = node.membership.directory();
+        return new Backend(
+                this::submit,
+                new ClusterKeyListing(endpoint, scheduler, node.cluster, directory, leaderSearch()),
+                new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
+                node.cluster,
+                new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
+                node.telemetry,
+                scheduler::wallClockMillis);
+    }
+
+    ListingLeaderSearch leaderSearch() {
+        return new ListingLeaderSearch(gateway::submit);
+    }
+
+    /**
+     * Keeps the gateway informed of maps and leaders. Unlike the other methods, call this on the main event loop.
+     *
+     * @param loop runs a task on this loop
+     */
+    void followCluster(Executor loop) {
+        node.membership.maps().onNewer(map -> loop.execute(() -> gateway.updateMap(map)));
+        node.membership.onHeartbeat((sender, heartbeat) -> heartbeat
+                .node()
+                .number()
+                .ifPresent(number -> loop.execute(
+                        () -> gateway.onHeartbeat(number, heartbeat.partitions().leaderBallots()))));
+    }
+
+    private Future<GatewayResult> submit(GatewayRequest operation) {
+        Future<GatewayResult> submitted = gateway.submit(operation);
+        return operationListeners.isEmpty()
+                ? submitted
+                : submitted.onSuccess(
+                        result -> operationListeners.forEach(listener -> listener.accept(operation, result)));
+    }
+
+    /** {@code MAX_WATCHERS} applies to the node. Loops that check at the same moment may each admit one more. */
+    private Optional<WatchHub.Subscription> watch(
+            WatchFilter filter, Optional<WatchCursor> since, WatchListener listener) {
+        return countWatchers(node.loops) < node.settings.watch().maxWatchers()
+                ? watchHub.watch(filter, since, listener)
+                : Optional.empty();
+    }
+
+    static int countWatchers(List<GatewayLoop> loops) {
+        return loops.stream().mapToInt(loop -> loop.watchHub.watchers()).sum();
+    }
+
+    /** Another thread may see an older count. */
+    int operationsInProgress() {
+        return gateway.inFlight();
+    }
+
+    /** Vert.x binds the address once, and gives new connections to the loops in turn. */
+    Future<HttpServer> listen(SocketAddress address, Optional<Https> https) {
+        server = Optional.of(api.createServer(router, https));
+        return server.get().listen(address);
+    }
+
+    /** Stops accepting requests, and gives running requests a short time to finish. */
+    public Future<Void> close() {
+        watchHub.close();
+        return server.map(open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS))
+                .orElseGet(Future::succeededFuture);
+    }
+
+    /** Calls the listener whenever a client operation on this loop has a result. */
+    public void onOperation(BiConsumer<GatewayRequest, GatewayResult> listener) {
+        operationListeners.add(listener);
+    }
+
+    /** Add further routes before the server listens. They get the access checks of the HTTP API. */
+    public RouteTable routes() {
+        return api.routes();
+    }
+
+    /** Use the router only for public files: its routes take precedence over the HTTP API, and check no credentials. */
+    public Router router() {
+        return router;
+    }
+
+    public Backend backend() {
+        return backend;
+    }
+}
