@@ -14,6 +14,12 @@ import java.util.Optional;
 /** The settings of a controller. Most of its own settings matter only when the cluster is bootstrapped. */
 record ControllerSettings(
         ServerSettings server, ClusterBootstrap.Settings bootstrap, Planner.Settings plan, ConsoleSettings console) {
+    private static final int PARTITIONS_PER_WORKER = 5;
+    private static final int MIN_DEFAULT_PARTITIONS = 128;
+
+    /** With twice as many, the event ids of a watch can get too long to be sent. */
+    private static final int MAX_DEFAULT_PARTITIONS = 512;
+
     private static final Setting<List<String>> MAP_VOTERS = Setting.required(
             "MAP_VOTERS",
             SettingType.listOf(SettingType.NAME),
@@ -30,12 +36,13 @@ record ControllerSettings(
             SettingType.DURATION,
             "30s",
             "The longest wait for `BOOTSTRAP_WORKERS` once all map voters are up.");
-    private static final Setting<Integer> PARTITIONS = Setting.of(
+    private static final Setting<Optional<Integer>> PARTITIONS = Setting.optional(
             "PARTITIONS",
             // A cluster map must fit into one frame of the event bus.
             SettingType.integer(1, 65_536),
-            "128",
-            "The number of partitions. It cannot be changed after the first start.");
+            "The number of partitions. It cannot be changed after the first start. If unset, it is 128, or 256 if"
+                    + " `BOOTSTRAP_WORKERS` is above 25, or 512 above 51. With more than 512, watches may be unable"
+                    + " to resume.");
     private static final Setting<Integer> REPLICAS = Setting.of(
             "REPLICAS",
             SettingType.integer(1, 7),
@@ -86,11 +93,20 @@ record ControllerSettings(
 
     static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP, ConsoleSettings.GROUP);
 
+    /** With fewer than five partitions for each worker, one more partition is a noticeably higher load. */
+    private static int defaultPartitions(int workers) {
+        int partitions = MIN_DEFAULT_PARTITIONS;
+        while (partitions < PARTITIONS_PER_WORKER * workers && partitions < MAX_DEFAULT_PARTITIONS) {
+            partitions *= 2;
+        }
+        return partitions;
+    }
+
     static ControllerSettings read(Configuration configuration) {
         return new ControllerSettings(
                 ServerSettings.read(configuration),
                 new ClusterBootstrap.Settings(
-                        configuration.get(PARTITIONS),
+                        configuration.get(PARTITIONS).orElse(defaultPartitions(configuration.get(BOOTSTRAP_WORKERS))),
                         configuration.get(REPLICAS),
                         configuration.get(MAP_VOTERS),
                         configuration.get(BOOTSTRAP_WORKERS),

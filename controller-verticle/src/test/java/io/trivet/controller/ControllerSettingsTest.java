@@ -35,6 +35,19 @@ final class ControllerSettingsTest {
     }
 
     @Test
+    void aLargerNewClusterGetsMorePartitionsUnlessTheyAreSet() {
+        assertEquals(128, partitions(json().put("BOOTSTRAP_WORKERS", 25)));
+        assertEquals(256, partitions(json().put("BOOTSTRAP_WORKERS", 26)));
+        assertEquals(512, partitions(json().put("BOOTSTRAP_WORKERS", 100)));
+        assertEquals(512, partitions(json().put("BOOTSTRAP_WORKERS", 10_000)));
+        assertEquals(16, partitions(json().put("BOOTSTRAP_WORKERS", 100).put("PARTITIONS", 16)));
+    }
+
+    private static int partitions(JsonObject json) {
+        return read(json).bootstrap().partitions();
+    }
+
+    @Test
     void missingMapVotersAreRejected() {
         JsonObject json = json();
         json.remove("MAP_VOTERS");
