@@ -3,6 +3,10 @@ package io.trivet.deploy.walk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.deploy.walk.HostShell.Result;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +29,25 @@ record LocalCliDriver(List<String> program, Path data) {
 
     LocalCliDriver {
         program = List.copyOf(program);
+    }
+
+    /** Applies to the workers up to the given number. Keeps the settings that a test has already written. */
+    void setStorageThreads(int workers, int threads) {
+        if (threads == 1) {
+            return;
+        }
+        Path file = data.resolve("settings.json");
+        try {
+            JsonObject all = Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
+            for (int worker = 1; worker <= workers; worker++) {
+                all.mergeIn(JsonObject.of("w" + worker, JsonObject.of("STORAGE_THREADS", threads)), true);
+            }
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(data), Files.getPosixFilePermissions(data.getParent()));
+            Files.writeString(file, all.encode());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Fails if the exit code is not 0. */

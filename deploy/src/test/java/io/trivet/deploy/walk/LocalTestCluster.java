@@ -142,6 +142,7 @@ final class LocalTestCluster implements ClusterUnderTest {
     }
 
     void start(TlsMode tls) {
+        local.setStorageThreads(MAX_WORKERS, Integer.getInteger("walk.threads", 1));
         run(
                 "-d",
                 "--tls",
