@@ -25,6 +25,8 @@ final class PostgresConnections {
             // Plan each statement once and always use the index, regardless of table statistics.
             Map.entry("plan_cache_mode", "force_generic_plan"),
             Map.entry("enable_seqscan", "off"),
+            // A bitmap scan loses the order of the keys, so each page would read the rest of its partition.
+            Map.entry("enable_bitmapscan", "off"),
             Map.entry("enable_hashjoin", "off"),
             Map.entry("enable_mergejoin", "off"),
             Map.entry("jit", "off"));

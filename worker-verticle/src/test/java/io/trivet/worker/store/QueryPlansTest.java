@@ -58,6 +58,21 @@ class QueryPlansTest {
         };
     }
 
+    /** With these statistics, the planner expects so few rows that it would rather fetch and sort all of them. */
+    @Test
+    void aPageOfAListDoesNotReadTheRestOfItsPartitions(TestDatabase database) {
+        database.start();
+        database.sql("""
+                insert into rows
+                select n % 96, 0, n::text::bytea, 0, 1, 1, 1, 1, 1, repeat('x', 100)::bytea, '', null, 1, 1, null, '', 1
+                from generate_series(1, 80000) as n""");
+        database.sql("analyze rows");
+
+        String plan = plan(database.session(PostgresConnections.SESSION_SETTINGS), database, new ListQuery().sql());
+
+        assertTrue(plan.contains("Index Scan using rows_pkey on rows"), plan);
+    }
+
     @Test
     void statementsPlannedOnEmptyTablesUseThePrimaryKey(TestDatabase database) {
         database.start();
