@@ -25,10 +25,16 @@ final class PreferredLeaderRestorer {
      */
     private static final long STABLE_MILLIS = 2_000;
 
-    /** The pause before another transfer, if the preferred leader did not keep the partition. */
-    private static final long FIRST_BACKOFF_MILLIS = 60_000;
+    /**
+     * The pause before another transfer, if the preferred leader did not keep the partition. It is short, because the
+     * usual cause is one brief stall on a busy machine.
+     */
+    private static final long FIRST_BACKOFF_MILLIS = 4_000;
 
     private static final long MAX_BACKOFF_MILLIS = 3_600_000;
+
+    /** A backoff is forgotten if no further transfer was needed this long after its end. */
+    private static final long FORGET_AFTER_MILLIS = 60_000;
 
     private static final int MAX_TRANSFERS_PER_ROUND = 8;
 
@@ -101,7 +107,7 @@ final class PreferredLeaderRestorer {
     /** Doubles the backoff if the target lost the partition soon after the previous transfer. */
     void recordTransfer(Transfer transfer, long now) {
         long backoffMillis = lastAttempt(transfer.to(), transfer.partition())
-                .filter(last -> now - last.at() < 2 * last.backoffMillis())
+                .filter(last -> now - last.at() < last.backoffMillis() + FORGET_AFTER_MILLIS)
                 .map(last -> Math.min(MAX_BACKOFF_MILLIS, 2 * last.backoffMillis()))
                 .orElse(FIRST_BACKOFF_MILLIS);
         lastAttempts.put(transfer.partition(), new Attempt(transfer.to(), now, backoffMillis));

@@ -128,15 +128,23 @@ final class PreferredLeaderRestorerTest {
     void backsOffIfThePreferredLeaderLosesThePartitionAgain() {
         pass(2_000, 1);
         giveBack();
-        pass(50_000, 1);
+        pass(3_000, 1);
         assertEquals(List.of(3), due(Set.of(0, 3)), "the backoff applies to one partition only");
-        pass(15_000, 1);
-        assertEquals(List.of(0, 3), due(Set.of(0, 3)));
-        giveBack();
-        pass(110_000, 1);
-        assertEquals(List.of(3), due(Set.of(0, 3)), "the second backoff is longer");
-        pass(15_000, 1);
-        assertEquals(List.of(0, 3), due(Set.of(0, 3)));
+        pass(1_000, 1);
+        assertEquals(List.of(0, 3), due(Set.of(0, 3)), "one brief stall costs only a few seconds");
+    }
+
+    @Test
+    void everyFurtherLossDoublesTheBackoff() {
+        pass(2_000, 1);
+        for (long backoff = 4_000; backoff <= 256_000; backoff *= 2) {
+            giveBack();
+            pass(backoff - 500, 1);
+            assertEquals(List.of(3), due(Set.of(0, 3)), "before " + backoff + " ms");
+            // The loss may come long after the transfer.
+            pass(20_000, 1);
+            assertEquals(List.of(0, 3), due(Set.of(0, 3)), "after " + backoff + " ms");
+        }
     }
 
     @Test
@@ -145,13 +153,15 @@ final class PreferredLeaderRestorerTest {
         giveBack();
         pass(120_000, 1);
         giveBack();
-        pass(65_000, 1);
+        pass(4_000, 1);
         assertEquals(List.of(0, 3), due(Set.of(0, 3)));
     }
 
     @Test
     void anOutageClearsTheBackoff() {
         pass(2_000, 1);
+        giveBack();
+        giveBack();
         giveBack();
         network.advance(2_500);
         due(led);

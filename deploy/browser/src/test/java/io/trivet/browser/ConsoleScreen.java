@@ -80,7 +80,8 @@ record ConsoleScreen(Page page) {
         } catch (TimeoutError late) {
             throw new AssertionError(
                     "Timed out waiting for " + condition + ". Headline: " + textOf("#headline") + " Last toast: "
-                            + textOf("#toast"),
+                            + textOf("#toast") + " Open checks of the tour: "
+                            + page.locator("#tour .check:not(.passed)").allTextContents(),
                     late);
         }
     }
