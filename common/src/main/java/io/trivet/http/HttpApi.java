@@ -23,10 +23,6 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -35,7 +31,6 @@ import java.util.function.LongSupplier;
  * Assembles the HTTP API on one event loop. Call {@link #mount} on a router, and pass it to {@link #createServer}.
  */
 public final class HttpApi {
-    private static final String OPENAPI_FILE = "openapi.yaml";
     private static final String KEY_PATH_PREFIX = "/v1/kv/";
     private static final int MAX_CHUNK_BYTES = 64 << 10;
     private static final int ACCEPT_BACKLOG = 1_024;
@@ -63,7 +58,7 @@ public final class HttpApi {
         Backend queued = LargeValueClassifier.wrap(checked, limiter, scheduler, shared.memory, shared.loops);
         ApiRoutes all = new ApiRoutes(
                 vertx, scheduler, queued, watchService, settings, shared.rebalance, shared.shareOfClientMemory());
-        this.routes = new RouteTable(all.all(readOpenApi()));
+        this.routes = new RouteTable(all.all(shared.openApi));
         this.dispatcher = shared.newDispatcher(vertx, routes, backend);
     }
 
@@ -159,16 +154,5 @@ public final class HttpApi {
                 .setIdleTimeout((int) settings.timeouts().idleMillis())
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         return options;
-    }
-
-    private static String readOpenApi() {
-        try (InputStream in = HttpApi.class.getResourceAsStream(OPENAPI_FILE)) {
-            if (in == null) {
-                throw new IllegalStateException("the jar does not contain " + OPENAPI_FILE);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

@@ -12,12 +12,18 @@ import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.RouteTable;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The limits, memory and credentials that the {@link HttpApi}s of one node share. Any event loop may use them. */
 public final class HttpResources {
+    private static final String OPENAPI_FILE = "openapi.yaml";
+
     /** An operation counts as slow if it takes longer than the default timeout divided by this number. */
     private static final int SLOW_TIMEOUT_DIVISOR = 25;
 
@@ -29,6 +35,7 @@ public final class HttpResources {
     final MemoryBudget memory;
     final MemoryBudget headerMemory;
     final int loops;
+    final String openApi = readOpenApi();
     final RebalanceEstimator rebalance = new RebalanceEstimator(System::nanoTime);
 
     private final MemoryBudget clients;
@@ -84,5 +91,16 @@ public final class HttpResources {
     /** Each event loop has its own share for event streams, because it can disconnect only its own slow clients. */
     MemoryBudget shareOfClientMemory() {
         return clients.part(clients.limit() / loops);
+    }
+
+    private static String readOpenApi() {
+        try (InputStream in = HttpResources.class.getResourceAsStream(OPENAPI_FILE)) {
+            if (in == null) {
+                throw new IllegalStateException("the jar does not contain " + OPENAPI_FILE);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 }

@@ -38,6 +38,9 @@ import java.util.stream.IntStream;
  * <p>Use this class on the main event loop, unless a method says otherwise.
  */
 public final class GatewayServer {
+    /** The number of lanes of a controller. */
+    public static final int NO_LANES = 0;
+
     private static final String VERSION = "0.1.0";
 
     /** Tells apart the nodes of one process that listen on any free port. */
@@ -64,7 +67,7 @@ public final class GatewayServer {
     private int actualPort;
 
     /**
-     * @param lanes the number of lanes of a worker, or 0 for a controller
+     * @param lanes the number of lanes of a worker, or {@link #NO_LANES} for a controller
      * @param handOver moves this node's duties to other nodes before a shutdown; fails if the node is still needed
      */
     public GatewayServer(
@@ -109,7 +112,7 @@ public final class GatewayServer {
     }
 
     private Heartbeat.Role role() {
-        return lanes == 0 ? Heartbeat.Role.CONTROLLER : Heartbeat.Role.WORKER;
+        return lanes == NO_LANES ? Heartbeat.Role.CONTROLLER : Heartbeat.Role.WORKER;
     }
 
     private int loopCount() {

@@ -29,7 +29,7 @@ final class NodeRpcHandler implements RpcHandler {
 
             @Override
             public void onResponseBatch(MessageBatch.Sender from) {
-                from.state().lineage().ifPresent(lineages::recordLineage);
+                recordLineage(from, lineages);
             }
         };
     }
@@ -57,6 +57,10 @@ final class NodeRpcHandler implements RpcHandler {
 
     @Override
     public void onResponseBatch(MessageBatch.Sender from) {
+        recordLineage(from, lineages);
+    }
+
+    private static void recordLineage(MessageBatch.Sender from, LineageSource lineages) {
         from.state().lineage().ifPresent(lineages::recordLineage);
     }
 }

@@ -11,6 +11,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.http.server.RouteTable;
+import io.trivet.server.GatewayLoop;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,18 +32,18 @@ public final class Console {
     private boolean stopped;
 
     public Console(Vertx vertx, GatewayServer server, ConsoleSettings settings, Scheduler scheduler) {
+        GatewayLoop loop = server.mainLoop();
         this.scheduler = scheduler;
-
-        this.cluster = server.mainLoop().backend().cluster();
+        this.cluster = loop.backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
         this.eventLog = new EventLog(scheduler::wallClockMillis);
         this.probes =
                 new ProbeClientManager(vertx, cluster, server::localUrl, server::clientOptions, updates, scheduler);
-        server.mainLoop().onOperation(this::recordTraffic);
+        loop.onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =
-                new KeyReplicasEndpoint(cluster, server.mainLoop().backend().storage());
-        RouteTable routes = server.mainLoop().routes();
+                new KeyReplicasEndpoint(cluster, loop.backend().storage());
+        RouteTable routes = loop.routes();
         routes.add(route(
                 "about",
                 Route.Kind.STATUS,
@@ -50,7 +51,7 @@ public final class Console {
                         ApiResponse.json(200, settings.toJson(request.caller().user())))));
         routes.add(route("events", Route.Kind.STATUS, this::subscribe));
         routes.add(route("key", Route.Kind.DATA, keys).withParameters("key"));
-        new ConsolePage(vertx, settings.faultServer()).mount(server.mainLoop().router());
+        new ConsolePage(vertx, settings.faultServer()).mount(loop.router());
     }
 
     private static Route route(String name, Route.Kind kind, Route.Endpoint endpoint) {

@@ -37,7 +37,8 @@ final class ControllerServer implements LineageSource {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         this.membership = new ClusterMembership(
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
-        this.server = new GatewayServer(vertx, settings.server(), membership, 0, this, this::execute, this::leave);
+        this.server = new GatewayServer(
+                vertx, settings.server(), membership, GatewayServer.NO_LANES, this, this::execute, this::leave);
         this.candidacy = new ControllerCandidacy(server.endpoint(), scheduler);
         WorkerDiscovery discovery = new WorkerDiscovery(membership.nodeList());
         ClusterBootstrap bootstrap =
