@@ -31,20 +31,21 @@ record LocalCliDriver(List<String> program, Path data) {
         program = List.copyOf(program);
     }
 
-    /** Applies to the workers up to the given number. Keeps the settings that a test has already written. */
+    /** Applies to the workers up to the given number. */
     void setStorageThreads(int workers, int threads) {
-        if (threads == 1) {
-            return;
+        for (int worker = 1; threads > 1 && worker <= workers; worker++) {
+            addSettings(data, JsonObject.of("w" + worker, JsonObject.of("STORAGE_THREADS", threads)));
         }
+    }
+
+    /** Adds to the settings of the cluster in {@code data}, which need not exist yet. */
+    static void addSettings(Path data, JsonObject settings) {
         Path file = data.resolve("settings.json");
         try {
             JsonObject all = Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
-            for (int worker = 1; worker <= workers; worker++) {
-                all.mergeIn(JsonObject.of("w" + worker, JsonObject.of("STORAGE_THREADS", threads)), true);
-            }
             Files.setPosixFilePermissions(
                     Files.createDirectories(data), Files.getPosixFilePermissions(data.getParent()));
-            Files.writeString(file, all.encode());
+            Files.writeString(file, all.mergeIn(settings, true).encode());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

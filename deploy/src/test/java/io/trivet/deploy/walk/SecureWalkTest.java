@@ -59,8 +59,7 @@ class SecureWalkTest {
         nodes = SecuredNode.allOf(walk.cluster());
         JsonObject settings = JsonObject.of("AUDIT_FILE", SecuredNode.AUDIT_FILE, "REQUEST_TIMEOUT", "30s");
         nodes.forEach(each -> settings.put(each.node().name(), JsonObject.of("BUS_PORT", each.busPort())));
-        Files.setPosixFilePermissions(Files.createDirectory(data), Files.getPosixFilePermissions(data.getParent()));
-        Files.writeString(data.resolve("settings.json"), settings.encode());
+        LocalCliDriver.addSettings(data, settings);
     }
 
     @AfterEach
