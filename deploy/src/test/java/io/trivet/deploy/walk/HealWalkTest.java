@@ -67,6 +67,7 @@ class HealWalkTest {
             walk.start("Starting a new cluster in " + cluster.location());
             walk.writeThroughEveryNode();
             startNanos = System.nanoTime();
+            slowDisk.clear();
             load.start();
             load.awaitEveryKeyServed();
             loseWorker();
