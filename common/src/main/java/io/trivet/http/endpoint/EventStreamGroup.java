@@ -15,6 +15,12 @@ import java.util.Set;
 final class EventStreamGroup {
     private static final int CLIENT_MEMORY_DIVISOR = 4;
 
+    /**
+     * The streams get this part of their memory even if other work has filled the node's budget. Otherwise one such
+     * moment would end every stream, although that frees almost nothing.
+     */
+    private static final int GUARANTEED_DIVISOR = 8;
+
     /** The overhead of one backlog entry. */
     private static final int ENTRY_BYTES = 24;
 
@@ -69,7 +75,8 @@ final class EventStreamGroup {
     }
 
     private boolean fits(Buffer text) {
-        return memory.hasRoom(referenceCounts.containsKey(text) ? 0 : text.length(), Priority.SMALL);
+        int bytes = referenceCounts.containsKey(text) ? 0 : text.length();
+        return memory.used() + bytes <= memory.limit() / GUARANTEED_DIVISOR || memory.hasRoom(bytes, Priority.SMALL);
     }
 
     boolean isOverLimit() {

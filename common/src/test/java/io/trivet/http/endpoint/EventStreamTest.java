@@ -101,6 +101,17 @@ class EventStreamTest {
     }
 
     @Test
+    void onlySmallEventsGetThroughWhileOtherWorkFillsTheBudget() {
+        Client client = new Client(1 << 20);
+        memory.reserve(memory.limit());
+        client.stream.onEvent(LONG);
+        assertFalse(client.ended);
+        assertEquals(13 + encoder.encode(LONG).length(), client.received.length());
+        client.stream.onEvent(new WatchEvent.Checkpoint("x".repeat(200_000)));
+        assertTrue(client.ended);
+    }
+
+    @Test
     void manyStreamsShareOneTextAndGetSeveralEventsInOneWrite() {
         List<Client> clients =
                 IntStream.range(0, 100).mapToObj(i -> new Client(1 << 20)).toList();
