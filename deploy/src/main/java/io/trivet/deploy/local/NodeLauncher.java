@@ -28,7 +28,6 @@ public final class NodeLauncher {
 
     /** The arguments are the verticle's class name and, optionally, a JSON file with its settings. */
     public static void main(String[] arguments) throws IOException {
-        CompilerPriority.lower();
         JsonObject settings = new JsonObject(arguments.length > 1 ? Files.readString(Path.of(arguments[1])) : "{}");
         Vertx vertx = Vertx.vertx(
                 new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(eventLoops(settings)));
