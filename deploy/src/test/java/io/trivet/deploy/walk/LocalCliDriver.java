@@ -33,9 +33,14 @@ record LocalCliDriver(List<String> program, Path data) {
 
     /** Applies to the workers up to the given number. */
     void setStorageThreads(int workers, int threads) {
-        for (int worker = 1; threads > 1 && worker <= workers; worker++) {
-            addSettings(data, JsonObject.of("w" + worker, JsonObject.of("STORAGE_THREADS", threads)));
+        if (threads == 1) {
+            return;
         }
+        JsonObject settings = new JsonObject();
+        for (int worker = 1; worker <= workers; worker++) {
+            settings.put("w" + worker, JsonObject.of("STORAGE_THREADS", threads));
+        }
+        addSettings(data, settings);
     }
 
     /** Adds to the settings of the cluster in {@code data}, which need not exist yet. */
