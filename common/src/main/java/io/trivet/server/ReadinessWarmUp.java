@@ -7,11 +7,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
 /**
- * Delays readiness while a cluster that has just started is too slow to be useful.
+ * Delays readiness while a node that has just started is too slow to be useful.
  *
  * <p>The node waits until all partitions have leaders, and then reads from them until the reads are fast. This loads
- * the state that leaders need for their first write, and warms up the JIT compiler. A node that joins a running cluster
- * skips the warm-up.
+ * the state that leaders need for their first write, and warms up the JIT compiler.
  */
 final class ReadinessWarmUp {
     /** The first round is small. More reads would slow a cold leader down enough to trigger a failover. */
@@ -23,6 +22,9 @@ final class ReadinessWarmUp {
 
     /** After this time the node reports ready even if the cluster is still slow. */
     private static final long TIME_LIMIT_MILLIS = 8_000;
+
+    /** In a running cluster only this node is cold, and a rolling restart waits for each node in turn. */
+    private static final long JOINING_TIME_LIMIT_MILLIS = 3_000;
 
     private static final long FAST_ROUND_MILLIS = 300;
 
@@ -49,10 +51,9 @@ final class ReadinessWarmUp {
     void start() {
         if (!inCluster.getAsBoolean()) {
             scheduler.schedule(POLL_INTERVAL_MILLIS, this::start);
-        } else if (fractionWithLeader.getAsDouble() > 0.5) {
-            finished = true;
         } else {
-            deadline = scheduler.nowMillis() + TIME_LIMIT_MILLIS;
+            boolean clusterIsRunning = fractionWithLeader.getAsDouble() > 0.5;
+            deadline = scheduler.nowMillis() + (clusterIsRunning ? JOINING_TIME_LIMIT_MILLIS : TIME_LIMIT_MILLIS);
             nextRound();
         }
     }
@@ -75,6 +76,6 @@ final class ReadinessWarmUp {
     }
 
     Optional<String> notReadyReason() {
-        return finished ? Optional.empty() : Optional.of("the cluster has just started and is warming up");
+        return finished ? Optional.empty() : Optional.of("this node has just started and is warming up");
     }
 }

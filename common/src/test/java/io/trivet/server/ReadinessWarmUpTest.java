@@ -42,9 +42,20 @@ class ReadinessWarmUpTest {
     }
 
     @Test
-    void aNodeThatJoinsARunningClusterIsReadyAtOnce() {
+    void aNodeThatJoinsARunningClusterReadsFirst() {
+        fractionWithLeader = 1;
+        warmUp.start();
+        assertTrue(warmUp.notReadyReason().isPresent());
+        scheduler.advance(1_000);
+        assertEquals(List.of(8, 16, 32, 64, 128), rounds);
+        assertTrue(warmUp.notReadyReason().isEmpty());
+    }
+
+    @Test
+    void partitionsWithoutALeaderDelayAJoiningNodeOnlyBriefly() {
         fractionWithLeader = 0.75;
         warmUp.start();
+        scheduler.advance(3_100);
         assertTrue(warmUp.notReadyReason().isEmpty());
     }
 }
