@@ -30,17 +30,17 @@ interface FencedQuery<Q, A> {
 
     /** Runs queries on the connection that prepared the statements. */
     record Executor(Map<String, PreparedStatement> statements, Fence fence) {
+        /** Looks up the statement only once, because some queries build their SQL on every call. */
         <Q, A> Function<List<Q>, Future<List<A>>> of(FencedQuery<Q, A> query) {
-            return requests -> execute(query, requests);
-        }
-
-        <Q, A> Future<List<A>> execute(FencedQuery<Q, A> query, List<Q> requests) {
-            Tuple parameters = fence.readParameters();
-            query.bind(requests, parameters);
-            return statements.get(query.sql()).query().execute(parameters).map(found -> {
-                Fence.verifyRead(found);
-                return query.results(requests, found);
-            });
+            PreparedStatement statement = statements.get(query.sql());
+            return requests -> {
+                Tuple parameters = fence.readParameters();
+                query.bind(requests, parameters);
+                return statement.query().execute(parameters).map(found -> {
+                    Fence.verifyRead(found);
+                    return query.results(requests, found);
+                });
+            };
         }
     }
 }

@@ -89,7 +89,8 @@ final class LaneConnector {
                 .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.SCAN_STATEMENTS));
         return Future.join(forCommits, forReads, forScans)
                 .compose(all -> new FencedQuery.Executor(forScans.result(), fence)
-                        .execute(new AcceptorStateTable.LoadQuery(), List.of(FencedQuery.NO_ARGUMENT)))
+                        .of(new AcceptorStateTable.LoadQuery())
+                        .apply(List.of(FencedQuery.NO_ARGUMENT)))
                 .map(acceptorStates -> new Connected(
                         fence,
                         lineage,
