@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.vertx.core.impl.buffer.VertxByteBufAllocator;
-import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.Optional;
 
@@ -100,16 +99,6 @@ final class BusFrameDecoder extends SimpleChannelInboundHandler<ByteBuf> impleme
             frame = null;
             limits.release(this);
             context.fireChannelRead(complete);
-        }
-    }
-
-    /** Vert.x would log an error for each reset connection. The membership already reports nodes that went away. */
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        if (failure instanceof IOException) {
-            abort();
-        } else {
-            context.fireExceptionCaught(failure);
         }
     }
 

@@ -3,7 +3,6 @@ package io.trivet.transport.cluster;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
@@ -18,7 +17,6 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.eventbus.impl.CodecManager;
 import io.vertx.core.eventbus.impl.clustered.ClusteredMessage;
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,17 +43,6 @@ class BusFrameDecoderTest {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.pipeline().addFirst(new BusFrameDecoder(channel, limits)).fireChannelActive();
         return channel;
-    }
-
-    @Test
-    void aResetClosesTheConnectionWithoutAnError() {
-        EmbeddedChannel channel = connect();
-        channel.pipeline().fireExceptionCaught(new IllegalStateException("a bug"));
-        assertThrows(IllegalStateException.class, channel::checkException);
-
-        channel.pipeline().fireExceptionCaught(new IOException("Connection reset by peer"));
-        channel.checkException();
-        assertFalse(channel.isOpen());
     }
 
     @Test
