@@ -78,7 +78,7 @@ final class ApiRoutes {
         this.parser = new JsonParserThread(vertx);
     }
 
-    List<Route> all(String openApi) {
+    List<Route> all(byte[] openApi) {
         addNativeApi();
         addJsonApi();
         addTextApi();
@@ -160,7 +160,7 @@ final class ApiRoutes {
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()));
     }
 
-    private void addProbes(String openApi) {
+    private void addProbes(byte[] openApi) {
         MonitoringEndpoints probes = new MonitoringEndpoints(backend.telemetry(), openApi);
         withoutToken("/health/live", probes::live);
         RoutingEndpoint routing = new RoutingEndpoint(backend.cluster());

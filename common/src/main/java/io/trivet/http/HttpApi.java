@@ -1,5 +1,8 @@
 package io.trivet.http;
 
+import io.vertx.core.http.HttpConnection;
+import io.trivet.http.server.AdaptiveRequestLimit;
+import io.trivet.http.connection.ClientConnections;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
@@ -10,29 +13,24 @@ import io.trivet.http.backend.WatchService;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
-import io.trivet.http.server.RequestLimiter;
 import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueClassifier;
-import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * Assembles the HTTP API on one event loop. Call {@link #mount} on a router, and pass it to {@link #createServer}.
  */
 public final class HttpApi {
     private static final String KEY_PATH_PREFIX = "/v1/kv/";
-    private static final int MAX_CHUNK_BYTES = 64 << 10;
     private static final int ACCEPT_BACKLOG = 1_024;
     private static final String DISABLE_WEBSOCKETS = "vertx.disableWebsockets";
     private static final CharSequence RESOURCE_POLICY = HttpHeaders.createOptimized("Cross-Origin-Resource-Policy");
@@ -40,9 +38,7 @@ public final class HttpApi {
 
     private final Vertx vertx;
     private final HttpApiSettings settings;
-    private final RequestLimiter limiter;
-    private final ConnectionLimiter connections;
-    private final MemoryBudget headerMemory;
+    private final ClientConnections connections;
     private final RouteTable routes;
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
@@ -51,15 +47,15 @@ public final class HttpApi {
         this.vertx = vertx;
         this.admin = backend.admin();
         this.settings = shared.settings;
-        this.limiter = shared.limiter;
-        this.headerMemory = shared.headerMemory;
         this.connections = shared.connections;
-        Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations())));
-        Backend queued = LargeValueClassifier.wrap(checked, limiter, scheduler, shared.memory, shared.loops);
+        AdaptiveRequestLimit limit =
+                new AdaptiveRequestLimit(settings.capacity().requests(), shared.loops, scheduler.nowMillis());
+        Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations()), scheduler, limit));
+        Backend queued = LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
         ApiRoutes all = new ApiRoutes(
                 vertx, scheduler, queued, watchService, settings, shared.rebalance, shared.shareOfClientMemory());
         this.routes = new RouteTable(all.all(shared.openApi));
-        this.dispatcher = shared.newDispatcher(vertx, routes, backend);
+        this.dispatcher = shared.newDispatcher(vertx, scheduler, limit, routes, backend);
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
@@ -68,21 +64,17 @@ public final class HttpApi {
                 : Future.failedFuture(ClusterLookup.noClusterMap());
     }
 
-    /** Reports the latency of each served operation to the limiter. */
-    private Backend.Operations timed(Backend.Operations operations) {
+    /** Reports the latency of each served operation to the limit. */
+    private static Backend.Operations timed(Backend.Operations operations, Scheduler scheduler, AdaptiveRequestLimit limit) {
         return operation -> {
-            long startNanos = System.nanoTime();
+            long start = scheduler.nowMillis();
             return operations.submit(operation).onSuccess(result -> {
                 // Large values are slow even without overload, and they have their own queue.
                 if (result instanceof GatewayResult.Served && operation.action().largeBytes() == 0) {
-                    limiter.recordLatency(System.nanoTime() - startNanos);
+                    limit.recordLatency(scheduler.nowMillis() - start);
                 }
             });
         };
-    }
-
-    RequestLimiter limiter() {
-        return limiter;
     }
 
     /** Add further routes before the server listens. */
@@ -111,15 +103,14 @@ public final class HttpApi {
         return vertx.createHttpServer(options())
                 .requestHandler(request -> handle(withResourcePolicy(request), router))
                 .invalidRequestHandler(request -> dispatcher.handleMalformed(withResourcePolicy(request)))
-                .connectionHandler(connection -> {
-                    LongSupplier tlsBytes = https.map(tls -> tls.secure(((ConnectionBase) connection).channel()))
-                            .orElse(() -> 0);
-                    FastPath fastPath = new FastPath(dispatcher, connection);
-                    ConnectionMemory general = ConnectionMemory.install(
-                            connection, headerMemory, () -> tlsBytes.getAsLong() + fastPath.pipelinedBytes());
-                    fastPath.install(() -> general.isBetweenRequests() && !admin.isLeaving());
-                    connections.handle(connection);
-                });
+                .connectionHandler(connection -> accept(connection, https));
+    }
+
+    void accept(HttpConnection connection, Optional<Https> https) {
+        connections.accept(connection, https).ifPresent(accepted -> {
+            FastPath fastPath = new FastPath(dispatcher, connection);
+            accepted.serveDirectly(input -> !admin.isLeaving() && fastPath.tryServe(input));
+        });
     }
 
     /** Stops other origins from embedding responses. The header is set here to cover the console's routes too. */
@@ -143,9 +134,6 @@ public final class HttpApi {
 
     private HttpServerOptions options() {
         HttpServerOptions options = new HttpServerOptions()
-                .setMaxInitialLineLength(settings.sizes().line())
-                .setMaxHeaderSize(settings.sizes().headers())
-                .setMaxChunkSize(MAX_CHUNK_BYTES)
                 .setHandle100ContinueAutomatically(false)
                 .setHttp2ClearTextEnabled(false)
                 .setPerFrameWebSocketCompressionSupported(false)

@@ -1,5 +1,12 @@
 package io.trivet.http;
 
+import java.util.function.ToIntFunction;
+import java.util.function.LongSupplier;
+import io.trivet.http.service.RequestFieldParser;
+import io.trivet.core.Scheduler;
+import io.trivet.http.server.AdaptiveRequestLimit;
+import io.trivet.http.server.RequestQueue;
+import io.trivet.http.connection.ClientConnections;
 import io.trivet.auth.Authenticator;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -8,14 +15,13 @@ import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
-import io.trivet.http.server.RequestLimiter;
+import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.RouteTable;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,22 +30,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class HttpResources {
     private static final String OPENAPI_FILE = "openapi.yaml";
 
-    /** An operation counts as slow if it takes longer than the default timeout divided by this number. */
-    private static final int SLOW_TIMEOUT_DIVISOR = 25;
+    /** The queues of waiting requests get this part of the clients' memory. */
+    private static final int QUEUE_DIVISOR = 4;
 
     final HttpApiSettings settings;
     final Authenticator authenticator;
     final Optional<HttpAuditor> auditor;
-    final RequestLimiter limiter;
-    final ConnectionLimiter connections;
+    final RequestMemory requestMemory;
+    final ClientConnections connections;
     final MemoryBudget memory;
-    final MemoryBudget headerMemory;
     final int loops;
-    final String openApi = readOpenApi();
+    final byte[] openApi = readOpenApi();
     final RebalanceEstimator rebalance = new RebalanceEstimator(System::nanoTime);
 
     private final MemoryBudget clients;
     private final List<HttpDispatcher> dispatchers = new CopyOnWriteArrayList<>();
+    private final List<RequestQueue> queues = new CopyOnWriteArrayList<>();
 
     /**
      * @param memory the budget of the whole node
@@ -58,10 +64,11 @@ public final class HttpResources {
         this.loops = loops;
         // Clients must not be able to take the memory that replication needs.
         this.clients = memory.part(memory.limit() * 4 / 5);
-        this.limiter = new RequestLimiter(
-                settings.capacity(), settings.timeouts().requestMillis() / SLOW_TIMEOUT_DIVISOR, clients);
-        this.headerMemory = clients.part(clients.limit() / 4);
-        this.connections = new ConnectionLimiter(settings.capacity());
+        long bodyBytes = settings.capacity().bytes();
+        // The largest body must fit into the connections' memory, beside the reserve for smaller ones.
+        long connectionBytes = Math.min(memory.limit() / 2, bodyBytes + bodyBytes / 4);
+        this.connections = new ClientConnections(settings, clients.part(connectionBytes));
+        this.requestMemory = new RequestMemory(clients.part(bodyBytes), connections.budget());
     }
 
     /** Registers the metrics, and follows the progress of rebalances until the calling verticle is undeployed. */
@@ -69,11 +76,14 @@ public final class HttpResources {
         vertx.setPeriodic(
                 RebalanceEstimator.INTERVAL_MILLIS,
                 tick -> rebalance.sample(cluster.progress().remaining()));
-        telemetry.gauge("http.requests.limit", "Current limit on concurrent requests for keys", limiter::limit);
-        telemetry.gauge("http.requests.active", "Requests for keys in progress", limiter::requests);
-        telemetry.gauge("http.content.active.bytes", "Bytes held by request and response bodies", limiter::bytes);
+        telemetry.gauge("http.requests.limit", "Current limit on concurrent requests for keys", sum(RequestQueue::limit));
+        telemetry.gauge("http.requests.active", "Requests for keys in progress", sum(RequestQueue::running));
+        telemetry.gauge("http.requests.waiting", "Requests for keys that wait for their turn", sum(RequestQueue::waiting));
+        telemetry.gauge("http.content.active.bytes", "Bytes of the bodies that this node is working on", requestMemory::bytes);
         telemetry.gauge("http.connections", "Open HTTP connections", connections::open);
-        telemetry.counter("http.refused", "Requests rejected because this node was overloaded", limiter::refused);
+        telemetry.gauge("http.connections.held.bytes", "Bytes of unfinished requests and unread responses", connections.budget()::used);
+        telemetry.counter("http.connections.evicted", "Connections that were closed because memory was short", connections.budget()::closed);
+        telemetry.counter("http.refused", "Requests rejected because this node was overloaded", requestMemory::refused);
         telemetry.counter("http.fast", "Plain requests for keys that took the fast path", this::fastRequests);
     }
 
@@ -81,9 +91,23 @@ public final class HttpResources {
         return dispatchers.stream().mapToLong(HttpDispatcher::fastRequests).sum();
     }
 
-    HttpDispatcher newDispatcher(Vertx vertx, RouteTable routes, Backend backend) {
-        HttpDispatcher dispatcher = new HttpDispatcher(
-                vertx, settings, routes, authenticator, auditor, limiter, backend.telemetry(), backend.wallClock());
+    private LongSupplier sum(ToIntFunction<RequestQueue> value) {
+        return () -> queues.stream().mapToInt(value).sum();
+    }
+
+    HttpDispatcher newDispatcher(
+            Vertx vertx, Scheduler scheduler, AdaptiveRequestLimit limit, RouteTable routes, Backend backend) {
+        // A full queue must leave connections for refusals, which cost far less than new connections.
+        int maxWaiting = settings.capacity().connections() * 3 / 4;
+        RequestQueue queue = new RequestQueue(
+                scheduler,
+                limit,
+                new RequestQueue.Size(maxWaiting / loops, clients.limit() / QUEUE_DIVISOR / loops),
+                request -> RequestFieldParser.timeoutMillis(request.query(), settings.timeouts().requestMillis()),
+                requestMemory::overloaded);
+        queues.add(queue);
+        HttpDispatcher dispatcher =
+                new HttpDispatcher(vertx, settings, routes, authenticator, auditor, requestMemory, queue, backend);
         dispatchers.add(dispatcher);
         return dispatcher;
     }
@@ -93,12 +117,12 @@ public final class HttpResources {
         return clients.part(clients.limit() / loops);
     }
 
-    private static String readOpenApi() {
+    private static byte[] readOpenApi() {
         try (InputStream in = HttpResources.class.getResourceAsStream(OPENAPI_FILE)) {
             if (in == null) {
                 throw new IllegalStateException("the jar does not contain " + OPENAPI_FILE);
             }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return in.readAllBytes();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -71,9 +71,14 @@ public final class MemoryBudget {
     }
 
     public boolean hasRoom(long bytes, Priority priority) {
+        return bytes <= room(priority);
+    }
+
+    /** The result is negative if the budget is already too full for this priority. */
+    public long room(Priority priority) {
         return parent.isPresent()
-                ? used() + bytes <= limit && parent.get().hasRoom(bytes, priority)
-                : used() + bytes <= priority.of(limit);
+                ? Math.min(limit - used(), parent.get().room(priority))
+                : priority.of(limit) - used();
     }
 
     /** Counts before it checks, so that two threads cannot both take the last free bytes. */

@@ -199,7 +199,10 @@ class ClusterEndpointsTest {
                         "http.requests.active",
                         "http.requests.limit",
                         "http.content.active.bytes",
+                        "http.requests.waiting",
                         "http.connections",
+                        "http.connections.held.bytes",
+                        "http.connections.evicted",
                         "http.fast",
                         "http.refused"),
                 SERVER.backend.metrics.keySet());

@@ -3,8 +3,8 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.http.backend.HttpApiSettings;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -17,17 +17,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the memory limits for headers and pipelined requests. */
 class ConnectionMemoryTest {
     private static final String HEAD = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
-    private static final String MANY_FIELDS = "a:b\r\n".repeat(3_000);
+    private static final String MANY_FIELDS = ("a: " + "b".repeat(100) + "\r\n").repeat(90);
 
     private HttpTestServer server;
 
-    HttpTestServer start() {
-        return new HttpTestServer();
+    HttpTestServer start(HttpApiSettings settings) {
+        return new HttpTestServer(settings);
     }
 
     @BeforeEach
     void open() {
-        server = start();
+        server = start(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)));
     }
 
     @AfterEach
@@ -41,7 +41,6 @@ class ConnectionMemoryTest {
                 HEAD + "a: " + "b".repeat(15_000),
                 HEAD + "a: " + "b".repeat(15_000) + "\r\n",
                 HEAD + MANY_FIELDS + "\r\n",
-                "GET /v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n" + (HEAD + "\r\n").repeat(30),
                 "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n" + MANY_FIELDS);
     }
 
@@ -50,20 +49,18 @@ class ConnectionMemoryTest {
     void countsLongHeadersUntilTheConnectionCloses(String request) {
         try (RawHttpClient client = server.connect()) {
             client.send(request);
-            HttpTestServer.awaitThat(() -> server.memory.used() > 10_000);
+            HttpTestServer.awaitThat(() -> server.memory.used() > 4_000);
         }
         HttpTestServer.awaitThat(() -> server.memory.used() == 0);
     }
 
     @Test
-    void closesConnectionsWithLongHeadersWhenTheirMemoryIsUsedUp() {
-        List<RawHttpClient> clients = IntStream.range(0, 40)
-                .mapToObj(i -> server.connect().send(HEAD + MANY_FIELDS))
-                .toList();
-        HttpTestServer.awaitThat(() -> server.memory.used() > 8 << 20);
-        server.put("/v1/kv/a", "1").is(201);
-        assertTrue(server.memory.used() < 10 << 20);
-        clients.forEach(RawHttpClient::close);
+    void rejectsMoreThanAHundredHeaderLines() {
+        try (RawHttpClient client = server.connect()) {
+            client.send(HEAD + "a:b\r\n".repeat(99) + "\r\n").read().is(200);
+            client.send(HEAD + "a:b\r\n".repeat(100)).read().problem(431, "headers-too-large");
+            assertTrue(client.isClosedByServer());
+        }
     }
 
     @Test

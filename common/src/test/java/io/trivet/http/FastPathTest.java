@@ -60,7 +60,7 @@ class FastPathTest {
     }
 
     private static long fastRequests(HttpTestServer of) {
-        return of.backend.metrics.get("http.fast").getAsLong();
+        return of.metric("http.fast");
     }
 
     @Test
@@ -175,7 +175,7 @@ class FastPathTest {
     void aClientThatLeavesReleasesItsSlotAndMemory() {
         startSlowRequest("").send("x".repeat(10_000)).close();
 
-        awaitThat(() -> server.api().limiter().requests() == 0 && server.memory.used() == 0);
+        awaitThat(() -> server.metric("http.requests.active") == 0 && server.memory.used() == 0);
     }
 
     private RawHttpClient startSlowRequest(String prefix) {

@@ -3,6 +3,8 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
+import io.trivet.core.data.Bytes;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
@@ -13,11 +15,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that requests above the limits are rejected at once, and that admitted requests are answered. */
+/** Checks that requests above the limits wait or are refused, and that admitted requests are answered. */
 class HttpOverloadTest {
     private static final int MAX_REQUESTS = 5;
     private static final int MAX_BYTES = 100_000;
-    private static final int ANNOUNCED = 8 << 10;
     private static final HttpTestServer SERVER = new HttpTestServer(HttpApiSettings.DEFAULTS
             .with(new Capacity(MAX_REQUESTS, MAX_BYTES, 100))
             .with(new Timeouts(5_000, 30_000, 200, 60_000)));
@@ -33,60 +34,67 @@ class HttpOverloadTest {
     }
 
     private static void awaitIdle() {
-        HttpTestServer.awaitThat(() ->
-                SERVER.api().limiter().requests() == 0 && SERVER.api().limiter().bytes() == 0);
+        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == 0 && SERVER.memory.used() == 0);
     }
 
     @Test
-    void rejectsOnlyRequestsAboveTheLimit() {
-        long refusedBefore = SERVER.api().limiter().refused();
-        SERVER.workers.behavior = Behavior.SILENT;
+    void requestsAboveTheLimitWaitUntilTheirTimeIsNearlyUp() {
+        SERVER.put("/v1/kv/lease", "1").is(201);
+        long refusedBefore = SERVER.metric("http.refused");
+        SERVER.workers.silentAbout = Optional.of(Bytes.utf8("slow"));
         List<RawHttpClient> clients = new ArrayList<>();
         for (int i = 0; i < MAX_REQUESTS; i++) {
-            clients.add(SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/a?timeout=3s", new byte[0])));
+            clients.add(SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/slow?timeout=30s", new byte[0])));
         }
-        HttpTestServer.awaitThat(() -> SERVER.api().limiter().requests() == MAX_REQUESTS);
-        SERVER.put("/v1/kv/a", "1")
+        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == MAX_REQUESTS);
+        RawHttpClient patient = SERVER.connect().send(HttpTestServer.request("PUT", "/v1/kv/a?timeout=30s", new byte[1]));
+        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.waiting") == 1);
+
+        SERVER.put("/v1/kv/b?timeout=100ms", "1")
                 .problem(503, "overloaded")
                 .has("retry-after", "1")
                 .hasNo("connection");
-        SERVER.get("/v1/kv").problem(503, "overloaded");
+        SERVER.get("/v1/kv?timeout=100ms").problem(503, "overloaded");
         SERVER.get("/health/live").is(200);
         SERVER.get("/v1/cluster").is(200);
-        clients.forEach(client -> client.read().problem(503, "unavailable"));
+        SERVER.post("/v1/kv/lease?touch&ttl=1h", "If-Match: *").is(200);
+
+        SERVER.workers.silentAbout = Optional.empty();
+        patient.read().is(201);
+        patient.close();
         clients.forEach(RawHttpClient::close);
         awaitIdle();
-        SERVER.workers.behavior = Behavior.HEALTHY;
-        SERVER.put("/v1/kv/a", "1").is(201);
-        assertEquals(refusedBefore + 2, SERVER.api().limiter().refused());
+        SERVER.get("/v1/kv/b").is(404);
+        assertEquals(refusedBefore + 2, SERVER.metric("http.refused"));
     }
 
     @Test
-    void reservesPartOfAnAnnouncedBody() {
+    void refusesALargeBodyThatDoesNotFitBeforeItIsSent() {
         try (RawHttpClient slow = SERVER.connect();
                 RawHttpClient other = SERVER.connect()) {
-            slow.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999\r\n\r\nx");
-            HttpTestServer.awaitThat(() -> SERVER.api().limiter().bytes() == ANNOUNCED);
+            slow.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999\r\n\r\n" + "x".repeat(99_998));
+            HttpTestServer.awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 90_000);
             other.send("PUT /v1/kv/b HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
                             + "Content-Length: 95000\r\n\r\n")
                     .read()
                     .problem(503, "overloaded")
                     .has("connection", "close");
             assertTrue(other.isClosedByServer());
-            slow.send("x".repeat(99_998)).read().is(201);
+            slow.send("x").read().is(201);
         }
         awaitIdle();
     }
 
     @Test
-    void slowSendersTakeNoSlot() {
+    void slowSendersTakeNoSlotAndNoMemoryForWhatTheyAnnounce() {
         List<RawHttpClient> slow = new ArrayList<>();
         for (int i = 0; i < 2 * MAX_REQUESTS; i++) {
-            slow.add(SERVER.connect().send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\nx"));
+            slow.add(SERVER.connect()
+                    .send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
+                            + "Content-Length: 99999\r\n\r\n"));
+            slow.get(i).read().is(100);
         }
-        HttpTestServer.awaitThat(() -> SERVER.api().limiter().bytes() == 4 * MAX_REQUESTS);
-        SERVER.put("/v1/kv/b", "1").is(201);
-        slow.forEach(client -> client.send("y").read());
+        SERVER.put("/v1/kv/b", "x".repeat(99_999)).is(201);
         slow.forEach(RawHttpClient::close);
         awaitIdle();
     }
@@ -113,20 +121,5 @@ class HttpOverloadTest {
                 .close();
         HttpTestServer.awaitThat(() -> SERVER.backend.answered.size() == 2);
         awaitIdle();
-    }
-
-    /** The threshold for a slow operation is 1/25 of the timeout. With 9 ms it rounds down to zero. */
-    @Test
-    void slowOperationsLowerTheLimit() {
-        Capacity load = new Capacity(100, MAX_BYTES, 100);
-        Timeouts everythingIsSlow = new Timeouts(9, 30_000, 200, 60_000);
-        try (HttpTestServer server =
-                new HttpTestServer(HttpApiSettings.DEFAULTS.with(load).with(everythingIsSlow))) {
-            assertEquals(100, server.api().limiter().limit());
-            HttpTestServer.awaitThat(() -> {
-                server.put("/v1/kv/a?timeout=5s", "1");
-                return server.api().limiter().limit() == 32;
-            });
-        }
     }
 }

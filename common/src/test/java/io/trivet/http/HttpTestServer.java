@@ -1,5 +1,8 @@
 package io.trivet.http;
 
+import io.vertx.core.net.impl.ConnectionBase;
+import io.netty.channel.ChannelOption;
+import java.util.OptionalInt;
 import io.trivet.auth.Authenticator;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
@@ -34,7 +37,12 @@ final class HttpTestServer implements AutoCloseable {
     final FakeBackend backend = new FakeBackend(workers);
     final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);
+    final Router router = Router.router(vertx);
     final HttpServer http;
+
+    /** The size of the kernel's buffer for each new connection. */
+    volatile OptionalInt sendBufferBytes = OptionalInt.empty();
+
     private final int port;
     private final Promise<Context> context = Promise.promise();
     private final WatchSettings watch;
@@ -108,9 +116,14 @@ final class HttpTestServer implements AutoCloseable {
                 all,
                 new WatchService(hub::watch, watch.backlogBytes()),
                 shared);
-        Router router = Router.router(vertx);
         api.mount(router);
-        return api.createServer(router, https).listen(0, "127.0.0.1");
+        return api.createServer(router, https)
+                .connectionHandler(connection -> {
+                    sendBufferBytes.ifPresent(bytes ->
+                            ((ConnectionBase) connection).channel().config().setOption(ChannelOption.SO_SNDBUF, bytes));
+                    api.accept(connection, https);
+                })
+                .listen(0, "127.0.0.1");
     }
 
     static void awaitThat(BooleanSupplier holds) {
@@ -133,6 +146,10 @@ final class HttpTestServer implements AutoCloseable {
 
     HttpApi api() {
         return api;
+    }
+
+    long metric(String name) {
+        return backend.metrics.get(name).getAsLong();
     }
 
     WatchHub hub() {

@@ -31,8 +31,8 @@ class HttpsLimitsTest extends HttpsFixture {
     @Nested
     class HeaderMemory extends ConnectionMemoryTest {
         @Override
-        HttpTestServer start() {
-            return startServer(HttpApiSettings.DEFAULTS);
+        HttpTestServer start(HttpApiSettings settings) {
+            return startServer(settings);
         }
     }
 
@@ -60,9 +60,12 @@ class HttpsLimitsTest extends HttpsFixture {
         server.get("/health/live").is(200);
         try (RawHttpClient stalled = stallAfter(clientHello())) {
             assertFalse(stalled.isClosedByServer());
+            server.get("/health/live").is(200);
 
-            awaitClose(new RawHttpClient(server.port()));
-            assertNotServed(server.connect());
+            try (RawHttpClient newcomer = server.connect()) {
+                get(newcomer, "/health/live").is(200);
+                assertEquals(Optional.empty(), stalled.readStatus());
+            }
         }
     }
 

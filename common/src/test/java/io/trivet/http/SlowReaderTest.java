@@ -30,8 +30,8 @@ class SlowReaderTest {
             List<RawHttpClient> slow = IntStream.range(0, 12)
                     .mapToObj(i -> askWithoutReading(server))
                     .toList();
-            HttpTestServer.awaitThat(() -> server.api().limiter().refused() > 0);
-            assertTrue(server.memory.used() <= 37 * MIB);
+            HttpTestServer.awaitThat(() -> server.metric("http.refused") > 0);
+            assertTrue(server.memory.used() <= 24 * MIB);
             server.put("/v1/kv/small", "1").is(201);
             slow.forEach(RawHttpClient::close);
             HttpTestServer.awaitThat(() -> server.memory.used() == 0);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.CompletableFuture;
 import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.Identity;
@@ -27,8 +28,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -171,6 +170,20 @@ final class UserAccessTest {
     }
 
     @Test
+    void anUnfinishedRequestDoesNotOutliveItsToken() {
+        try (RawHttpClient client = SERVER.connect()) {
+            client.send("PUT /v1/kv/own-a HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: 1\r\n"
+                            + as(CLIENT) + "\r\n\r\n")
+                    .read()
+                    .is(100);
+            USERS.set(SampleUsers.directory(List.of(OPERATOR)));
+
+            client.send("x").read().problem(401, "unauthenticated");
+        }
+        SERVER.get("/v1/kv/own-a", as(OPERATOR)).is(404);
+    }
+
+    @Test
     void aSlowVerifierIsAskedOnceForEachRequest() throws InterruptedException {
         byte[] put = HttpTestServer.request("PUT", "/v1/kv/own-a", new byte[1], "Authorization: Bearer slow");
         try (RawHttpClient client = SERVER.connect()) {
@@ -208,34 +221,19 @@ final class UserAccessTest {
     }
 
     @Test
-    void unverifiedBodiesShareASmallPartOfTheMemory() throws InterruptedException {
-        // Small bodies take the fast path. The first seven bodies fill this server's 4.8 MiB.
-        int large = 1_000_000;
-        int small = 15_000;
-        List<RawHttpClient> strangers = new ArrayList<>();
-        List<Promise<Identity>> verifications = new ArrayList<>();
-        try {
-            for (int bodyBytes : List.of(large, large, large, large, large, small, small, small, large)) {
-                strangers.add(startUpload(bodyBytes));
-                verifications.add(nextVerification());
-            }
-            strangers.subList(7, 9).forEach(stranger -> stranger.read().problem(503, "overloaded"));
-            SERVER.put("/v1/kv/own-a", "x".repeat(large), as(CLIENT)).is(201);
+    void aBodyStaysUnreadWhileItsTokenIsChecked() throws InterruptedException {
+        byte[] put = HttpTestServer.request("PUT", "/v1/kv/own-a", new byte[1_000_000], "Authorization: Bearer slow");
+        try (RawHttpClient client = SERVER.connect()) {
+            CompletableFuture<?> sent = CompletableFuture.runAsync(() -> client.send(put));
+            Promise<Identity> verification = nextVerification();
+            SERVER.put("/v1/kv/own-b", "x".repeat(1_000_000), as(CLIENT)).is(201);
+            assertTrue(SERVER.memory.used() < 200_000);
 
-            verifications.forEach(verification -> verification.fail(AuthenticationException.unknownToken()));
-            strangers.subList(0, 7).forEach(stranger -> stranger.read().is(401));
-        } finally {
-            strangers.forEach(RawHttpClient::close);
+            verification.complete(new Identity(CLIENT, "test", Optional.empty()));
+            nextVerification().complete(new Identity(CLIENT, "test", Optional.empty()));
+            sent.join();
+            client.read().is(201);
         }
-        HttpTestServer.awaitThat(() -> SERVER.memory.used() == 0);
-    }
-
-    /** Sends only the start of a large body, because the rest could block this thread. */
-    private static RawHttpClient startUpload(int bodyBytes) {
-        byte[] put = HttpTestServer.request("PUT", "/v1/kv/own-a", new byte[bodyBytes], "Authorization: Bearer slow");
-        RawHttpClient client = SERVER.connect();
-        client.send(Arrays.copyOf(put, Math.min(put.length, 16_000)));
-        return client;
     }
 
     private static Promise<Identity> nextVerification() throws InterruptedException {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 final class LiveUpdates {
     private static final int MAX_SUBSCRIBERS = 64;
+    private static final int MAX_UNSENT_WRITES = 16;
     private static final int MAX_SAMPLED_OPERATIONS = 24;
 
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
@@ -80,6 +81,7 @@ final class LiveUpdates {
         private final Caller caller;
         private final Map<String, String> unsentStates = new LinkedHashMap<>();
         private HttpServerResponse response;
+        private int unsentWrites;
 
         Subscriber(Caller caller) {
             this.caller = caller;
@@ -88,7 +90,6 @@ final class LiveUpdates {
         @Override
         public void start(HttpServerResponse started, Runnable abort) {
             response = started;
-            response.drainHandler(drained -> flush());
             response.exceptionHandler(broken -> close());
             subscribers.add(this);
             states.forEach(this::sendState);
@@ -108,7 +109,7 @@ final class LiveUpdates {
         }
 
         void sendState(String topic, String json) {
-            if (response.writeQueueFull()) {
+            if (isBehind()) {
                 unsentStates.put(topic, json);
             } else {
                 send(topic, json);
@@ -116,19 +117,23 @@ final class LiveUpdates {
         }
 
         void sendEvent(String topic, String json) {
-            if (!response.writeQueueFull()) {
+            if (!isBehind()) {
                 send(topic, json);
             }
         }
 
-        private void flush() {
-            unsentStates.forEach(this::send);
-            unsentStates.clear();
+        private boolean isBehind() {
+            return unsentWrites >= MAX_UNSENT_WRITES;
         }
 
         /** If the write fails, the connection closes, which removes this subscriber. */
         private void send(String topic, String json) {
-            response.write("event: " + topic + "\ndata: " + json + "\n\n");
+            unsentStates.remove(topic);
+            unsentWrites++;
+            response.write("event: " + topic + "\ndata: " + json + "\n\n").onSuccess(sent -> {
+                unsentWrites--;
+                unsentStates.keySet().stream().findFirst().ifPresent(next -> send(next, unsentStates.get(next)));
+            });
         }
     }
 }

@@ -43,21 +43,20 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             "MAX_REQUESTS",
             SettingType.integer(1, 1_000_000),
             "4096",
-            "The maximum number of concurrent requests for keys; further ones get 503."
+            "The maximum number of requests for keys that run at a time; further ones wait."
                     + " The actual limit starts at 256."
-                    + " It rises while requests are fast, and falls as low as 32 while most take over 1/25"
-                    + " of `REQUEST_TIMEOUT`.");
+                    + " It rises while requests are fast, and falls as low as 32 while the load makes them slow.");
     private static final Setting<Long> MAX_REQUEST_BYTES = Setting.of(
             "MAX_REQUEST_BYTES",
             POSITIVE_SIZE,
             "64MiB",
             "The memory for request and response bodies; further requests get 503."
-                    + " It is capped at a fifth of the heap.");
+                    + " For bodies above 64 KiB it is capped at about a tenth of the heap.");
     private static final Setting<Integer> MAX_CONNECTIONS = Setting.of(
             "MAX_CONNECTIONS",
             SettingType.integer(1, 1_000_000),
             "4096",
-            "The maximum number of HTTP connections; further ones are closed."
+            "The maximum number of HTTP connections. A further one replaces a silent stranger, or is closed."
                     + " With HTTPS it is capped at 16 for each MiB of heap.");
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",

@@ -9,7 +9,7 @@ import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestAudit;
-import io.trivet.http.server.RequestLimiter;
+import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.JsonParserThread;
@@ -66,7 +66,7 @@ public final class BatchEndpoint implements Endpoint {
         BatchPacer pacer = new BatchPacer(
                 service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), window);
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
-        RequestLimiter.Ticket ticket = request.ticket();
+        RequestMemory.Ticket ticket = request.ticket();
         Caller caller = request.caller();
         Optional<RequestAudit> audit = request.audit();
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
@@ -100,7 +100,7 @@ public final class BatchEndpoint implements Endpoint {
                 Optional<RequestAudit> batchAudit,
                 List<BatchItem> items,
                 BatchPacer pacer,
-                RequestLimiter.Ticket ticket) {
+                RequestMemory.Ticket ticket) {
             this.service = service;
             this.caller = caller;
             this.batchAudit = batchAudit;

@@ -6,7 +6,7 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.RequestLimiter;
+import io.trivet.http.server.RequestMemory;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.ReadResponse;
 import io.trivet.http.service.ValueJson;
@@ -26,12 +26,12 @@ final class BatchResults {
     private static final int BYTES_PER_OPERATION = 600;
 
     private final int maxValueBytes;
-    private final RequestLimiter.Ticket ticket;
+    private final RequestMemory.Ticket ticket;
     private final byte[][] results;
     private long valueBytes;
 
     /** Throws a {@link ProblemException} if there is not enough memory for the results. */
-    BatchResults(int operations, int maxValueBytes, RequestLimiter.Ticket ticket) {
+    BatchResults(int operations, int maxValueBytes, RequestMemory.Ticket ticket) {
         ticket.reserveResponse((long) operations * BYTES_PER_OPERATION);
         this.maxValueBytes = maxValueBytes;
         this.ticket = ticket;

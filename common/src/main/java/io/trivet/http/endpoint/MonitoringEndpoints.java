@@ -12,9 +12,9 @@ import java.nio.charset.StandardCharsets;
 /** Serves the liveness and readiness probes, the metrics, the OpenAPI document and the caller's permissions. */
 public final class MonitoringEndpoints {
     private final TelemetrySource telemetry;
-    private final String openApi;
+    private final byte[] openApi;
 
-    public MonitoringEndpoints(TelemetrySource telemetry, String openApi) {
+    public MonitoringEndpoints(TelemetrySource telemetry, byte[] openApi) {
         this.telemetry = telemetry;
         this.openApi = openApi;
     }
@@ -28,7 +28,7 @@ public final class MonitoringEndpoints {
     }
 
     public ApiResponse metrics() {
-        return text("text/plain; version=0.0.4; charset=utf-8", telemetry.scrape());
+        return ApiResponse.of(200).body("text/plain; version=0.0.4; charset=utf-8", telemetry.scrape().getBytes(StandardCharsets.UTF_8));
     }
 
     public ApiResponse whoAmI(ApiRequest request) {
@@ -39,7 +39,7 @@ public final class MonitoringEndpoints {
     }
 
     public ApiResponse openApi() {
-        return text("application/yaml", openApi);
+        return ApiResponse.of(200).body("application/yaml", openApi);
     }
 
     private static ApiResponse toResponse(TelemetrySource.Report report) {
@@ -50,9 +50,5 @@ public final class MonitoringEndpoints {
         });
         JsonObject json = new JsonObject().put("status", report.isHealthy() ? "UP" : "DOWN");
         return ApiResponse.json(report.isHealthy() ? 200 : 503, json.put("checks", checks));
-    }
-
-    private static ApiResponse text(String type, String text) {
-        return ApiResponse.of(200).body(type, text.getBytes(StandardCharsets.UTF_8));
     }
 }

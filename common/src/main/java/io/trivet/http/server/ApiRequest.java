@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Optional;
  * @param authenticated empty only for routes that need no credentials
  * @param audit empty if the audit log is off
  * @param ticket accounts for the memory that the request holds
- * @param disconnected completes if the client disconnects early; present only for long polls
  */
 public record ApiRequest(
         MultiMap headers,
@@ -21,10 +21,30 @@ public record ApiRequest(
         byte[] body,
         Optional<Caller> authenticated,
         Optional<RequestAudit> audit,
-        RequestLimiter.Ticket ticket,
-        Optional<Future<Void>> disconnected) {
+        RequestMemory.Ticket ticket,
+        Waiting waiting) {
+    /**
+     * The client's wait for the response.
+     *
+     * @param queuedMillis the part of the timeout that has passed in the {@link RequestQueue}
+     * @param disconnected completes if the client disconnects early; present only for long polls
+     */
+    public record Waiting(long queuedMillis, Optional<Future<Void>> disconnected) {
+        static final Waiting JUST_STARTED = new Waiting(0, Optional.empty());
+    }
+
+    ApiRequest afterQueue(long millis) {
+        Waiting queued = new Waiting(millis, waiting.disconnected);
+        return new ApiRequest(headers, pathVariable, query, body, authenticated, audit, ticket, queued);
+    }
+
     public ApiRequest withPathVariable(String variable) {
-        return new ApiRequest(headers, variable, query, body, authenticated, audit, ticket, disconnected);
+        return new ApiRequest(headers, variable, query, body, authenticated, audit, ticket, waiting);
+    }
+
+    /** A lock's holder renews its lease with a conditional touch. */
+    boolean renewsLease() {
+        return query.has("touch") && headers.contains(HttpHeaders.IF_MATCH);
     }
 
     public Caller caller() {

@@ -16,9 +16,6 @@ import java.util.List;
 record BodyFraming(long length, boolean expectsContinue) {
     static final long CHUNKED = -1;
 
-    /** Vert.x queues 16 chunks of 64 KiB for a paused request, and finishes the read that it has started. */
-    private static final long MAX_PAUSED_BYTES = 18 * (64L << 10);
-
     private static final String CONTINUE = "100-continue";
     private static final CharSequence CONTENT_RANGE = HttpHeaders.createOptimized("Content-Range");
 
@@ -33,10 +30,6 @@ record BodyFraming(long length, boolean expectsContinue) {
 
     boolean isEmpty() {
         return length == 0;
-    }
-
-    long maxBytesWhilePaused() {
-        return length == CHUNKED ? MAX_PAUSED_BYTES : Math.min(length, MAX_PAUSED_BYTES);
     }
 
     /** Rejects an unsupported or oversized body before any of it is read. */

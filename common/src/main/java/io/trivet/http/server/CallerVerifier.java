@@ -33,6 +33,11 @@ final class CallerVerifier {
         this.reader = reader;
     }
 
+    /** Without credentials, every client is a user. */
+    boolean isEnabled() {
+        return authenticator.isEnabled();
+    }
+
     /** Fails with a {@link ProblemException}. The future is already complete, unless a token verifier needs time. */
     Future<Caller> identify(MultiMap headers, HttpConnection connection, Privilege privilege) {
         Credentials credentials = reader.read(headers, connection);

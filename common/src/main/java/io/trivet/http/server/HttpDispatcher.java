@@ -1,5 +1,8 @@
 package io.trivet.http.server;
 
+import io.trivet.http.backend.Backend;
+import io.vertx.core.Future;
+import io.trivet.http.connection.ClientConnection;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.trivet.auth.Authenticator;
@@ -10,7 +13,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 
 /** Starts an {@link HttpExchange} for each request, and holds the objects that all exchanges share. */
 public final class HttpDispatcher implements Handler<HttpServerRequest> {
@@ -20,10 +22,11 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     final AccessGuard guard;
     final CallerVerifier callers;
     final Optional<HttpAuditor> auditor;
-    final RequestLimiter limiter;
+    final RequestMemory memory;
     final TelemetrySource telemetry;
     final ResponseWriter writer;
     final LongAdder fastRequests = new LongAdder();
+    private final RequestQueue queue;
 
     public HttpDispatcher(
             Vertx vertx,
@@ -31,18 +34,19 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
             RouteTable routes,
             Authenticator authenticator,
             Optional<HttpAuditor> auditor,
-            RequestLimiter limiter,
-            TelemetrySource telemetry,
-            LongSupplier wallClock) {
+            RequestMemory memory,
+            RequestQueue queue,
+            Backend backend) {
         this.vertx = vertx;
         this.settings = settings;
         this.routes = routes;
         this.guard = new AccessGuard(settings.access());
         this.callers = new CallerVerifier(vertx, authenticator, new CredentialsReader(settings.access()));
         this.auditor = auditor;
-        this.limiter = limiter;
-        this.telemetry = telemetry;
-        this.writer = new ResponseWriter(vertx, settings.timeouts(), wallClock);
+        this.memory = memory;
+        this.queue = queue;
+        this.telemetry = backend.telemetry();
+        this.writer = new ResponseWriter(vertx, settings.timeouts(), backend.wallClock());
     }
 
     /** Any thread may call this. */
@@ -53,6 +57,23 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     @Override
     public void handle(HttpServerRequest request) {
         new HttpExchange(this, request).start();
+    }
+
+    /** Calls the endpoint for a request that has passed all checks. A request for keys waits for its turn first. */
+    Future<ApiResponse> serve(Route route, ApiRequest request, ClientConnection connection) {
+        Future<ApiResponse> response = route.kind() == Route.Kind.DATA && !route.isLongPoll(request.query())
+                ? queue.run(route.endpoint(), request, connection::isOpen)
+                : route.endpoint().serve(request);
+        return response.map(served -> requireKeyCheck(route, request, served));
+    }
+
+    /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */
+    private static ApiResponse requireKeyCheck(Route route, ApiRequest request, ApiResponse response) {
+        if (route.needsKeyCheck() && request.caller().checks().isEmpty()) {
+            response.stream().ifPresent(ApiResponse.StreamedBody::close);
+            throw new IllegalStateException("the endpoint has not checked the caller's permissions");
+        }
+        return response;
     }
 
     /** Rejects a request that Netty could not decode, and closes the connection. */

@@ -1,7 +1,8 @@
 package io.trivet.http.server;
 
+import io.trivet.http.connection.ClientConnection;
 import io.trivet.auth.Privilege;
-import io.trivet.http.server.RequestLimiter.Ticket;
+import io.trivet.http.server.RequestMemory.Ticket;
 import io.trivet.http.server.RouteTable.Match;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -17,23 +18,20 @@ final class HttpExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
     private static final String NO_ROUTE = "none";
 
-    /** Smaller status responses are always sent, because operators need them most during overload. */
-    private static final int LARGE_STATUS_BYTES = 256 << 10;
-
     private final HttpDispatcher server;
     private final HttpServerRequest request;
+    private final ClientConnection connection;
     private final long startNanos = System.nanoTime();
     private final Ticket ticket;
     private final Optional<RequestAudit> audit;
-    private boolean accessesKeys;
     private String route = NO_ROUTE;
-    private boolean isLongPoll;
     private Optional<Caller> caller = Optional.empty();
 
     HttpExchange(HttpDispatcher server, HttpServerRequest request) {
         this.server = server;
         this.request = request;
-        this.ticket = server.limiter.newTicket();
+        this.connection = ClientConnection.of(request.connection());
+        this.ticket = server.memory.newTicket();
         this.audit = server.auditor.map(auditor -> auditor.begin(request));
     }
 
@@ -60,24 +58,21 @@ final class HttpExchange {
     }
 
     private void authenticate(Privilege privilege, Runnable next) {
-        Future<Caller> identified = server.limiter.holdUntilVerified(
-                server.callers.identify(request.headers(), request.connection(), privilege),
-                BodyFraming.of(request).maxBytesWhilePaused());
-        boolean waits = !identified.isComplete();
-        if (waits) {
+        Future<Caller> identified = server.callers.identify(request.headers(), request.connection(), privilege);
+        if (!identified.isComplete()) {
             // Otherwise the body would be lost, because it has no handler yet.
-            request.pause();
+            connection.pause();
+            connection.onClose(request.headers()::clear);
         }
         identified.onComplete(result -> {
-            if (result.succeeded()) {
+            connection.resume();
+            if (result.failed()) {
+                fail(result.cause());
+            } else if (connection.isOpen()) {
+                connection.trust();
                 caller = Optional.of(result.result());
                 audit.ifPresent(entry -> entry.setCaller(result.result()));
                 next.run();
-            } else {
-                fail(result.cause());
-            }
-            if (waits) {
-                request.resume();
             }
         });
     }
@@ -112,76 +107,57 @@ final class HttpExchange {
         query.allowOnly(found.parameters());
         BodyFraming framing = BodyFraming.of(request);
         framing.check(request.headers(), found.maxBodyBytes());
-        accessesKeys = found.kind() == Route.Kind.DATA;
-        if (accessesKeys) {
-            server.limiter.checkCapacity();
-        }
-        isLongPoll = found.isLongPoll(query);
+        boolean isLongPoll = found.isLongPoll(query);
         if (isLongPoll) {
             route += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
         }
         readBody(framing, found.maxBodyBytes())
                 .compose(bytes -> {
-                    if (accessesKeys && !isLongPoll) {
-                        ticket.acquireSlot();
-                    }
                     if (found.kind() == Route.Kind.ADMIN) {
                         audit.ifPresent(RequestAudit::beginChange);
                     }
-                    Future<ApiResponse> response = found.endpoint()
-                            .serve(new ApiRequest(
-                                    request.headers(),
-                                    match.variable(),
-                                    query,
-                                    bytes,
-                                    caller,
-                                    audit,
-                                    ticket,
-                                    disconnected()));
+                    ApiRequest.Waiting waiting = isLongPoll ? untilDisconnected() : ApiRequest.Waiting.JUST_STARTED;
+                    Future<ApiResponse> response = server.serve(
+                            found,
+                            new ApiRequest(
+                                    request.headers(), match.variable(), query, bytes, caller, audit, ticket, waiting),
+                            connection);
+                    // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
-                .map(response -> requireKeyCheck(found, caller, response))
-                .map(this::reserveMemory)
+                .map(response -> reserveMemory(found, response))
                 .onComplete(this::succeed, this::fail);
     }
 
-    /** The caller may have lost access during the wait. Even a 404 would then reveal a change. */
-    private Future<ApiResponse> unlessRevoked(Future<ApiResponse> response) {
-        return response.transform(
-                result -> server.callers.recheck(caller.orElseThrow()).compose(allowed -> response));
+    /** The caller may have lost its access while the client or this node was waiting. */
+    private <T> Future<T> unlessRevoked(Future<T> awaited) {
+        return awaited.transform(
+                result -> caller.map(server.callers::recheck).orElseGet(Future::succeededFuture).compose(allowed -> awaited));
     }
 
-    /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */
-    static ApiResponse requireKeyCheck(Route found, Optional<Caller> caller, ApiResponse response) {
-        if (found.needsKeyCheck() && caller.orElseThrow().checks().isEmpty()) {
-            response.stream().ifPresent(ApiResponse.StreamedBody::close);
-            throw new IllegalStateException("the endpoint has not checked the caller's permissions");
-        }
-        return response;
-    }
-
-    private Optional<Future<Void>> disconnected() {
-        if (!isLongPoll) {
-            return Optional.empty();
-        }
+    private ApiRequest.Waiting untilDisconnected() {
         Promise<Void> disconnected = Promise.promise();
         request.response().closeHandler(disconnected::tryComplete);
-        return Optional.of(disconnected.future());
+        return new ApiRequest.Waiting(0, Optional.of(disconnected.future()));
     }
 
     private Future<byte[]> readBody(BodyFraming framing, int limit) {
         if (framing.isEmpty()) {
             return Future.succeededFuture(new byte[0]);
         }
-        long millis = server.settings.timeouts().bodyMillis();
-        return RequestBodyReader.read(request, framing, limit, ticket, server.vertx, millis);
+        return unlessRevoked(
+                RequestBodyReader.read(request, framing, limit, server).andThen((body, failure) -> {
+                    ticket.resize(failure == null ? body.length : 0);
+                }));
     }
 
-    /** A read fails if its response does not fit in memory. A write must not fail here: it has already taken effect. */
-    private ApiResponse reserveMemory(ApiResponse response) {
-        int bytes = response.body().length;
-        if (request.method().equals(HttpMethod.GET) && (accessesKeys || bytes > LARGE_STATUS_BYTES)) {
-            ticket.reserveResponse(bytes);
+    /**
+     * A read of keys fails if its response does not fit in memory. A write must not fail here, because it has already
+     * taken effect. Operators need the status of the cluster most during overload.
+     */
+    private ApiResponse reserveMemory(Route found, ApiResponse response) {
+        if (request.method().equals(HttpMethod.GET) && found.kind() == Route.Kind.DATA) {
+            ticket.reserveResponse(response.body().length);
         }
         return response;
     }
@@ -211,32 +187,17 @@ final class HttpExchange {
     }
 
     private void respond(ApiResponse response) {
-        // A client that reads slowly still holds memory, but not a request slot.
-        ticket.releaseSlot();
-        ticket.resize(response.body().length);
-        if (response.stream().isPresent() || !ResponseWriter.hasUnsentResponses(request)) {
-            send(response);
-        } else if (server.limiter.isFull()) {
-            // Even error responses pile up if the client keeps sending without reading.
-            ResponseWriter.abort(request);
-            ticket.release();
-        } else {
-            // Sending starts the next pipelined request, so let other connections run first.
-            server.vertx.setTimer(1, later -> send(response));
-        }
-    }
-
-    private void send(ApiResponse response) {
+        // From here on, the connection counts the response.
+        ticket.release();
         if (request.response().headWritten()) {
             // The body could not be decoded, and another exchange has already sent the error.
-            ticket.release();
             return;
         }
         int status = response.status();
-        Future<Void> ended = server.writer.send(request, response).onComplete(sent -> {
-            ticket.release();
-            server.telemetry.recordRequest(route, request.method().name(), status, System.nanoTime() - startNanos);
-        });
+        Future<Void> ended = server.writer
+                .send(request, response)
+                .onComplete(sent ->
+                        server.telemetry.recordRequest(route, request.method().name(), status, System.nanoTime() - startNanos));
         response.stream().ifPresent(stream -> endWhenRevoked(stream, ended));
     }
 

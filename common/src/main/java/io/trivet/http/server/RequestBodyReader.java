@@ -1,6 +1,6 @@
 package io.trivet.http.server;
 
-import io.trivet.http.server.RequestLimiter.Ticket;
+import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -10,45 +10,40 @@ import java.util.Arrays;
 
 /** Reads the whole body of a request, within size, memory and time limits. */
 final class RequestBodyReader {
+    /** The first buffer. Otherwise a few clients could fill the memory by announcing bodies and sending nothing. */
     private static final int MIN_BUFFER_BYTES = 8 << 10;
-    /**
-     * Limits the memory reserved before data arrives. Otherwise a few clients could exhaust it by announcing large
-     * bodies and sending nothing.
-     */
-    private static final int MAX_UPFRONT_BYTES = 8 << 10;
 
     private final HttpServerRequest request;
     private final int limit;
     private final int maxLength;
     private final boolean chunked;
-    private final Ticket ticket;
+    private final RequestMemory memory;
+    private final ClientConnection connection;
     private final Promise<byte[]> result = Promise.promise();
-    private byte[] bytes;
+    private byte[] bytes = new byte[0];
     private int size;
 
-    private RequestBodyReader(HttpServerRequest request, BodyFraming framing, int limit, Ticket ticket) {
+    private RequestBodyReader(HttpServerRequest request, BodyFraming framing, int limit, RequestMemory memory) {
         this.request = request;
         this.limit = limit;
-        this.ticket = ticket;
+        this.memory = memory;
+        this.connection = ClientConnection.of(request.connection());
         this.chunked = framing.length() == BodyFraming.CHUNKED;
         this.maxLength = chunked ? limit : (int) framing.length();
-        this.bytes = new byte[chunked ? 0 : Math.min(maxLength, MAX_UPFRONT_BYTES)];
     }
 
     /** Call {@link BodyFraming#check} first. Throws or fails with a {@link ProblemException}. */
-    static Future<byte[]> read(
-            HttpServerRequest request, BodyFraming framing, int limit, Ticket ticket, Vertx vertx, long timeoutMillis) {
-        ticket.checkRoom(Math.max(0, framing.length()));
-        RequestBodyReader reader = new RequestBodyReader(request, framing, limit, ticket);
-        ticket.reserve(reader.bytes.length);
-        return reader.start(framing, vertx, timeoutMillis);
+    static Future<byte[]> read(HttpServerRequest request, BodyFraming framing, int limit, HttpDispatcher server) {
+        server.memory.checkRoom(0, Math.max(0, framing.length()));
+        return new RequestBodyReader(request, framing, limit, server.memory)
+                .start(framing, server.vertx, server.settings.timeouts().bodyMillis());
     }
 
     private Future<byte[]> start(BodyFraming framing, Vertx vertx, long timeoutMillis) {
         request.handler(this::add);
         request.endHandler(ended -> finish());
-        request.exceptionHandler(broken -> result.tryFail(new ProblemException(
-                ProblemType.MALFORMED_CONTENT, "The request body is incomplete. Nothing was changed.")));
+        request.exceptionHandler(broken -> failIncomplete());
+        connection.onClose(this::failIncomplete);
         if (framing.expectsContinue()) {
             request.response().writeContinue();
         }
@@ -65,6 +60,14 @@ final class RequestBodyReader {
     /** An idle connection may still refer to its last request, which must not keep the body in memory. */
     private void detach() {
         request.handler(null).endHandler(null).exceptionHandler(null);
+        connection.onClose(() -> {});
+        bytes = new byte[0];
+        connection.holdUpload(0);
+    }
+
+    private void failIncomplete() {
+        result.tryFail(new ProblemException(
+                ProblemType.MALFORMED_CONTENT, "The request body is incomplete. Nothing was changed."));
     }
 
     private void add(Buffer more) {
@@ -75,8 +78,8 @@ final class RequestBodyReader {
             makeRoom(more.length());
             more.getBytes(bytes, size);
             size += more.length();
+            connection.holdUpload(bytes.length);
         } catch (ProblemException problem) {
-            bytes = new byte[0];
             result.tryFail(problem);
         }
     }
@@ -87,10 +90,10 @@ final class RequestBodyReader {
         }
         if (size + more > bytes.length) {
             // An announced length is reserved in one step. Otherwise many uploads would each get half and all fail.
-            int room = chunked
+            int room = chunked || size + more <= MIN_BUFFER_BYTES
                     ? Math.min(maxLength, Math.max(Math.max(MIN_BUFFER_BYTES, size + more), 2 * size))
                     : maxLength;
-            ticket.reserve(room - bytes.length);
+            memory.checkRoom(bytes.length, room - bytes.length);
             bytes = Arrays.copyOf(bytes, room);
         }
     }

@@ -1,6 +1,8 @@
 package io.trivet.http.server;
 
-import io.netty.channel.Channel;
+import io.vertx.core.internal.buffer.BufferInternal;
+import io.netty.buffer.Unpooled;
+import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -10,8 +12,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.net.impl.ConnectionBase;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Writes responses with their common headers, and disposes of unread request bodies. */
@@ -72,23 +72,8 @@ final class ResponseWriter {
             }
             return request.response().end();
         }
-        Future<Void> sent = body.length > LargeBody.PIECE_BYTES
-                ? LargeBody.send(request.response(), body)
-                : request.response().end(Buffer.buffer(body));
-        return sent.isComplete()
-                ? sent
-                : sent.timeout(timeouts.bodyMillis(), TimeUnit.MILLISECONDS).onFailure(unread -> abort(request));
-    }
-
-    static boolean hasUnsentResponses(HttpServerRequest request) {
-        Channel channel = ((ConnectionBase) request.connection()).channel();
-        return channel.isOpen()
-                && channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark() - 1_024;
-    }
-
-    /** Closes the connection and drops its unsent bytes. A normal close would wait until the client has read them. */
-    static void abort(HttpServerRequest request) {
-        ((ConnectionBase) request.connection()).channelHandlerContext().close();
+        // Buffer.buffer would copy the body.
+        return request.response().end(BufferInternal.buffer(Unpooled.wrappedBuffer(body)));
     }
 
     private static Future<Void> stream(HttpServerRequest request, ApiResponse.StreamedBody stream) {
@@ -104,7 +89,7 @@ final class ResponseWriter {
             stream.close();
             finished.tryComplete();
         });
-        stream.start(response, () -> abort(request));
+        stream.start(response, ClientConnection.of(request.connection())::abort);
         return finished.future();
     }
 
@@ -149,49 +134,6 @@ final class ResponseWriter {
 
         boolean exists() {
             return this != NONE;
-        }
-    }
-
-    /**
-     * Writes a large body one piece at a time. A single write would copy all of it into off-heap buffers, where it
-     * would stay until the client reads it.
-     */
-    private static final class LargeBody {
-        static final int PIECE_BYTES = 64 << 10;
-
-        private final HttpServerResponse response;
-        private final byte[] body;
-        private final Promise<Void> sent = Promise.promise();
-        private int offset;
-
-        private LargeBody(HttpServerResponse response, byte[] body) {
-            this.response = response;
-            this.body = body;
-        }
-
-        static Future<Void> send(HttpServerResponse response, byte[] body) {
-            LargeBody writer = new LargeBody(response, body);
-            writer.response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
-
-            writer.writePieces();
-            return writer.sent.future();
-        }
-
-        private void writePieces() {
-            while (body.length - offset > PIECE_BYTES) {
-                Future<Void> written = response.write(nextPiece());
-                if (!written.succeeded()) {
-                    written.onSuccess(flushed -> writePieces()).onFailure(sent::tryFail);
-                    return;
-                }
-            }
-            response.end(nextPiece()).onSuccess(sent::tryComplete).onFailure(sent::tryFail);
-        }
-
-        private Buffer nextPiece() {
-            int length = Math.min(PIECE_BYTES, body.length - offset);
-            offset += length;
-            return Buffer.buffer(length).appendBytes(body, offset - length, length);
         }
     }
 }

@@ -79,9 +79,11 @@ public final class KeyValueService {
                 request.header(ApiHeaders.IDEMPOTENCY_KEY).map(RequestFieldParser::idempotencyKey));
     }
 
+    /** Returns the time that the request has left. */
     public long timeoutMillis(ApiRequest request) {
-        return RequestFieldParser.timeoutMillis(
+        long timeoutMillis = RequestFieldParser.timeoutMillis(
                 request.query(), settings.timeouts().requestMillis());
+        return Math.max(1, timeoutMillis - request.waiting().queuedMillis());
     }
 
     public Future<WriteReceipt> write(Bytes key, Action action, ApiRequest request) {

@@ -13,7 +13,7 @@ import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Page;
 import io.trivet.http.backend.WorkerStorageClient;
-import io.trivet.http.server.RequestLimiter;
+import io.trivet.http.server.RequestMemory;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -39,26 +39,26 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
     private static final Action GET_SMALL = new Action.Get(KeyState.Content.LARGE_BYTES);
 
     private final Backend backend;
-    private final RequestLimiter limiter;
+    private final RequestMemory requests;
     private final Scheduler scheduler;
     private final LargeValueQueue writes;
     private final LargeValueQueue reads;
     private final LargeValueQueue pages;
 
-    private LargeValueClassifier(Backend backend, RequestLimiter limiter, Scheduler scheduler, long window) {
+    private LargeValueClassifier(Backend backend, RequestMemory requests, Scheduler scheduler, long window) {
         this.backend = backend;
-        this.limiter = limiter;
+        this.requests = requests;
         this.scheduler = scheduler;
-        this.writes = new LargeValueQueue(scheduler, window, limiter::overloaded);
-        this.reads = new LargeValueQueue(scheduler, window, limiter::overloaded);
-        this.pages = new LargeValueQueue(scheduler, 2 * window, limiter::overloaded);
+        this.writes = new LargeValueQueue(scheduler, window, requests::overloaded);
+        this.reads = new LargeValueQueue(scheduler, window, requests::overloaded);
+        this.pages = new LargeValueQueue(scheduler, 2 * window, requests::overloaded);
     }
 
     /** @param loops the number of event loops that divide the windows among them */
     public static Backend wrap(
-            Backend backend, RequestLimiter limiter, Scheduler scheduler, MemoryBudget memory, int loops) {
+            Backend backend, RequestMemory requests, Scheduler scheduler, MemoryBudget memory, int loops) {
         long window = Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR) / loops;
-        LargeValueClassifier queued = new LargeValueClassifier(backend, limiter, scheduler, window);
+        LargeValueClassifier queued = new LargeValueClassifier(backend, requests, scheduler, window);
         return new Backend(
                 queued, queued, queued, backend.cluster(), backend.admin(), backend.telemetry(), backend.wallClock());
     }
@@ -126,8 +126,8 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
     }
 
     private <T> Future<T> fetch(LargeValueQueue queue, int bytes, long timeoutMillis, LongFunction<Future<T>> fetch) {
-        if (!limiter.newTicket().hasRoomForResponse(bytes)) {
-            return Future.failedFuture(limiter.overloaded());
+        if (!requests.newTicket().hasRoomForResponse(bytes)) {
+            return Future.failedFuture(requests.overloaded());
         }
         return queue.run(
                 bytes, timeoutMillis, millisLeft -> reserveAndFetch(bytes, scheduler.nowMillis() + millisLeft, fetch));
@@ -135,7 +135,7 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
 
     /** Reserves memory before the fetch. If none is free, waits for clients to read earlier responses. */
     private <T> Future<T> reserveAndFetch(int bytes, long deadline, LongFunction<Future<T>> fetch) {
-        RequestLimiter.Ticket ticket = limiter.newTicket();
+        RequestMemory.Ticket ticket = requests.newTicket();
         long millisLeft = Math.max(1, deadline - scheduler.nowMillis());
         if (!ticket.hasRoomForResponse(bytes) && millisLeft > RETRY_MILLIS) {
             return scheduler.delay(RETRY_MILLIS).compose(elapsed -> reserveAndFetch(bytes, deadline, fetch));

@@ -3,36 +3,34 @@ package io.trivet.http.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the request limit follows the latency. */
 class AdaptiveRequestLimitTest {
     private static final int MAX = 4_000;
-    private static final long SLOW_MILLIS = 500;
-    private static final long SLOW = TimeUnit.MILLISECONDS.toNanos(SLOW_MILLIS) + 1;
-    private static final long FAST = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long FAST = 5;
+    private static final long SLOW = AdaptiveRequestLimit.SLOW_MILLIS + 2 * FAST + 1;
 
-    private final AdaptiveRequestLimit throttle = new AdaptiveRequestLimit(MAX, SLOW_MILLIS, 0);
+    private final AdaptiveRequestLimit throttle = new AdaptiveRequestLimit(MAX, 1, 0);
     private long now;
 
     /** Returns the limit after one window with the given numbers of fast and slow operations. */
     private int after(int inFlight, int fast, int slow) {
         done(fast, FAST);
         done(slow, SLOW);
-        now += AdaptiveRequestLimit.WINDOW_NANOS;
-        return throttle.limit(now, inFlight);
+        now += AdaptiveRequestLimit.WINDOW_MILLIS;
+        return throttle.update(now, inFlight);
     }
 
-    private void done(int count, long nanos) {
+    private void done(int count, long millis) {
         for (int i = 0; i < count; i++) {
-            throttle.recordLatency(nanos);
+            throttle.recordLatency(millis);
         }
     }
 
     private void slowDown() {
         for (int i = 0; i < 10; i++) {
-            after(MAX, 0, 100);
+            after(MAX, 1, 100);
         }
     }
 
@@ -44,11 +42,11 @@ class AdaptiveRequestLimitTest {
 
     @Test
     void growsWhileOperationsAreFast() {
-        assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(0, 0));
+        assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.update(0, 0));
         for (int i = 0; i < 10; i++) {
             after(MAX, 100, 9);
         }
-        assertEquals(MAX, throttle.limit(now, MAX));
+        assertEquals(MAX, throttle.update(now, MAX));
     }
 
     @Test
@@ -57,10 +55,32 @@ class AdaptiveRequestLimitTest {
         int limit = after(MAX, 10, 100);
         for (int i = 0; i < 6; i++) {
             assertTrue(after(limit, 10, 100) < limit);
-            limit = throttle.limit(now, limit);
+            limit = throttle.update(now, limit);
         }
         assertEquals(AdaptiveRequestLimit.MIN_LIMIT, after(limit, 10, 100));
         assertEquals(AdaptiveRequestLimit.MIN_LIMIT, after(limit, 10, 100));
+    }
+
+    /** With 150 ms between the zones, every operation needs one or two round trips. */
+    @Test
+    void distanceIsNotOverload() {
+        int limit = AdaptiveRequestLimit.INITIAL_LIMIT;
+        for (int i = 0; i < 30; i++) {
+            done(30, 155);
+            done(70, 310);
+            limit = after(limit, 0, 0);
+        }
+        assertEquals(MAX, limit);
+    }
+
+    @Test
+    void aDelayThatGrowsWithTheLoadIsOverload() {
+        int limit = AdaptiveRequestLimit.INITIAL_LIMIT;
+        for (int i = 0; i < 100; i++) {
+            done(100, 10L * limit);
+            limit = after(limit, 0, 0);
+            assertTrue(limit <= AdaptiveRequestLimit.INITIAL_LIMIT);
+        }
     }
 
     @Test
@@ -94,15 +114,15 @@ class AdaptiveRequestLimitTest {
     @Test
     void recoversWhileIdle() {
         slowDown();
-        now += 40 * AdaptiveRequestLimit.WINDOW_NANOS;
-        assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now, 0));
+        now += 40 * AdaptiveRequestLimit.WINDOW_MILLIS;
+        assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.update(now, 0));
     }
 
     @Test
     void ignoresAnOldSlowWindow() {
         done(100, SLOW);
-        now += 41 * AdaptiveRequestLimit.WINDOW_NANOS;
-        assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now, 0));
+        now += 41 * AdaptiveRequestLimit.WINDOW_MILLIS;
+        assertEquals(AdaptiveRequestLimit.INITIAL_LIMIT, throttle.update(now, 0));
     }
 
     /** This happens while all requests are waiting for their deadline. */
@@ -122,15 +142,15 @@ class AdaptiveRequestLimitTest {
     void isConstantWithinAWindow() {
         done(100, SLOW);
         assertEquals(
-                AdaptiveRequestLimit.INITIAL_LIMIT, throttle.limit(now + AdaptiveRequestLimit.WINDOW_NANOS - 1, MAX));
+                AdaptiveRequestLimit.INITIAL_LIMIT, throttle.update(now + AdaptiveRequestLimit.WINDOW_MILLIS - 1, MAX));
     }
 
     @Test
     void respectsAMaximumBelowTheUsualMinimum() {
-        AdaptiveRequestLimit low = new AdaptiveRequestLimit(5, SLOW_MILLIS, 0);
+        AdaptiveRequestLimit low = new AdaptiveRequestLimit(5, 1, 0);
         for (int i = 0; i < 100; i++) {
             low.recordLatency(SLOW);
         }
-        assertEquals(5, low.limit(AdaptiveRequestLimit.WINDOW_NANOS, 5));
+        assertEquals(5, low.update(AdaptiveRequestLimit.WINDOW_MILLIS, 5));
     }
 }

@@ -1,0 +1,110 @@
+package io.trivet.http.server;
+
+import io.trivet.core.data.KeyState;
+import io.trivet.http.connection.ConnectionBudget;
+import io.trivet.memory.MemoryBudget;
+import io.trivet.memory.MemoryBudget.Priority;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the memory of the requests that a node is working on, and decides whether a body fits. Bytes that wait for a
+ * client belong to the {@link ConnectionBudget} instead. All event loops share one instance.
+ */
+public final class RequestMemory {
+    /** Large responses leave 1/16 of the connections' memory to small ones. */
+    private static final int SMALL_RESERVE_DIVISOR = 16;
+
+    /** Large uploads leave 1/6 of that memory to responses. Otherwise a read could fail after its value was fetched. */
+    private static final int RESPONSE_RESERVE_DIVISOR = 6;
+
+    /** Requests above this size are bulk work, which has a lower priority than single values. */
+    private static final int BULK_BYTES = 3 << 20;
+
+    private final MemoryBudget memory;
+    private final ConnectionBudget connections;
+    private final AtomicLong refused = new AtomicLong();
+
+    public RequestMemory(MemoryBudget memory, ConnectionBudget connections) {
+        this.memory = memory;
+        this.connections = connections;
+    }
+
+    public long bytes() {
+        return memory.used();
+    }
+
+    public long refused() {
+        return refused.get();
+    }
+
+    public Ticket newTicket() {
+        return new Ticket();
+    }
+
+    public ProblemException overloaded() {
+        refused.incrementAndGet();
+        return new ProblemException(
+                ProblemType.OVERLOADED,
+                "This node is overloaded. Nothing was changed. Retry in a second, or use another node.");
+    }
+
+    /** Throws if a request that holds {@code held} bytes may not grow by {@code more}. */
+    void checkRoom(long held, long more) {
+        if (!fits(held, more, held + more > BULK_BYTES ? Priority.BULK : Priority.NEW_REQUEST)) {
+            throw overloaded();
+        }
+    }
+
+    /**
+     * A large body must also fit into the connections' memory, because it waits there for its client. Otherwise the
+     * bodies of ordinary clients would push each other out.
+     */
+    private boolean fits(long held, long more, Priority priorityIfLarge) {
+        if (held + more <= KeyState.Content.LARGE_BYTES) {
+            return memory.hasRoom(more, Priority.SMALL);
+        }
+        int divisor = priorityIfLarge == Priority.RESPONSE ? SMALL_RESERVE_DIVISOR : RESPONSE_RESERVE_DIVISOR;
+        long room = connections.limit() - connections.limit() / divisor - connections.used() - memory.used();
+        long missing = more - Math.min(room, memory.room(priorityIfLarge));
+        return missing <= 0 || memory.used() + more <= memory.limit() && connections.tryFree(missing);
+    }
+
+    /** The memory that one request holds. Use it only on the request's event loop. */
+    public final class Ticket {
+        private long heldBytes;
+        private boolean released;
+
+        private Ticket() {}
+
+        public boolean hasRoomForResponse(long more) {
+            return fits(heldBytes, more, Priority.RESPONSE);
+        }
+
+        /** Reserves memory for incoming data, or throws. */
+        public void reserve(long more) {
+            checkRoom(heldBytes, more);
+            resize(heldBytes + more);
+        }
+
+        /** Reserves memory for a response, or throws. */
+        public void reserveResponse(long more) {
+            if (!hasRoomForResponse(more)) {
+                throw overloaded();
+            }
+            resize(heldBytes + more);
+        }
+
+        /** Sets the reservation without checking the limit, for bytes that are already allocated. */
+        void resize(long bytes) {
+            if (!released) {
+                memory.reserve(bytes - heldBytes);
+                heldBytes = bytes;
+            }
+        }
+
+        public void release() {
+            resize(0);
+            released = true;
+        }
+    }
+}

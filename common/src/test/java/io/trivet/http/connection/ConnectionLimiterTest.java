@@ -1,0 +1,74 @@
+package io.trivet.http.connection;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.NetUtil;
+import io.trivet.http.backend.HttpApiSettings.Capacity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the limits without sockets. Real connections would come from loopback, which is exempt. */
+class ConnectionLimiterTest {
+    private static final long AFTER_GRACE = 2 * ConnectionLimiter.GRACE_NANOS;
+
+    private final ConnectionLimiter limiter = new ConnectionLimiter(new Capacity(1, 1, 6));
+    private final long start = System.nanoTime();
+
+    private Optional<ConnectionAccount> admit(ConnectionAccount account, String ip, long nowNanos) {
+        return limiter.admit(account, NetUtil.createInetAddressFromIpAddressString(ip), nowNanos);
+    }
+
+    private static ConnectionAccount newAccount() {
+        return new ConnectionAccount(new EmbeddedChannel());
+    }
+
+    private List<ConnectionAccount> admitUpToTen(String ip) {
+        List<ConnectionAccount> admitted = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            ConnectionAccount account = newAccount();
+            if (admit(account, ip, start).isEmpty()) {
+                admitted.add(account);
+            }
+        }
+        return admitted;
+    }
+
+    @Test
+    void oneAddressGetsHalfOfTheConnections() {
+        assertEquals(3, admitUpToTen("192.0.2.1").size());
+        assertEquals(3, admitUpToTen("2001:db8::1").size());
+        assertEquals(0, admitUpToTen("192.0.2.2").size());
+    }
+
+    @Test
+    void aClosedConnectionMakesRoomForItsAddress() {
+        limiter.release(admitUpToTen("192.0.2.1").get(0));
+        assertEquals(1, admitUpToTen("192.0.2.1").size());
+    }
+
+    @Test
+    void loopbackIsExemptFromTheLimitPerAddress() {
+        assertEquals(6, admitUpToTen("::1").size());
+    }
+
+    @Test
+    void aNewcomerReplacesASilentStrangerButOnlyLoopbackReplacesAUser() {
+        List<ConnectionAccount> open = admitUpToTen("192.0.2.1");
+        open.addAll(admitUpToTen("192.0.2.2"));
+        open.subList(0, 5).forEach(ConnectionAccount::trust);
+        ConnectionAccount user = newAccount();
+        user.trust();
+        ConnectionAccount late = newAccount();
+        long later = System.nanoTime() + AFTER_GRACE;
+
+        assertEquals(Optional.of(late), admit(late, "192.0.2.1", later), "a full address replaces only its own");
+        assertEquals(Optional.of(open.get(5)), admit(user, "192.0.2.3", later));
+        assertEquals(Optional.of(late), admit(late, "192.0.2.3", later));
+        assertTrue(open.contains(admit(late, "127.0.0.1", later).orElseThrow()));
+        assertEquals(6, limiter.open());
+    }
+}
