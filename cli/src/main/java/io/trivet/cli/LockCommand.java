@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,7 +59,7 @@ final class LockCommand extends ClientCommand {
             names = "--kill-after",
             paramLabel = "TIME",
             converter = DurationArgument.class,
-            description = "The time between TERM and KILL. Default: a tenth of the lease.")
+            description = "The time between TERM and KILL, up to a fifth of the lease. Default: a tenth.")
     private Duration killAfter;
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the lock's keys. Default: locks/.")
@@ -70,6 +71,11 @@ final class LockCommand extends ClientCommand {
         int separator = arguments.indexOf("--");
         if (separator < 0 || separator >= arguments.size() - command.size()) {
             throw CliFailure.usage("Put -- before the command, so that trivet does not take the command's options.");
+        }
+        // The client reports a loss a fifth of the lease before the next holder can start.
+        if (killAfter != null && killAfter.compareTo(leaseLength.dividedBy(5)) > 0) {
+            throw CliFailure.usage("--kill-after must be at most a fifth of --lease. Otherwise the next holder could"
+                    + " start while the command still runs. Use a longer lease.");
         }
         String owner = System.getProperty("user.name") + ", process "
                 + ProcessHandle.current().pid();
@@ -117,11 +123,14 @@ final class LockCommand extends ClientCommand {
         CompletableFuture<Integer> exit = child.exitCode();
         CompletableFuture.anyOf(exit, lost).join();
         boolean held = lease.isHeld();
-        child.stop(killAfter == null ? leaseLength.dividedBy(10) : killAfter);
+        List<ProcessHandle> survivors = child.stop(killAfter == null ? leaseLength.dividedBy(10) : killAfter);
         if (!held) {
-            throw new CliFailure(
-                    CliFailure.LOCK_LOST,
-                    lost.getNow("The lock is lost.") + " The command has ended, and its work may be incomplete.");
+            String outcome =
+                    survivors.isEmpty() ? "The command has ended, and its work may be incomplete." : describe(survivors);
+            throw new CliFailure(CliFailure.LOCK_LOST, lost.getNow("The lock is lost.") + " " + outcome);
+        }
+        if (!survivors.isEmpty()) {
+            streams.tell(describe(survivors));
         }
         try {
             lease.release().await();
@@ -129,5 +138,11 @@ final class LockCommand extends ClientCommand {
             streams.tell("The lock may stay taken until its lease expires. " + failure.getMessage());
         }
         return exit.join();
+    }
+
+    private static String describe(List<ProcessHandle> survivors) {
+        String ids = survivors.stream().map(process -> "" + process.pid()).collect(Collectors.joining(" "));
+        return "These processes of the command could not be stopped, and still run without the lock: " + ids
+                + ". They may belong to another user. Stop them yourself.";
     }
 }

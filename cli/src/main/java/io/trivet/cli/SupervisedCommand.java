@@ -4,11 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A child process that shares the standard streams of this process, and must not outlive a lock. */
 final class SupervisedCommand {
@@ -20,11 +17,7 @@ final class SupervisedCommand {
         kill -s TERM "$pid"
         """;
 
-    private static final long POLL_MILLIS = 50;
-
-    /** Remembers descendants, because a process leaves the tree when its parent ends. Parents come first. */
-    private final Set<ProcessHandle> tree = new LinkedHashSet<>();
-
+    private final ProcessTree tree;
     private final Process relay;
     private final PrintWriter relayInput;
     private final Process process;
@@ -45,7 +38,7 @@ final class SupervisedCommand {
             throw new CliFailure(CliFailure.CANNOT_RUN, failure.getMessage());
         }
         relayInput.println(process.pid());
-        tree.add(process.toHandle());
+        tree = new ProcessTree(process.toHandle());
     }
 
     CompletableFuture<Integer> exitCode() {
@@ -53,37 +46,20 @@ final class SupervisedCommand {
     }
 
     synchronized void send(ProcessSignal signal) {
-        refreshTree();
+        tree.refresh();
         if (process.isAlive()) {
             relayInput.println(signal.name());
         }
     }
 
-    /** Stops the command if it still runs, its descendants, and the descendants that it had at an earlier signal. */
-    synchronized void stop(Duration killAfter) {
-        long deadline = System.nanoTime() + killAfter.toNanos();
-        refreshTree();
-        tree.forEach(ProcessHandle::destroy);
-        while (!tree.isEmpty() && deadline - System.nanoTime() > 0) {
-            tree.iterator()
-                    .next()
-                    .onExit()
-                    .completeOnTimeout(null, POLL_MILLIS, TimeUnit.MILLISECONDS)
-                    .join();
-            refreshTree();
-        }
-        tree.forEach(ProcessHandle::destroyForcibly);
+    /**
+     * Stops the command if it still runs, its descendants, and the descendants that it had at an earlier signal.
+     *
+     * @return the processes that could not be stopped
+     */
+    synchronized List<ProcessHandle> stop(Duration killAfter) {
+        List<ProcessHandle> survivors = tree.stop(killAfter);
         relay.destroyForcibly();
-    }
-
-    private void refreshTree() {
-        tree.removeIf(member -> !member.isAlive());
-        Set<ProcessHandle> found = new LinkedHashSet<>();
-        for (ProcessHandle member : tree) {
-            if (found.add(member)) {
-                member.descendants().forEach(found::add);
-            }
-        }
-        tree.addAll(found);
+        return survivors;
     }
 }

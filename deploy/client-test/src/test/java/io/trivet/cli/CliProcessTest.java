@@ -2,6 +2,7 @@ package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
@@ -50,14 +51,20 @@ class CliProcessTest {
 
     @AfterEach
     void stop() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        if (process != null) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
     }
 
     private BufferedReader start(String arguments) throws IOException {
+        return start("", arguments);
+    }
+
+    private BufferedReader start(String wrapper, String arguments) throws IOException {
         // Unlike that of Java's own pipe, the output of cat ends only when every writer has ended.
         Files.writeString(
-                home.resolve("run"), "set -o pipefail; bin/trivet --timeout 30s " + arguments + " 2>&1 | cat");
+                home.resolve("run"), "set -o pipefail; " + wrapper + " bin/trivet --timeout 30s " + arguments + " 2>&1 | cat");
         ProcessBuilder builder = new ProcessBuilder("bash", "run").directory(home.toFile());
         builder.environment().keySet().retainAll(Set.of("PATH"));
         builder.environment()
@@ -94,6 +101,25 @@ class CliProcessTest {
         BufferedReader out = start("lock a --lease 6s -- sh -c '(trap \"\" TERM; echo started; sleep 300) & wait'");
         assertEquals("started", out.readLine());
         cluster.clear();
+        assertEquals(7, process.waitFor());
+    }
+
+    /** Root without the capability to kill may not signal the processes of other users. */
+    @Test
+    void aLostLockNamesAProcessThatCannotBeStopped(TrivetCluster cluster) throws Exception {
+        String mayNotKill = "setpriv --bounding-set=-kill --inh-caps=-kill";
+        String otherUser = "setpriv --reuid=65534";
+        Process trial = new ProcessBuilder("sh", "-c", mayNotKill + " " + otherUser + " true").start();
+        assumeTrue(trial.waitFor() == 0, "needs root and setpriv");
+        BufferedReader out = start(mayNotKill, "lock a --lease 6s -- " + otherUser + " sh -c 'echo $$; exec sleep 300'");
+        ProcessHandle survivor = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
+        try {
+            cluster.clear();
+            String message = out.readLine();
+            assertTrue(message.contains("still run without the lock: " + survivor.pid() + "."), message);
+        } finally {
+            survivor.destroyForcibly();
+        }
         assertEquals(7, process.waitFor());
     }
 
