@@ -9,23 +9,33 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations in the format of the HTTP API. */
 final class DurationArgument implements ITypeConverter<Duration> {
+    private static final Duration MAX = Duration.ofDays(36_500);
+
     @Override
     public Duration convert(String text) {
-        Matcher parts = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)").matcher(text.equals("0") ? "0s" : text);
-        if (!parts.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s, 5m, 2h or 7d.");
-        }
-        ChronoUnit unit = switch (parts.group(2)) {
+        Matcher part = Pattern.compile("\\G(\\d{1,15})(ms|s|m|h|d)").matcher(text.equals("0") ? "0s" : text);
+        Duration sum = Duration.ZERO;
+        do {
+            if (!part.find()) {
+                throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s, 1h30m or 7d.");
+            }
+            long number = Long.parseLong(part.group(1));
+            Duration unit = unit(part.group(2)).getDuration();
+            if (number > MAX.minus(sum).toMillis() / unit.toMillis()) {
+                throw new TypeConversionException("'" + text + "' is longer than 36500d.");
+            }
+            sum = sum.plusMillis(number * unit.toMillis());
+        } while (part.end() < part.regionEnd());
+        return sum;
+    }
+
+    private static ChronoUnit unit(String symbol) {
+        return switch (symbol) {
             case "ms" -> ChronoUnit.MILLIS;
             case "s" -> ChronoUnit.SECONDS;
             case "m" -> ChronoUnit.MINUTES;
             case "h" -> ChronoUnit.HOURS;
             default -> ChronoUnit.DAYS;
         };
-        Duration duration = Duration.of(Long.parseLong(parts.group(1)), unit);
-        if (duration.toDays() > 36_500) {
-            throw new TypeConversionException("'" + text + "' is longer than 36500d.");
-        }
-        return duration;
     }
 }

@@ -15,7 +15,7 @@ info:
 
     A key is 1 to 1,024 bytes of UTF-8 and may contain slashes. Everything after `/v1/kv/` is the key, percent-decoded
     once and not normalized. A plus sign is literal in a path, but means a space in a query. Unknown query parameters
-    are rejected. A duration is an integer with a unit: `ms`, `s`, `m`, `h` or `d`.
+    are rejected. A duration is an integer with a unit: `ms`, `s`, `m`, `h` or `d`. Several add up, as in `1h30m`.
 
     Errors are returned as `application/problem+json`. After a 4xx or 503, the request has changed nothing. After a 500
     or 504, the outcome is unknown. Retry a 504 within 30 s, with the value of `Trivet-Operation` as `Idempotency-Key`.
@@ -1153,13 +1153,13 @@ components:
       name: timeout
       in: query
       description: The time limit, from 100ms to 30s
-      schema: { type: string, pattern: '^[0-9]{1,15}(ms|s|m|h|d)$', default: 5s }
+      schema: { type: string, pattern: '^([0-9]{1,15}(ms|s|m|h|d))+$', default: 5s }
       example: 500ms
     Ttl:
       name: ttl
       in: query
       description: The time to live, from 1ms to 36500d
-      schema: { type: string, pattern: '^[0-9]{1,15}(ms|s|m|h|d)$' }
+      schema: { type: string, pattern: '^([0-9]{1,15}(ms|s|m|h|d))+$' }
       example: 60s
     Acks:
       name: acks

@@ -3,6 +3,7 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.http.service.RequestFieldParser;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +128,15 @@ class CounterAndTtlTest {
     @ValueSource(strings = {"1ms", "1s", "1m", "1h", "1d", "36500d"})
     void acceptsEveryUnit(String ttl) {
         SERVER.put("/v1/kv/a?ttl=" + ttl, "1").is(201);
+    }
+
+    @Test
+    void thePartsOfADurationAddUp() {
+        assertEquals(5_400_005, RequestFieldParser.ttlMillis("1h30m5ms"));
+        SERVER.put("/v1/kv/a?ttl=1h30m", "1").is(201);
+        SERVER.put("/v1/kv/a?ttl=1h30", "1").problem(400, "malformed-parameter");
+        SERVER.put("/v1/kv/a?ttl=1h-30m", "1").problem(400, "malformed-parameter");
+        SERVER.put("/v1/kv/a?ttl=36500d1ms", "1").problem(400, "malformed-parameter");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.trivet.http.server.StrictDecoding;
 import io.vertx.core.http.HttpHeaders;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses and validates the keys, durations, media types and idempotency keys in requests. */
@@ -27,10 +28,10 @@ public final class RequestFieldParser {
     private static final Pattern MEDIA_TYPE = Pattern.compile(
             TOKEN + "/" + TOKEN + "(?:[ \\t]*+;[ \\t]*+(?:" + TOKEN + "=(?:" + TOKEN + "|" + QUOTED + "))?+)*+");
 
-    private static final int MAX_DURATION_DIGITS = 15;
+    private static final Pattern DURATION_PART = Pattern.compile("\\G([0-9]{1,15})(ms|s|m|h|d)");
     private static final long MIN_TIMEOUT_MILLIS = 100;
     private static final long MAX_TIMEOUT_MILLIS = 30_000;
-    private static final long MAX_TTL_MILLIS = toMillis(36_500, "d");
+    private static final long MAX_TTL_MILLIS = 36_500 * unitMillis("d");
 
     private RequestFieldParser() {}
 
@@ -71,7 +72,7 @@ public final class RequestFieldParser {
     }
 
     public static long ttlMillis(String text) {
-        return parseDuration("ttl", text, 1, MAX_TTL_MILLIS, "such as 60s, between 1ms and 36500d");
+        return parseDuration("ttl", text, 1, MAX_TTL_MILLIS, "such as 60s or 1h30m, between 1ms and 36500d");
     }
 
     public static long timeoutMillis(QueryParameters query, long defaultMillis) {
@@ -91,32 +92,41 @@ public final class RequestFieldParser {
     }
 
     private static long parseDuration(String name, String text, long min, long max, String range) {
-        int digits = 0;
-        while (digits < Math.min(text.length(), MAX_DURATION_DIGITS)
-                && text.charAt(digits) >= '0'
-                && text.charAt(digits) <= '9') {
-            digits++;
-        }
-        long millis = digits == 0 ? -1 : toMillis(Long.parseLong(text, 0, digits, 10), text.substring(digits));
+        long millis = sumOfParts(text, max);
         if (millis < min || millis > max) {
             throw new ProblemException(
                     ProblemType.MALFORMED_PARAMETER,
-                    "'" + name + "' must be an integer with a unit (ms, s, m, h or d), " + range + ".");
+                    "'" + name + "' must be one or more integers with a unit (ms, s, m, h or d), " + range + ".");
         }
         return millis;
     }
 
-    /** Returns -1 for an unknown unit, and on overflow. */
-    private static long toMillis(long number, String unit) {
-        long factor = switch (unit) {
+    /** Returns -1 for a malformed duration, and for one above the maximum. */
+    private static long sumOfParts(String text, long max) {
+        Matcher part = DURATION_PART.matcher(text);
+        long sum = 0;
+        while (part.find()) {
+            long number = Long.parseLong(part.group(1));
+            long unit = unitMillis(part.group(2));
+            if (number > (max - sum) / unit) {
+                return -1;
+            }
+            sum += number * unit;
+            if (part.end() == text.length()) {
+                return sum;
+            }
+        }
+        return -1;
+    }
+
+    private static long unitMillis(String unit) {
+        return switch (unit) {
             case "ms" -> 1;
             case "s" -> 1_000;
             case "m" -> 60_000;
             case "h" -> 3_600_000;
-            case "d" -> 86_400_000;
-            default -> 0;
+            default -> 86_400_000;
         };
-        return factor == 0 || number > Long.MAX_VALUE / factor ? -1 : number * factor;
     }
 
     public static String mediaType(ApiRequest request) {

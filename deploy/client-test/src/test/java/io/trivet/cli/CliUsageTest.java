@@ -1,0 +1,27 @@
+package io.trivet.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the parsing of arguments, which needs no cluster. */
+class CliUsageTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        put a --ttl 1h3 | Invalid value for option '--ttl': '1h3' is not a duration such as 500ms, 30s, 1h30m or 7d.
+        put a --ttl 36500d1ms | Invalid value for option '--ttl': '36500d1ms' is longer than 36500d.
+        """)
+    void explainsWrongUsage(String line, String message) {
+        String err = CliRun.of("http://127.0.0.1:1", "", new byte[0], line).exits(2).err();
+        assertEquals(message, err.substring(0, err.indexOf("\nSee '")).replace('\n', ' '));
+    }
+
+    @Test
+    void thePartsOfADurationAddUp() {
+        assertEquals(Duration.ofMinutes(90).plusMillis(5), new DurationArgument().convert("1h30m5ms"));
+        assertEquals(Duration.ZERO, new DurationArgument().convert("0"));
+    }
+}
