@@ -1,8 +1,10 @@
 package io.trivet.cli;
 
+import io.trivet.client.ConditionFailedException;
 import io.trivet.client.KeyValue;
 import io.trivet.client.WriteOptions;
 import io.trivet.client.WriteResult;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedInputStream;
@@ -48,6 +50,20 @@ final class KeyCommands {
             return new WriteOptions()
                     .setIfMatch(bare ? '"' + ifMatch + '"' : ifMatch)
                     .setIdempotencyKey(idempotencyKey);
+        }
+
+        /** The server's message about a failed condition names HTTP headers, and covers all conditions at once. */
+        <T> T await(Future<T> write) {
+            try {
+                return write.await();
+            } catch (ConditionFailedException failure) {
+                String state = failure.currentEtag()
+                        .map(etag -> ifMatch == null ? "already exists" : "has another ETag: " + etag)
+                        .orElse("does not exist");
+                throw new CliFailure(
+                        CliFailure.CONDITION_FAILED,
+                        "The key '" + PrintableText.line(key) + "' " + state + ". Nothing was changed.");
+            }
         }
     }
 
@@ -129,7 +145,7 @@ final class KeyCommands {
                 throw CliFailure.usage("Give either --if-absent or --if-match, not both.");
             }
             WriteResult result =
-                    (value == null ? client.put(key, readValue(), options) : client.put(key, value, options)).await();
+                    await(value == null ? client.put(key, readValue(), options) : client.put(key, value, options));
             return done(
                     JsonObject.of(
                             "key",
@@ -168,7 +184,7 @@ final class KeyCommands {
     static final class Delete extends Write {
         @Override
         int run() {
-            if (!client.delete(key, options()).await()) {
+            if (!await(client.delete(key, options()))) {
                 throw notFound();
             }
             return done(JsonObject.of("key", key, "deleted", true), "Deleted '" + key + "'.");
@@ -184,7 +200,7 @@ final class KeyCommands {
 
         @Override
         int run() {
-            long sum = client.increment(key, amount, options()).await();
+            long sum = await(client.increment(key, amount, options()));
             if (shared.json()) {
                 streams.printJson(JsonObject.of("key", key, "value", sum));
             } else {

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses the arguments, runs one command, and turns its failure into a message and an exit code. */
 @Command(
@@ -84,12 +83,7 @@ public final class TrivetCli {
                     ? remote.execute(runtime, environment, streams)
                     : parser.getExecutionStrategy().execute(parser.getParseResult());
         } catch (ParameterException wrong) {
-            streams.tell(wrong.getMessage());
-            if (wrong instanceof UnmatchedArgumentException unmatched
-                    && !unmatched.getSuggestions().isEmpty()) {
-                streams.tell("Did you mean '" + unmatched.getSuggestions().get(0) + "'?");
-            }
-            streams.tell("See '" + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
+            streams.tell(UsageMessage.of(wrong));
             return CliFailure.USAGE;
         } catch (TrivetException failure) {
             return report(CliFailure.of(failure));

@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,10 @@ final class FailedAttempts {
         Throwable cause = failure;
         for (int depth = 0; depth < 10 && cause.getCause() != null; depth++) {
             cause = cause.getCause();
+        }
+        if (cause instanceof NotSslRecordException) {
+            // Netty's message is a hex dump of the response.
+            return Problem.local(Problem.UNREACHABLE, "TLS failed: the port does not use TLS; its URL may need http://");
         }
         String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         return Problem.local(Problem.UNREACHABLE, failure instanceof SSLException ? "TLS failed: " + text : text);

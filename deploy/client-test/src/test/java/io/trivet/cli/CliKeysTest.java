@@ -60,11 +60,24 @@ class CliKeysTest {
         trivet("get a").exits(3);
         trivet("delete a").exits(3);
         String etag = trivet("put a x --if-absent -o json").json().getString("etag");
-        trivet("put a y --if-absent").exits(4);
+        assertEquals(
+                "The key 'a' already exists. Nothing was changed.\n",
+                trivet("put a y --if-absent").exits(4).err());
+        assertTrue(trivet("put b y --if-match *").exits(4).err().contains("'b' does not exist"));
         trivet("increment a").exits(5);
         trivet("put a 7 --if-match " + etag.replace("\"", "")).exits(0);
-        trivet("delete a --if-match " + etag).exits(4);
+        assertTrue(trivet("delete a --if-match " + etag).exits(4).err().contains("has another ETag"));
         assertEquals("2\n", trivet("increment a -5").out());
+    }
+
+    @Test
+    void explainsHttpsToAPlainPort() {
+        String err;
+        // On a busy machine, the timeout can pass before the handshake fails.
+        do {
+            err = trivet("get a --timeout 500ms --url " + url.replace("http:", "https:")).exits(5).err();
+        } while (!err.contains("TLS"));
+        assertTrue(err.contains("(TLS failed: the port does not use TLS; its URL may need http://)"), err);
     }
 
     @Test

@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CliUsageTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        gte nope | Unknown command 'gte'. Did you mean 'get'?
+        set a b | Unknown command 'set'. Did you mean 'put'?
+        incr a | Unknown command 'incr'. Did you mean 'increment'?
+        stauts | Unknown command 'stauts'. Did you mean 'status'?
+        frobnicate | Unknown command 'frobnicate'.
+        put a 1 --tll=1h | Unknown option '--tll'. Did you mean '--ttl'?
+        increment n 1.5 | Invalid value for AMOUNT: '1.5' is not a 64-bit integer.
         put a --ttl 1h3 | Invalid value for option '--ttl': '1h3' is not a duration such as 500ms, 30s, 1h30m or 7d.
         put a --ttl 36500d1ms | Invalid value for option '--ttl': '36500d1ms' is longer than 36500d.
         """)
