@@ -27,10 +27,13 @@ final class MoveProgressBar implements AutoCloseable {
                         : "Moved " + count + ".");
     }
 
-    /** Without a last line, a log would end with moves that seem unfinished. */
+    /** Without a last line, a log would end with moves that seem unfinished, or would stay empty. */
     void finish() {
         if (total > 0) {
             update(0, null);
+        } else {
+            close();
+            streams.tell("No partitions are left to move.");
         }
     }
 

@@ -37,10 +37,11 @@ class CliAdminTest {
             // The first response is older than the command, so its lack of replicas means nothing.
             int version = polls.incrementAndGet();
             JsonObject worker = JsonObject.of("name", "w4", "replicas", version == 2 ? 9 : 0);
+            JsonObject progress = JsonObject.of("moving", 0, "waiting", 0, "unavailable", 0);
             response.end(
-                    JsonObject.of("map_version", version, "progress", JsonObject.of(), "nodes", JsonArray.of(worker))
+                    JsonObject.of("map_version", version, "progress", progress, "nodes", JsonArray.of(worker))
                             .encode());
-        } else if (request.path().endsWith("/drain") || body.contains("the-id")) {
+        } else if (request.path().matches(".*/(drain|rebalance)") || body.contains("the-id")) {
             accepted.incrementAndGet();
             response.setStatusCode(202).end("{\"map_version\":2}");
         } else {
@@ -78,6 +79,11 @@ class CliAdminTest {
     void drainWaitsUntilTheWorkerIsEmpty() {
         trivet("2", "", "drain w4").exits(0);
         assertTrue(polls.get() >= 3);
+    }
+
+    @Test
+    void aCommandWithoutMovesSaysSo() {
+        assertEquals("No partitions are left to move.\n", trivet("", "", "rebalance").exits(0).err());
     }
 
     @Test

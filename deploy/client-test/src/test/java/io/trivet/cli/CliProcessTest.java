@@ -1,6 +1,7 @@
 package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(TrivetExtension.class)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CliProcessTest {
+    private static final String FIRST_RUN =
+            "Optimizing the startup time. This takes some seconds, and happens only once.";
+
     private final String url;
     private Process process;
 
@@ -64,7 +68,7 @@ class CliProcessTest {
     private BufferedReader start(String wrapper, String arguments) throws IOException {
         // Unlike that of Java's own pipe, the output of cat ends only when every writer has ended.
         Files.writeString(
-                home.resolve("run"), "set -o pipefail; " + wrapper + " bin/trivet --timeout 30s " + arguments + " 2>&1 | cat");
+                home.resolve("run"), "set -o pipefail; { " + wrapper + " bin/trivet --timeout 30s " + arguments + "; } 2>&1 | cat");
         ProcessBuilder builder = new ProcessBuilder("bash", "run").directory(home.toFile());
         builder.environment().keySet().retainAll(Set.of("PATH"));
         builder.environment()
@@ -80,7 +84,9 @@ class CliProcessTest {
                         "CLASSPATH",
                         System.getProperty("java.class.path")));
         process = builder.start();
-        return process.inputReader(StandardCharsets.UTF_8);
+        BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
+        assertEquals(FIRST_RUN, out.readLine());
+        return out;
     }
 
     @Test
@@ -126,8 +132,8 @@ class CliProcessTest {
     @Test
     void aClosedPipeEndsAWatchSilently(TrivetClient client) throws Exception {
         client.put("a", "x".repeat(500_000)).await();
-        start("watch --existing 2>errors | true");
+        BufferedReader errors = start("watch --existing | true");
         assertEquals(141, process.waitFor());
-        assertEquals("", Files.readString(home.resolve("errors")));
+        assertNull(errors.readLine());
     }
 }
