@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -187,13 +188,21 @@ final class ProbeClientManager {
     }
 
     private List<ProbeNodeOrder.Target> targets() {
-        String self = cluster.self().node().name();
-        return cluster.nodes().stream()
+        return targets(cluster.nodes(), cluster.self().node().name(), localUrl.get());
+    }
+
+    /** A token that has reached this controller over HTTPS must not leave it unencrypted. */
+    static List<ProbeNodeOrder.Target> targets(List<NodeStatus> nodes, String self, String localUrl) {
+        return nodes.stream()
                 .map(NodeStatus::node)
                 .filter(node -> !node.url().isEmpty())
-                .map(node ->
-                        new ProbeNodeOrder.Target(node.name(), node.name().equals(self) ? localUrl.get() : node.url()))
+                .map(node -> new ProbeNodeOrder.Target(node.name(), node.name().equals(self) ? localUrl : node.url()))
+                .filter(target -> isHttps(target.url()) || !isHttps(localUrl))
                 .toList();
+    }
+
+    private static boolean isHttps(String url) {
+        return url.toLowerCase(Locale.ROOT).startsWith("https://");
     }
 
     private OperationId newOperationId() {
