@@ -36,9 +36,10 @@ public final class Console {
         this.scheduler = scheduler;
         this.cluster = loop.backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
-        this.eventLog = new EventLog(scheduler::wallClockMillis);
+        ClientWaits waits = new ClientWaits();
+        this.eventLog = new EventLog(scheduler::wallClockMillis, waits);
         this.probes =
-                new ProbeClientManager(vertx, cluster, server::localUrl, server::clientOptions, updates, scheduler);
+                new ProbeClientManager(vertx, cluster, server::localUrl, server::clientOptions, updates, waits, scheduler);
         loop.onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =

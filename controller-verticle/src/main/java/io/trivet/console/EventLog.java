@@ -27,8 +27,12 @@ final class EventLog {
     private static final int MAX_EVENTS = 60;
     /** No failover can have happened this soon after a worker's heartbeat. */
     private static final long FRESH_HEARTBEAT_MILLIS = 250;
+    /** Longer than a probe client's request can take. */
+    private static final long AWAIT_CLIENTS_MILLIS = 30_000;
 
     private final LongSupplier wallClock;
+    private final ClientWaits waits;
+    private final List<ReportedFailover> awaitingClients = new ArrayList<>();
     private final Deque<JsonObject> events = new ArrayDeque<>();
     private final Map<String, List<Integer>> ledPartitions = new HashMap<>();
     private final Map<String, FailoverProgress> failovers = new HashMap<>();
@@ -37,9 +41,12 @@ final class EventLog {
     private final List<String> awaitingLeadership = new ArrayList<>();
     private Optional<ClusterSnapshot> last = Optional.empty();
 
-    EventLog(LongSupplier wallClock) {
+    EventLog(LongSupplier wallClock, ClientWaits waits) {
         this.wallClock = wallClock;
+        this.waits = waits;
     }
+
+    private record ReportedFailover(JsonObject event, long from, long to) {}
 
     /**
      * @param now monotonic time in milliseconds
@@ -68,6 +75,8 @@ final class EventLog {
         });
         failovers.values().forEach(failover -> failover.update(snapshot));
         reportFailovers(snapshot);
+        awaitingClients.removeIf(
+                failover -> addClientResults(failover) || snapshot.at() - failover.to() > AWAIT_CLIENTS_MILLIS);
         reportRestoredLeaders(snapshot);
         snapshot.nodes().values().forEach(node -> rememberLedPartitions(snapshot, node));
         last = Optional.of(snapshot);
@@ -102,12 +111,12 @@ final class EventLog {
     private void nodeReturned(ClusterSnapshot snapshot, NodeStatus node) {
         String name = node.node().name();
         Optional.ofNullable(failovers.remove(name))
-                .ifPresent(failover -> add(Kind.FAILURE, name, failover.describe(snapshot)));
+                .ifPresent(failover -> report(failover, snapshot));
         add(
                 Kind.RECOVERY,
                 name,
                 name + " answers again after "
-                        + FailoverProgress.formatDuration(snapshot.at() - silentSince.remove(name)) + ".");
+                        + formatDuration(snapshot.at() - silentSince.remove(name)) + ".");
         if (node.role() == Role.WORKER) {
             awaitingLeadership.add(name);
         }
@@ -116,7 +125,35 @@ final class EventLog {
     private void reportFailovers(ClusterSnapshot snapshot) {
         List.copyOf(failovers.keySet()).stream()
                 .filter(name -> failovers.get(name).isReadyToReport(snapshot))
-                .forEach(name -> add(Kind.FAILURE, name, failovers.remove(name).describe(snapshot)));
+                .forEach(name -> report(failovers.remove(name), snapshot));
+    }
+
+    private void report(FailoverProgress failover, ClusterSnapshot snapshot) {
+        add(Kind.FAILURE, failover.name, failover.describe(snapshot));
+        awaitingClients.add(new ReportedFailover(events.getLast(), failover.silentSince, snapshot.at()));
+    }
+
+    /** Completes the event's text. Returns false if the probe clients have no results for it. */
+    private boolean addClientResults(ReportedFailover failover) {
+        Optional<String> sentence = waits.between(failover.from(), failover.to()).map(EventLog::describe);
+        JsonObject event = failover.event();
+        sentence.ifPresent(text -> event.put("text", event.getString("text") + " " + text));
+        return sentence.isPresent();
+    }
+
+    private static String describe(ClientWaits.Results results) {
+        return switch (results.failed()) {
+            case 0 -> "The test clients waited at most " + formatDuration(results.longestMillis()) + ", and no request failed.";
+            case 1 -> "One request of the test clients failed.";
+            default -> results.failed() + " requests of the test clients failed.";
+        };
+    }
+
+    private static String formatDuration(long millis) {
+        if (millis < 1_000) {
+            return millis + " ms";
+        }
+        return millis / 1_000 + (millis < 10_000 ? "." + millis % 1_000 / 100 : "") + " s";
     }
 
     private void reportRestoredLeaders(ClusterSnapshot snapshot) {
@@ -160,7 +197,10 @@ final class EventLog {
         return json;
     }
 
-    /** Measures how long the partitions of a silent worker take to get new leaders. */
+    /**
+     * Follows the partitions of a silent worker until they have new leaders. It reports no time, because a controller
+     * learns of a failover seconds after clients are served again, and idle partitions fail over late.
+     */
     private static final class FailoverProgress {
         /** An unfinished failover is reported after this time. */
         private static final long REPORT_AFTER_MILLIS = 8_000;
@@ -170,8 +210,6 @@ final class EventLog {
         private final long silentSince;
         private final List<Integer> led;
         private final List<Integer> waiting;
-        private long firstFailoverAt;
-        private long lastFailoverAt;
 
         /**
          * @param led the partitions that the worker led at its last heartbeat
@@ -182,15 +220,10 @@ final class EventLog {
             this.silentSince = silentSince;
             this.led = List.copyOf(led);
             this.waiting = new ArrayList<>(led);
-            this.firstFailoverAt = silentSince;
-            this.lastFailoverAt = silentSince;
         }
 
         void update(ClusterSnapshot snapshot) {
-            if (waiting.removeIf(partition -> snapshot.hasOtherLeaderThan(partition, number))) {
-                firstFailoverAt = firstFailoverAt == silentSince ? snapshot.at() : firstFailoverAt;
-                lastFailoverAt = snapshot.at();
-            }
+            waiting.removeIf(partition -> snapshot.hasOtherLeaderThan(partition, number));
         }
 
         boolean isReadyToReport(ClusterSnapshot snapshot) {
@@ -201,32 +234,13 @@ final class EventLog {
             if (led.isEmpty()) {
                 return name + " stopped answering. It led no partitions, so no failover was needed.";
             }
-            String text =
-                    name + " stopped answering; " + (waiting.isEmpty() ? describeFinished() : describeUnfinished());
-            return snapshot.progress().unavailable() == 0 && waiting.isEmpty()
-                    ? text + "; nothing was lost."
-                    : text + ".";
-        }
-
-        /** Reports two times, because partitions with client requests fail over sooner than idle partitions. */
-        private String describeFinished() {
-            String last = formatDuration(lastFailoverAt - silentSince);
-            return led.size() == 1
-                    ? "its partition failed over within " + last
-                    : "the first of its " + led.size() + " partitions failed over within "
-                            + formatDuration(firstFailoverAt - silentSince) + ", the last within " + last;
-        }
-
-        private String describeUnfinished() {
-            return (led.size() - waiting.size()) + " of its " + led.size() + " partitions have failed over so far";
-        }
-
-        static String formatDuration(long millis) {
-            return millis < 1_000 ? millis + " ms" : millis < 10_000 ? tenths(millis) + " s" : millis / 1_000 + " s";
-        }
-
-        private static String tenths(long millis) {
-            return millis / 1_000 + "." + millis % 1_000 / 100;
+            String start = name + " stopped answering; ";
+            if (!waiting.isEmpty()) {
+                return start + (led.size() - waiting.size()) + " of its " + led.size()
+                        + " partitions have failed over so far.";
+            }
+            return start + (led.size() == 1 ? "its partition" : "its " + led.size() + " partitions") + " failed over"
+                    + (snapshot.progress().unavailable() == 0 ? ", and nothing was lost." : ".");
         }
     }
 }

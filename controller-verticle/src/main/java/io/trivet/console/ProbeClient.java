@@ -97,6 +97,7 @@ final class ProbeClient {
 
     private Future<Reply> attempt(String key, boolean read, Function<ProbeNodeOrder.Target, Future<Reply>> call) {
         long startedAt = scheduler.nowMillis();
+        stats.recordStart(startedAt);
         return new ProbeRequest(nodeOrder, scheduler, stats, call)
                 .run()
                 .onSuccess(answer -> {

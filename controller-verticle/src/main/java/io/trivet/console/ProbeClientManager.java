@@ -40,6 +40,7 @@ final class ProbeClientManager {
     private final Supplier<String> localUrl;
     private final Supplier<HttpClientOptions> clientOptions;
     private final LiveUpdates updates;
+    private final ClientWaits waits;
     private final Scheduler scheduler;
 
     private final SplittableRandom random;
@@ -59,12 +60,14 @@ final class ProbeClientManager {
             Supplier<String> localUrl,
             Supplier<HttpClientOptions> clientOptions,
             LiveUpdates updates,
+            ClientWaits waits,
             Scheduler scheduler) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.localUrl = localUrl;
         this.clientOptions = clientOptions;
         this.updates = updates;
+        this.waits = waits;
         this.scheduler = scheduler;
 
         this.random = new SplittableRandom(scheduler.wallClockMillis());
@@ -88,6 +91,8 @@ final class ProbeClientManager {
             stopClients();
             token = newToken;
         }
+        // A stall of this controller delays its clients, but no client of the cluster.
+        waits.endSecond(scheduler.nowMillis(), uninterrupted ? results() : List.of());
         if (updates.isEmpty()) {
             strip.skip(1);
             return;
@@ -100,6 +105,12 @@ final class ProbeClientManager {
         updates.setInitialState(
                 "strip", currentSecond().put("rows", strip.history()).encode());
         updates.publishEvent("second", currentSecond().put("clients", cells).encode());
+    }
+
+    private List<ClientWaits.Results> results() {
+        return clients.values().stream()
+                .flatMap(client -> client.stats().results().stream())
+                .toList();
     }
 
     /** The clients cannot act for an operator who has only a certificate. */

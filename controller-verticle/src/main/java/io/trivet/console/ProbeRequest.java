@@ -50,7 +50,7 @@ final class ProbeRequest {
         if (untried.hasNext()) {
             send(untried.next());
         } else if (inFlight == 0) {
-            stats.recordError();
+            stats.recordFailure();
             answer.tryFail("no node served the request");
         }
     }

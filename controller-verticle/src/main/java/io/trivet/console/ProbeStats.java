@@ -3,6 +3,7 @@ package io.trivet.console;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** Counts a probe client's results in the current second, and keeps its recent latencies. */
 final class ProbeStats {
@@ -14,9 +15,19 @@ final class ProbeStats {
     private int staleReads;
     private String lastNode = "";
     private boolean everServed;
+    private long longestMillis;
+    private int failed;
+    private long pendingSince = Long.MAX_VALUE;
+
+    /** A client has one request at a time. */
+    void recordStart(long now) {
+        pendingSince = now;
+    }
 
     void recordSuccess(long millis, String node) {
         served++;
+        longestMillis = Math.max(longestMillis, millis);
+        pendingSince = Long.MAX_VALUE;
         lastNode = node;
         latencies.addLast(millis);
         if (latencies.size() > MAX_LATENCIES) {
@@ -24,8 +35,21 @@ final class ProbeStats {
         }
     }
 
+    /** One node has answered with an error. Another node may still serve the request. */
     void recordError() {
         errors++;
+    }
+
+    /** No node has served the request. */
+    void recordFailure() {
+        errors++;
+        failed++;
+        pendingSince = Long.MAX_VALUE;
+    }
+
+    /** The results of the current second. Measuring starts in the second after the first success. */
+    Optional<ClientWaits.Results> results() {
+        return everServed ? Optional.of(new ClientWaits.Results(longestMillis, failed, pendingSince)) : Optional.empty();
     }
 
     void recordStaleRead() {
@@ -45,6 +69,8 @@ final class ProbeStats {
         served = 0;
         errors = 0;
         staleReads = 0;
+        longestMillis = 0;
+        failed = 0;
         return cell;
     }
 

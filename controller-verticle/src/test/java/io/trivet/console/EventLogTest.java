@@ -20,8 +20,11 @@ import org.junit.jupiter.api.Test;
 /** Uses a cluster of two workers. Each is the preferred leader of two partitions. */
 final class EventLogTest {
     private static final List<Integer> PREFERRED_LEADERS = List.of(1, 1, 2, 2);
+    private static final String FAILED_OVER = "w2 stopped answering; its 2 partitions failed over, and nothing was lost.";
 
-    private final EventLog eventLog = new EventLog(() -> 0);
+    private final ClientWaits waits = new ClientWaits();
+    private final ProbeStats client = new ProbeStats();
+    private final EventLog eventLog = new EventLog(() -> 0, waits);
     private final Map<String, NodeStatus> nodes = new LinkedHashMap<>();
     private final Map<String, Integer> draining = new LinkedHashMap<>();
     private long now = 10_000;
@@ -82,10 +85,66 @@ final class EventLogTest {
         assertEquals(1, texts().size());
         worker(2, NodeHealth.SUSPECT, 2_250, Stats.OK);
         observe(1, 1, 1, 1);
-        assertEquals(
-                "w2 stopped answering; the first of its 2 partitions failed over within 2.0 s, the last within 2.2"
-                        + " s; nothing was lost.",
-                texts().get(1));
+        assertEquals(FAILED_OVER, texts().get(1));
+    }
+
+    private void endSecond() {
+        now += 1_000;
+        waits.endSecond(now, client.results().stream().toList());
+        client.endSecond(true);
+    }
+
+    /** The client's first request is slow, and so is a request long before the fault. */
+    private void startClient() {
+        observe(1, 1, 2, 2);
+        client.recordSuccess(900, "w1");
+        endSecond();
+        client.recordSuccess(800, "w1");
+        endSecond();
+        endSecond();
+    }
+
+    /** The controller sees the new leaders 4 s after the last heartbeat of w2. */
+    private String failOver() {
+        for (int second = 0; second < 4; second++) {
+            endSecond();
+        }
+        worker(2, NodeHealth.SUSPECT, 4_250, Stats.OK);
+        observe(1, 1, 1, 1);
+        return nextSecond();
+    }
+
+    private String nextSecond() {
+        endSecond();
+        observe(1, 1, 1, 1);
+        return texts().get(1);
+    }
+
+    @Test
+    void reportsHowLongClientsWaitedAndNotWhenTheControllerNoticed() {
+        startClient();
+        client.recordSuccess(120, "w1");
+        client.recordSuccess(5, "w1");
+        String expected = FAILED_OVER + " The test clients waited at most 120 ms, and no request failed.";
+        assertEquals(expected, failOver());
+        assertEquals(expected, nextSecond());
+    }
+
+    @Test
+    void awaitsARequestThatIsStillRunning() {
+        startClient();
+        client.recordStart(now);
+        assertEquals(FAILED_OVER, failOver());
+        client.recordFailure();
+        assertEquals(FAILED_OVER + " One request of the test clients failed.", nextSecond());
+    }
+
+    @Test
+    void reportsNoWaitIfASecondWasNotMeasured() {
+        startClient();
+        waits.endSecond(now + 1, List.of());
+        client.recordSuccess(3_000, "w1");
+        assertEquals(FAILED_OVER, failOver());
     }
 
     @Test
