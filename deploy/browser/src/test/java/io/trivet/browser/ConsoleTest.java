@@ -142,10 +142,11 @@ final class ConsoleTest {
         assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         assertThat(page.locator("#key-list .keys")).containsText(markup);
         screen.save("Create", "again", "does not hold");
-        screen.save("Save if unchanged", "again", "Saved as version 2");
+        screen.save("Save if unchanged", "2", "Saved as version 2");
+        assertThat(page.locator("#key-list .keys")).containsText(Pattern.compile("version 2, 1 byte(?!s)"));
         page.selectOption("#from", page.locator("[data-replica]").first().getAttribute("data-replica"));
         page.click("#key-detail form button");
-        assertThat(page.locator("#value")).hasValue("again");
+        assertThat(page.locator("#value")).hasValue("2");
         screen.screenshot("keys");
         page.click("[data-key-act=Delete]");
         assertThat(page.locator("#key-detail .message")).hasText("Deleted.");

@@ -3,6 +3,7 @@
 import { call } from "./api.js";
 import { h, setText, show } from "./dom.js";
 import { readEvents } from "./server-sent-events.js";
+import { formatSize } from "./format-size.js";
 import { formatTime } from "./format-time.js";
 import { whileVisible } from "./while-visible.js";
 
@@ -29,7 +30,7 @@ export function watchKey(key, root, onChange) {
     if (data.key !== undefined && data.key !== key) {
       return;
     }
-    const description = name === "put" ? `version ${data.version}: ${data.value?.text ?? `${data.size} bytes`}` : LABELS[name];
+    const description = name === "put" ? `version ${data.version}: ${data.value?.text ?? formatSize(data.size)}` : LABELS[name];
     list.prepend(h("li", {}, h("time", { class: "soft" }, formatTime(data.modified_at ?? Date.now())), h("span", { class: "mono" }, description)));
     [...list.children].slice(MAX_CHANGES).forEach((old) => old.remove());
     onChange();

@@ -2,6 +2,7 @@
 
 import { json } from "./api.js";
 import { h, show } from "./dom.js";
+import { formatSize } from "./format-size.js";
 import { may } from "./user.js";
 
 const PAGE_SIZE = 50;
@@ -80,7 +81,7 @@ export function keyList(store, root, onChoose) {
 
   function item({ key, version, size }) {
     return h("li", {}, h("button", { type: "button", onclick: () => onChoose(key) },
-      h("span", { class: "mono" }, key), h("span", { class: "soft small" }, `version ${version}, ${size} bytes`)));
+      h("span", { class: "mono" }, key), h("span", { class: "soft small" }, `version ${version}, ${formatSize(size)}`)));
   }
 
   return { refresh: find };

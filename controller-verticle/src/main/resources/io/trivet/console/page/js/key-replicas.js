@@ -3,6 +3,7 @@
 import { json } from "./api.js";
 import { colours, workers } from "./cluster.js";
 import { h, patch, show } from "./dom.js";
+import { formatSize } from "./format-size.js";
 import { formatTime } from "./format-time.js";
 
 // The replicas are polled while they differ or a worker does not answer.
@@ -99,7 +100,7 @@ function details(replica) {
 }
 
 function text({ value, size }) {
-  return value === undefined ? `${size} bytes` : value.text ?? `${value.base64} (base64)`;
+  return value === undefined ? formatSize(size) : value.text ?? `${value.base64} (base64)`;
 }
 
 function pair(name, value) {

@@ -1,6 +1,7 @@
 // Loads a value for editing and saves it. Everything that the user did not edit is preserved.
 
 import { call } from "./api.js";
+import { formatSize } from "./format-size.js";
 
 const LINE_END = /\r\n|\r|\n/g;
 const ASCII = /(;\s*charset=)"?us-ascii"?/i;
@@ -49,7 +50,7 @@ function textOf(bytes) {
     const lineEnd = text.match(LINE_END)?.[0] ?? "\n";
     return { text, lineEnd, readOnlyReason: text.replace(LINE_END, lineEnd) === text ? undefined : "The value has mixed line endings" };
   } catch {
-    return { text: "", readOnlyReason: `The value is binary (${bytes.byteLength} bytes)` };
+    return { text: "", readOnlyReason: `The value is binary (${formatSize(bytes.byteLength)})` };
   }
 }
 
