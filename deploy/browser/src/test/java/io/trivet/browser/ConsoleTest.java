@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
@@ -98,6 +99,7 @@ final class ConsoleTest {
         assertThat(page.locator(".mark-at")).containsText("pause w2");
         screen.awaitSeconds(26);
         screen.screenshot("paused");
+        assertThat(page.locator(".cells").last()).isInViewport(new IsInViewportOptions().setRatio(1));
         assertServed();
         screen.press("unpause w2");
         screen.awaitState("w2", "serving");
