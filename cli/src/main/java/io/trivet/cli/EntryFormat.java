@@ -31,7 +31,8 @@ final class EntryFormat {
     }
 
     static String text(KeyValue entry) {
-        return isText(entry) ? entry.text() : "(" + entry.size() + " bytes of binary data)";
+        String size = entry.size() == 1 ? "1 byte" : entry.size() + " bytes";
+        return isText(entry) ? entry.text() : "(" + size + " of binary data)";
     }
 
     private static boolean isText(KeyValue entry) {

@@ -117,13 +117,15 @@ public final class TrivetCli {
             return List.of("--help");
         }
         int position = 0;
+        boolean allKnown = true;
         while (position < arguments.size() && arguments.get(position).startsWith("-")) {
             OptionSpec option =
                     CommandSpec.forAnnotatedObject(new SharedOptions()).findOption(arguments.get(position));
+            allKnown &= option != null;
             position += option == null ? 1 : 1 + option.arity().min();
         }
         List<String> ordered = new ArrayList<>(arguments);
-        if (position < arguments.size() && commands.containsKey(arguments.get(position))) {
+        if (position < arguments.size() && (allKnown || commands.containsKey(arguments.get(position)))) {
             ordered.add(0, ordered.remove(position));
         }
         return ordered;

@@ -12,6 +12,7 @@ class CliUsageTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         gte nope | Unknown command 'gte'. Did you mean 'get'?
+        -o json gte a | Unknown command 'gte'. Did you mean 'get'?
         set a b | Unknown command 'set'. Did you mean 'put'?
         incr a | Unknown command 'incr'. Did you mean 'increment'?
         stauts | Unknown command 'stauts'. Did you mean 'status'?
