@@ -125,8 +125,9 @@ final class LockCommand extends ClientCommand {
         boolean held = lease.isHeld();
         List<ProcessHandle> survivors = child.stop(killAfter == null ? leaseLength.dividedBy(10) : killAfter);
         if (!held) {
-            String outcome =
-                    survivors.isEmpty() ? "The command has ended, and its work may be incomplete." : describe(survivors);
+            String outcome = survivors.isEmpty()
+                    ? "The command has ended, and its work may be incomplete."
+                    : describe(survivors);
             throw new CliFailure(CliFailure.LOCK_LOST, lost.getNow("The lock is lost.") + " " + outcome);
         }
         if (!survivors.isEmpty()) {

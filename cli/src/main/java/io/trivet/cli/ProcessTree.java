@@ -11,11 +11,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** A process and its descendants. Remembers them, because a process leaves the system's tree when its parent ends. */
 final class ProcessTree {
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(2);
     /** A process that this user may not signal never freezes. */
     private static final int MAX_FREEZE_ROUNDS = 10;
@@ -73,10 +72,18 @@ final class ProcessTree {
     }
 
     private void awaitEnd(long deadline) {
-        while (!running().isEmpty() && deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(POLL.toNanos());
+        for (List<ProcessHandle> left = running();
+                !left.isEmpty() && deadline - System.nanoTime() > 0;
+                left = running()) {
+            awaitExit(left.get(0), POLL);
             refresh();
         }
+    }
+
+    private static void awaitExit(ProcessHandle process, Duration limit) {
+        process.onExit()
+                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Java counts a zombie as alive, and many containers never collect their zombies. */
@@ -104,11 +111,7 @@ final class ProcessTree {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "kill -s $0 \"$@\" 2>/dev/null", name));
         processes.forEach(process -> command.add(Long.toString(process.pid())));
         try {
-            new ProcessBuilder(command)
-                    .start()
-                    .onExit()
-                    .completeOnTimeout(null, SIGNAL_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            awaitExit(new ProcessBuilder(command).start().toHandle(), SIGNAL_LIMIT);
         } catch (IOException noShell) {
             // The system has no room for another process. TERM and KILL need none, so they must still follow.
         }

@@ -25,7 +25,8 @@ final class UsageMessage {
                 && !unmatched.getUnmatched().isEmpty()) {
             String word = unmatched.getUnmatched().get(0);
             if (unmatched.isUnknownOption()) {
-                return unknown("option", word.split("=")[0], command.optionsMap().keySet());
+                return unknown(
+                        "option", word.split("=")[0], command.optionsMap().keySet());
             }
             if (!command.subcommands().isEmpty()) {
                 return unknown("command", word, command.subcommands().keySet());
@@ -39,7 +40,9 @@ final class UsageMessage {
 
     private static String unknown(String kind, String word, Collection<String> names) {
         return "Unknown " + kind + " '" + word + "'."
-                + suggest(word, names).map(name -> " Did you mean '" + name + "'?").orElse("");
+                + suggest(word, names)
+                        .map(name -> " Did you mean '" + name + "'?")
+                        .orElse("");
     }
 
     /** Suggests nothing unless a name is close, because a wrong suggestion may be a command that deletes data. */

@@ -38,8 +38,8 @@ public final class Console {
         this.stateJson = new ClusterStateJson(cluster);
         ClientWaits waits = new ClientWaits();
         this.eventLog = new EventLog(scheduler::wallClockMillis, waits);
-        this.probes =
-                new ProbeClientManager(vertx, cluster, server::localUrl, server::clientOptions, updates, waits, scheduler);
+        this.probes = new ProbeClientManager(
+                vertx, cluster, server::localUrl, server::clientOptions, updates, waits, scheduler);
         loop.onOperation(this::recordTraffic);
 
         KeyReplicasEndpoint keys =

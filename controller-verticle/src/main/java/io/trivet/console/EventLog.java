@@ -110,13 +110,11 @@ final class EventLog {
 
     private void nodeReturned(ClusterSnapshot snapshot, NodeStatus node) {
         String name = node.node().name();
-        Optional.ofNullable(failovers.remove(name))
-                .ifPresent(failover -> report(failover, snapshot));
+        Optional.ofNullable(failovers.remove(name)).ifPresent(failover -> report(failover, snapshot));
         add(
                 Kind.RECOVERY,
                 name,
-                name + " answers again after "
-                        + formatDuration(snapshot.at() - silentSince.remove(name)) + ".");
+                name + " answers again after " + formatDuration(snapshot.at() - silentSince.remove(name)) + ".");
         if (node.role() == Role.WORKER) {
             awaitingLeadership.add(name);
         }
@@ -135,7 +133,8 @@ final class EventLog {
 
     /** Completes the event's text. Returns false if the probe clients have no results for it. */
     private boolean addClientResults(ReportedFailover failover) {
-        Optional<String> sentence = waits.between(failover.from(), failover.to()).map(EventLog::describe);
+        Optional<String> sentence =
+                waits.between(failover.from(), failover.to()).map(EventLog::describe);
         JsonObject event = failover.event();
         sentence.ifPresent(text -> event.put("text", event.getString("text") + " " + text));
         return sentence.isPresent();
@@ -143,7 +142,9 @@ final class EventLog {
 
     private static String describe(ClientWaits.Results results) {
         return switch (results.failed()) {
-            case 0 -> "The test clients waited at most " + formatDuration(results.longestMillis()) + ", and no request failed.";
+            case 0 ->
+                "The test clients waited at most " + formatDuration(results.longestMillis())
+                        + ", and no request failed.";
             case 1 -> "One request of the test clients failed.";
             default -> results.failed() + " requests of the test clients failed.";
         };

@@ -49,7 +49,9 @@ final class ProbeStats {
 
     /** The results of the current second. Measuring starts in the second after the first success. */
     Optional<ClientWaits.Results> results() {
-        return everServed ? Optional.of(new ClientWaits.Results(longestMillis, failed, pendingSince)) : Optional.empty();
+        return everServed
+                ? Optional.of(new ClientWaits.Results(longestMillis, failed, pendingSince))
+                : Optional.empty();
     }
 
     void recordStaleRead() {

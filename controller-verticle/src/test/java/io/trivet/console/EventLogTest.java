@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 /** Uses a cluster of two workers. Each is the preferred leader of two partitions. */
 final class EventLogTest {
     private static final List<Integer> PREFERRED_LEADERS = List.of(1, 1, 2, 2);
-    private static final String FAILED_OVER = "w2 stopped answering; its 2 partitions failed over, and nothing was lost.";
+    private static final String FAILED_OVER =
+            "w2 stopped answering; its 2 partitions failed over, and nothing was lost.";
 
     private final ClientWaits waits = new ClientWaits();
     private final ProbeStats client = new ProbeStats();

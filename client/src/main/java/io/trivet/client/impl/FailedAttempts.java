@@ -21,7 +21,8 @@ final class FailedAttempts {
         }
         if (cause instanceof NotSslRecordException) {
             // Netty's message is a hex dump of the response.
-            return Problem.local(Problem.UNREACHABLE, "TLS failed: the port does not use TLS; its URL may need http://");
+            return Problem.local(
+                    Problem.UNREACHABLE, "TLS failed: the port does not use TLS; its URL may need http://");
         }
         String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         return Problem.local(Problem.UNREACHABLE, failure instanceof SSLException ? "TLS failed: " + text : text);

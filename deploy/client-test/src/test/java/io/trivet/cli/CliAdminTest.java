@@ -38,9 +38,8 @@ class CliAdminTest {
             int version = polls.incrementAndGet();
             JsonObject worker = JsonObject.of("name", "w4", "replicas", version == 2 ? 9 : 0);
             JsonObject progress = JsonObject.of("moving", 0, "waiting", 0, "unavailable", 0);
-            response.end(
-                    JsonObject.of("map_version", version, "progress", progress, "nodes", JsonArray.of(worker))
-                            .encode());
+            response.end(JsonObject.of("map_version", version, "progress", progress, "nodes", JsonArray.of(worker))
+                    .encode());
         } else if (request.path().matches(".*/(drain|rebalance)") || body.contains("the-id")) {
             accepted.incrementAndGet();
             response.setStatusCode(202).end("{\"map_version\":2}");
@@ -83,7 +82,9 @@ class CliAdminTest {
 
     @Test
     void aCommandWithoutMovesSaysSo() {
-        assertEquals("No partitions are left to move.\n", trivet("", "", "rebalance").exits(0).err());
+        assertEquals(
+                "No partitions are left to move.\n",
+                trivet("", "", "rebalance").exits(0).err());
     }
 
     @Test

@@ -75,7 +75,9 @@ class CliKeysTest {
         String err;
         // On a busy machine, the timeout can pass before the handshake fails.
         do {
-            err = trivet("get a --timeout 500ms --url " + url.replace("http:", "https:")).exits(5).err();
+            err = trivet("get a --timeout 500ms --url " + url.replace("http:", "https:"))
+                    .exits(5)
+                    .err();
         } while (!err.contains("TLS"));
         assertTrue(err.contains("(TLS failed: the port does not use TLS; its URL may need http://)"), err);
     }

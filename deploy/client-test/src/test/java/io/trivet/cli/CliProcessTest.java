@@ -68,7 +68,8 @@ class CliProcessTest {
     private BufferedReader start(String wrapper, String arguments) throws IOException {
         // Unlike that of Java's own pipe, the output of cat ends only when every writer has ended.
         Files.writeString(
-                home.resolve("run"), "set -o pipefail; { " + wrapper + " bin/trivet --timeout 30s " + arguments + "; } 2>&1 | cat");
+                home.resolve("run"),
+                "set -o pipefail; { " + wrapper + " bin/trivet --timeout 30s " + arguments + "; } 2>&1 | cat");
         ProcessBuilder builder = new ProcessBuilder("bash", "run").directory(home.toFile());
         builder.environment().keySet().retainAll(Set.of("PATH"));
         builder.environment()
@@ -117,8 +118,10 @@ class CliProcessTest {
         String otherUser = "setpriv --reuid=65534";
         Process trial = new ProcessBuilder("sh", "-c", mayNotKill + " " + otherUser + " true").start();
         assumeTrue(trial.waitFor() == 0, "needs root and setpriv");
-        BufferedReader out = start(mayNotKill, "lock a --lease 6s -- " + otherUser + " sh -c 'echo $$; exec sleep 300'");
-        ProcessHandle survivor = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
+        BufferedReader out =
+                start(mayNotKill, "lock a --lease 6s -- " + otherUser + " sh -c 'echo $$; exec sleep 300'");
+        ProcessHandle survivor =
+                ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
         try {
             cluster.clear();
             String message = out.readLine();

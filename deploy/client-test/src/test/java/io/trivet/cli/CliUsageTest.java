@@ -23,7 +23,8 @@ class CliUsageTest {
         put a --ttl 36500d1ms | Invalid value for option '--ttl': '36500d1ms' is longer than 36500d.
         """)
     void explainsWrongUsage(String line, String message) {
-        String err = CliRun.of("http://127.0.0.1:1", "", new byte[0], line).exits(2).err();
+        String err =
+                CliRun.of("http://127.0.0.1:1", "", new byte[0], line).exits(2).err();
         assertEquals(message, err.substring(0, err.indexOf("\nSee '")).replace('\n', ' '));
     }
 

@@ -52,7 +52,8 @@ class ProcessTreeTest {
 
     @Test
     void aScriptCanCleanUpAfterTerm() throws Exception {
-        start("trap 'echo clean; exit' TERM; echo started; while :; do sleep 1; done").stop(Duration.ofSeconds(20));
+        start("trap 'echo clean; exit' TERM; echo started; while :; do sleep 1; done")
+                .stop(Duration.ofSeconds(20));
         assertEquals("clean", out.readLine());
     }
 }
