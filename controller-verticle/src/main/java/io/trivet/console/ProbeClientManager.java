@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,7 @@ final class ProbeClientManager {
     private final Supplier<String> localUrl;
     private final Supplier<HttpClientOptions> clientOptions;
     private final LiveUpdates updates;
+    private final ClientWaits waits;
     private final Scheduler scheduler;
 
     private final SplittableRandom random;
@@ -58,12 +60,14 @@ final class ProbeClientManager {
             Supplier<String> localUrl,
             Supplier<HttpClientOptions> clientOptions,
             LiveUpdates updates,
+            ClientWaits waits,
             Scheduler scheduler) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.localUrl = localUrl;
         this.clientOptions = clientOptions;
         this.updates = updates;
+        this.waits = waits;
         this.scheduler = scheduler;
 
         this.random = new SplittableRandom(scheduler.wallClockMillis());
@@ -87,6 +91,8 @@ final class ProbeClientManager {
             stopClients();
             token = newToken;
         }
+        // A stall of this controller delays its clients, but no client of the cluster.
+        waits.endSecond(scheduler.nowMillis(), uninterrupted ? results() : List.of());
         if (updates.isEmpty()) {
             strip.skip(1);
             return;
@@ -99,6 +105,12 @@ final class ProbeClientManager {
         updates.setInitialState(
                 "strip", currentSecond().put("rows", strip.history()).encode());
         updates.publishEvent("second", currentSecond().put("clients", cells).encode());
+    }
+
+    private List<ClientWaits.Results> results() {
+        return clients.values().stream()
+                .flatMap(client -> client.stats().results().stream())
+                .toList();
     }
 
     /** The clients cannot act for an operator who has only a certificate. */
@@ -187,13 +199,21 @@ final class ProbeClientManager {
     }
 
     private List<ProbeNodeOrder.Target> targets() {
-        String self = cluster.self().node().name();
-        return cluster.nodes().stream()
+        return targets(cluster.nodes(), cluster.self().node().name(), localUrl.get());
+    }
+
+    /** A token that has reached this controller over HTTPS must not leave it unencrypted. */
+    static List<ProbeNodeOrder.Target> targets(List<NodeStatus> nodes, String self, String localUrl) {
+        return nodes.stream()
                 .map(NodeStatus::node)
                 .filter(node -> !node.url().isEmpty())
-                .map(node ->
-                        new ProbeNodeOrder.Target(node.name(), node.name().equals(self) ? localUrl.get() : node.url()))
+                .map(node -> new ProbeNodeOrder.Target(node.name(), node.name().equals(self) ? localUrl : node.url()))
+                .filter(target -> isHttps(target.url()) || !isHttps(localUrl))
                 .toList();
+    }
+
+    private static boolean isHttps(String url) {
+        return url.toLowerCase(Locale.ROOT).startsWith("https://");
     }
 
     private OperationId newOperationId() {

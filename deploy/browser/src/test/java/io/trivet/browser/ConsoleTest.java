@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
@@ -98,6 +99,7 @@ final class ConsoleTest {
         assertThat(page.locator(".mark-at")).containsText("pause w2");
         screen.awaitSeconds(26);
         screen.screenshot("paused");
+        assertThat(page.locator(".cells").last()).isInViewport(new IsInViewportOptions().setRatio(1));
         assertServed();
         screen.press("unpause w2");
         screen.awaitState("w2", "serving");
@@ -142,10 +144,11 @@ final class ConsoleTest {
         assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         assertThat(page.locator("#key-list .keys")).containsText(markup);
         screen.save("Create", "again", "does not hold");
-        screen.save("Save if unchanged", "again", "Saved as version 2");
+        screen.save("Save if unchanged", "2", "Saved as version 2");
+        assertThat(page.locator("#key-list .keys")).containsText(Pattern.compile("version 2, 1 byte(?!s)"));
         page.selectOption("#from", page.locator("[data-replica]").first().getAttribute("data-replica"));
         page.click("#key-detail form button");
-        assertThat(page.locator("#value")).hasValue("again");
+        assertThat(page.locator("#value")).hasValue("2");
         screen.screenshot("keys");
         page.click("[data-key-act=Delete]");
         assertThat(page.locator("#key-detail .message")).hasText("Deleted.");

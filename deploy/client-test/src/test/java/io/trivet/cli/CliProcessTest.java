@@ -1,7 +1,9 @@
 package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(TrivetExtension.class)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CliProcessTest {
+    private static final String FIRST_RUN =
+            "Optimizing the startup time. This takes some seconds, and happens only once.";
+
     private final String url;
     private Process process;
 
@@ -50,14 +55,21 @@ class CliProcessTest {
 
     @AfterEach
     void stop() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        if (process != null) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
     }
 
     private BufferedReader start(String arguments) throws IOException {
+        return start("", arguments);
+    }
+
+    private BufferedReader start(String wrapper, String arguments) throws IOException {
         // Unlike that of Java's own pipe, the output of cat ends only when every writer has ended.
         Files.writeString(
-                home.resolve("run"), "set -o pipefail; bin/trivet --timeout 30s " + arguments + " 2>&1 | cat");
+                home.resolve("run"),
+                "set -o pipefail; { " + wrapper + " bin/trivet --timeout 30s " + arguments + "; } 2>&1 | cat");
         ProcessBuilder builder = new ProcessBuilder("bash", "run").directory(home.toFile());
         builder.environment().keySet().retainAll(Set.of("PATH"));
         builder.environment()
@@ -73,7 +85,9 @@ class CliProcessTest {
                         "CLASSPATH",
                         System.getProperty("java.class.path")));
         process = builder.start();
-        return process.inputReader(StandardCharsets.UTF_8);
+        BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
+        assertEquals(FIRST_RUN, out.readLine());
+        return out;
     }
 
     @Test
@@ -97,11 +111,32 @@ class CliProcessTest {
         assertEquals(7, process.waitFor());
     }
 
+    /** Root without the capability to kill may not signal the processes of other users. */
+    @Test
+    void aLostLockNamesAProcessThatCannotBeStopped(TrivetCluster cluster) throws Exception {
+        String mayNotKill = "setpriv --bounding-set=-kill --inh-caps=-kill";
+        String otherUser = "setpriv --reuid=65534";
+        Process trial = new ProcessBuilder("sh", "-c", mayNotKill + " " + otherUser + " true").start();
+        assumeTrue(trial.waitFor() == 0, "needs root and setpriv");
+        BufferedReader out =
+                start(mayNotKill, "lock a --lease 6s -- " + otherUser + " sh -c 'echo $$; exec sleep 300'");
+        ProcessHandle survivor =
+                ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
+        try {
+            cluster.clear();
+            String message = out.readLine();
+            assertTrue(message.contains("still run without the lock: " + survivor.pid() + "."), message);
+        } finally {
+            survivor.destroyForcibly();
+        }
+        assertEquals(7, process.waitFor());
+    }
+
     @Test
     void aClosedPipeEndsAWatchSilently(TrivetClient client) throws Exception {
         client.put("a", "x".repeat(500_000)).await();
-        start("watch --existing 2>errors | true");
+        BufferedReader errors = start("watch --existing | true");
         assertEquals(141, process.waitFor());
-        assertEquals("", Files.readString(home.resolve("errors")));
+        assertNull(errors.readLine());
     }
 }
