@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 final class BehaviourDigestTest {
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("6bcf8100c733da4d", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
+        assertEquals("b42a68c685218cfd", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("b73b50b6183c9fff", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("6f313df4736ba889", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
     }
 }

@@ -64,7 +64,7 @@ public final class Gateway {
     /** Runs an operation. The future completes by the deadline and never fails. */
     public Future<GatewayResult> submit(GatewayRequest operation) {
         Optional<Reason> refusal = operation.id().flatMap(this::checkClientId);
-        OperationId id = operation.id().orElseGet(idClock::next);
+        OperationId id = operation.id().orElseGet(() -> idClock.next(operation.key()));
         if (refusal.isPresent()) {
             return refused(id, refusal.get());
         }
@@ -96,7 +96,6 @@ public final class Gateway {
     /** Updates the shared state from a response, even if its operation finished long ago. */
     void onResponse(RetrySafety.Attempt attempt, OperationResponse response) {
         suspects.onResponse(attempt.worker());
-        idClock.observe(response.newestIdMillis());
         boolean served = response.outcome() instanceof OperationOutcome.Done
                 || response.outcome() instanceof OperationOutcome.Found;
         if (served) {
@@ -115,7 +114,7 @@ public final class Gateway {
     }
 
     private Optional<Reason> checkClientId(OperationId clientId) {
-        return RetrySafety.checkClientId(clientId, idClock.time(), scheduler.wallClockMillis(), settings.ids());
+        return RetrySafety.checkClientId(clientId, scheduler.wallClockMillis(), settings.ids());
     }
 
     private static Future<GatewayResult> refused(OperationId id, Reason reason) {

@@ -112,6 +112,7 @@ final class OperationDriver {
     private void onCompletion(Attempt attempt, AsyncResult<OperationResponse> response) {
         if (response.succeeded()) {
             gateway.onResponse(attempt, response.result());
+            gateway.idClock.observe(operation.key(), response.result().newestIdMillis());
         }
         if (isFinished()) {
             return;

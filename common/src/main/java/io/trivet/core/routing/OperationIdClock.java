@@ -1,25 +1,40 @@
 package io.trivet.core.routing;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Creates increasing ids for operations whose client sent no idempotency key.
+ * Creates ids for operations whose client sent no idempotency key.
  *
- * <p>The clock catches up with id times seen in responses. Otherwise its ids would be rejected as too old on keys that
- * nodes with faster clocks write. It runs at most 20 minutes ahead, because leaders reject ids more than an hour ahead.
- * One key with such an id must not break writes to all other keys.
+ * <p>A key rejects ids as too old if another writer has a faster clock. So the ids for that key catch up with the
+ * key's newest id. The ids for all other keys stay with the wall clock. Otherwise a user could write its own key with
+ * an id from the future, and other users' keys would then reject their correct idempotency keys.
  */
 final class OperationIdClock {
+    /** A key that is forgotten costs at most one rejected attempt. */
+    static final int MAX_KEYS_AHEAD = 1_000;
+
     private static final long LOW_BITS = (1L << 62) - 1;
     private static final long STEP_BITS = (1L << 32) - 1;
 
+    /** Leaders reject ids that are more than an hour ahead. */
     private static final long MAX_AHEAD_MILLIS = 1_200_000;
 
     private final Scheduler scheduler;
     private final LongSupplier random;
-    private long observedTime;
+    private final Map<Bytes, OperationId> keysAhead = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Bytes, OperationId> eldest) {
+            return size() > MAX_KEYS_AHEAD;
+        }
+    };
+
     private OperationId last = OperationId.NONE;
 
     OperationIdClock(Scheduler scheduler, LongSupplier random) {
@@ -27,28 +42,46 @@ final class OperationIdClock {
         this.random = random;
     }
 
-    long time() {
+    /** Notes the time of the key's newest id. */
+    void observe(Bytes key, long idMillis) {
         long now = scheduler.wallClockMillis();
-        return Math.max(now, Math.min(observedTime, now + MAX_AHEAD_MILLIS));
+        if (idMillis > now) {
+            keysAhead.merge(key, randomId(Math.min(idMillis, now + MAX_AHEAD_MILLIS)), OperationId::max);
+        }
     }
 
-    void observe(long idTime) {
-        observedTime = Math.max(observedTime, idTime);
-    }
-
-    /** Returns an id above all earlier ones, unless the wall clock was set back by more than the maximum lead. */
-    OperationId next() {
-        OperationId fresh = OperationId.of(time(), random.getAsLong(), random.getAsLong());
-        boolean setBack = last.timeMillis() > fresh.timeMillis() + MAX_AHEAD_MILLIS;
-        last = setBack || fresh.timeMillis() > last.timeMillis() ? fresh : stepAbove(last);
-        return last;
+    /** Returns an id that is not older than the key's newest known id. */
+    OperationId next(Bytes key) {
+        OperationId current = nextByWallClock();
+        OperationId ahead = keysAhead.computeIfPresent(
+                key, (same, newest) -> isAhead(newest, current) ? stepAbove(newest) : null);
+        return ahead == null ? current : ahead;
     }
 
     /** Returns an id above {@code other}, even if that lies further ahead than the clock may follow. */
-    OperationId nextAbove(OperationId other) {
-        observe(other.timeMillis() + 1);
-        OperationId next = next();
+    OperationId nextAbove(Bytes key, OperationId other) {
+        observe(key, other.timeMillis() + 1);
+        OperationId next = next(key);
         return next.isAbove(other) ? next : stepAbove(other);
+    }
+
+    private OperationId nextByWallClock() {
+        OperationId fresh = randomId(scheduler.wallClockMillis());
+        last = fresh.timeMillis() <= last.timeMillis() && isWithinReach(last, fresh) ? stepAbove(last) : fresh;
+        return last;
+    }
+
+    private static boolean isAhead(OperationId id, OperationId current) {
+        return id.isAbove(current) && isWithinReach(id, current);
+    }
+
+    /** An earlier id is out of reach after the wall clock was set far back. */
+    private static boolean isWithinReach(OperationId id, OperationId current) {
+        return id.timeMillis() <= current.timeMillis() + MAX_AHEAD_MILLIS;
+    }
+
+    private OperationId randomId(long timeMillis) {
+        return OperationId.of(timeMillis, random.getAsLong(), random.getAsLong());
     }
 
     /** Within one millisecond, ids grow by random steps, so they stay ordered without advancing the time. */
@@ -56,6 +89,6 @@ final class OperationIdClock {
         long low = (below.low() & LOW_BITS) + 1 + (random.getAsLong() & STEP_BITS);
         return low <= LOW_BITS
                 ? OperationId.of(below.timeMillis(), below.high(), low)
-                : OperationId.of(below.timeMillis() + 1, random.getAsLong(), random.getAsLong());
+                : randomId(below.timeMillis() + 1);
     }
 }

@@ -32,15 +32,16 @@ final class RetrySafety {
     }
 
     /**
-     * Returns why a client's id must be rejected before anything is sent. The age comes from the wall clock. Otherwise
-     * one client with a fast clock would advance the id clock and make the ids of all others look old.
+     * Returns why a client's id must be rejected before anything is sent. Only the wall clock counts. If the lead
+     * were measured from earlier ids, a client could push a key's ids ever further ahead. Once that key was purged, all
+     * new keys of its partition would reject correct ids.
      */
     static Optional<GatewayResult.Reason> checkClientId(
-            OperationId id, long idClockMillis, long wallClockMillis, GatewaySettings.Ids limits) {
+            OperationId id, long wallClockMillis, GatewaySettings.Ids limits) {
         if (!id.isVersion7()) {
             return Optional.of(GatewayResult.Reason.ID_NOT_VERSION_7);
         }
-        if (id.timeMillis() > idClockMillis + limits.maxClientLeadMillis()) {
+        if (id.timeMillis() > wallClockMillis + limits.maxClientLeadMillis()) {
             return Optional.of(GatewayResult.Reason.ID_FROM_THE_FUTURE);
         }
         boolean tooOld = wallClockMillis - id.timeMillis() > limits.retryWindowMillis();
@@ -101,7 +102,7 @@ final class RetrySafety {
     void takeNewId(OperationId above) {
         close();
         openAttempts.clear();
-        id = gateway.idClock.nextAbove(above);
+        id = gateway.idClock.nextAbove(operation.key(), above);
         idCreatedAt = gateway.scheduler.nowMillis();
         gateway.addPending(id);
     }

@@ -1,5 +1,6 @@
 package io.trivet.core.routing;
 
+import static io.trivet.core.routing.GatewayFixture.CREATED;
 import static io.trivet.core.routing.GatewayFixture.DECLINED;
 import static io.trivet.core.routing.GatewayFixture.PUT;
 import static io.trivet.core.routing.GatewayFixture.assertEndsWith;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.GatewayResult.Reason;
 import io.vertx.core.Future;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientIdTest {
     private static final GatewaySettings.Ids IDS = GatewaySettings.Ids.DEFAULTS;
+    private static final Bytes OTHER_KEY = Bytes.utf8("other");
 
     private final GatewayFixture fixture = new GatewayFixture();
 
@@ -47,24 +50,39 @@ class ClientIdTest {
         fixture.assertSends(1);
     }
 
-    /** Each response advances the id clock, and the allowed lead is measured from that clock. */
+    private void answerWithNewestIdAt(long offset) {
+        long newest = fixture.scheduler.wallClockMillis() + offset;
+        fixture.last().answer().complete(new OperationResponse(new OperationOutcome.Done(CREATED), newest));
+    }
+
+    /** Returns how far the gateway's id for a write of this key is ahead of the wall clock. */
+    private long leadOfGeneratedId(Bytes key) {
+        fixture.gateway.submit(GatewayRequest.of(key, PUT.action()));
+        return fixture.last().id().timeMillis() - fixture.scheduler.wallClockMillis();
+    }
+
     @Test
-    void aClientCannotPushTheIdClockFarAhead() {
-        long ahead = 0;
-        Future<GatewayResult> result;
-        do {
-            ahead += IDS.maxClientLeadMillis() - 1;
-            result = submitMadeAt(ahead);
-            if (!result.isComplete()) {
-                fixture.last()
-                        .answer()
-                        .complete(new OperationResponse(
-                                new OperationOutcome.Done(GatewayFixture.CREATED),
-                                fixture.scheduler.wallClockMillis() + ahead));
-            }
-        } while (result.result() instanceof GatewayResult.Done && ahead < 3_600_000);
-        assertNotApplied(Reason.ID_FROM_THE_FUTURE, result);
-        assertTrue(ahead < 3_600_000 / 2);
+    void anIdThatIsAheadDoesNotAllowOneFurtherAhead() {
+        submitMadeAt(59_000);
+        answerWithNewestIdAt(59_000);
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, submitMadeAt(2 * 59_000));
+    }
+
+    @Test
+    void anIdThatIsAheadAffectsOnlyItsOwnKey() {
+        submitMadeAt(59_000);
+        answerWithNewestIdAt(59_000);
+        assertEquals(59_000, leadOfGeneratedId(PUT.key()));
+        assertEquals(0, leadOfGeneratedId(OTHER_KEY));
+    }
+
+    /** A user can make the gateway itself create an id that is ahead, by writing without an idempotency key. */
+    @Test
+    void aReplacedIdAffectsOnlyItsOwnKey() {
+        fixture.gateway.submit(PUT);
+        fixture.last().tooOld(OperationId.of(fixture.scheduler.wallClockMillis() + 59_000, 3, 4));
+        answerWithNewestIdAt(59_001);
+        assertEquals(0, leadOfGeneratedId(OTHER_KEY));
     }
 
     @Test
@@ -84,19 +102,6 @@ class ClientIdTest {
     }
 
     @Test
-    void measuresLeadByTheIdClockAndAgeByTheWallClock() {
-        fixture.gateway.submit(PUT);
-        long observed = fixture.scheduler.wallClockMillis() + 100_000;
-        fixture.last()
-                .answer()
-                .complete(new OperationResponse(new OperationOutcome.Done(GatewayFixture.CREATED), observed));
-        submitMadeAt(100_000 + IDS.maxClientLeadMillis());
-        fixture.assertSends(2);
-        submitMadeAt(0);
-        fixture.assertSends(3);
-    }
-
-    @Test
     void theAgeOfAnIdShortensItsRetryWindow() {
         Future<GatewayResult> result = submitMadeAt(-IDS.retryWindowMillis() + 1);
         fixture.advance(GatewayFixture.TIMEOUT);
@@ -110,7 +115,7 @@ class ClientIdTest {
         fixture.gateway.submit(PUT.withId(id));
         fixture.gateway.submit(PUT.withId(id));
         assertEquals(2, fixture.gateway.inFlight());
-        fixture.send(0).done(GatewayFixture.CREATED);
+        fixture.send(0).done(CREATED);
         assertEquals(1, fixture.gateway.inFlight());
         fixture.gateway.submit(PUT);
         assertEquals(id, fixture.last().message().operation().answeredBelow());

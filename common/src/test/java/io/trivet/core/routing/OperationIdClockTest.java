@@ -3,12 +3,14 @@ package io.trivet.core.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class OperationIdClockTest {
     private static final long HOUR = 3_600_000;
+    private static final Bytes KEY = Bytes.utf8("k");
 
     private final GatewayTestScheduler scheduler = new GatewayTestScheduler();
     private final OperationIdClock clock = new OperationIdClock(scheduler, new Random(1)::nextLong);
@@ -17,7 +19,7 @@ class OperationIdClockTest {
     void idsRiseAndDoNotRunAheadOfTheClock() {
         OperationId last = OperationId.NONE;
         for (int i = 0; i < 100_000; i++) {
-            OperationId next = clock.next();
+            OperationId next = clock.next(KEY);
             assertTrue(next.isAbove(last) && next.isVersion7());
             last = next;
         }
@@ -27,7 +29,7 @@ class OperationIdClockTest {
     @Test
     void idsRiseWhereTheRandomBitsOfAMillisecondAreUsedUp() {
         OperationId highest = OperationId.of(scheduler.wallClockMillis(), -1, -1);
-        OperationId next = clock.nextAbove(highest);
+        OperationId next = clock.nextAbove(KEY, highest);
         assertTrue(next.isAbove(highest));
         assertEquals(highest.timeMillis() + 1, next.timeMillis());
     }
@@ -35,29 +37,39 @@ class OperationIdClockTest {
     @Test
     void followsAnIdFarAheadOnlyUpToTheLimit() {
         OperationId far = OperationId.of(scheduler.wallClockMillis() + 7 * HOUR, 1, 2);
-        clock.observe(far.timeMillis());
-        assertTrue(clock.nextAbove(far).isAbove(far));
-        assertTrue(clock.nextAbove(far).isAbove(far));
-        OperationId other = clock.next();
+        clock.observe(KEY, far.timeMillis());
+        assertTrue(clock.nextAbove(KEY, far).isAbove(far));
+        assertTrue(clock.nextAbove(KEY, far).isAbove(far));
+        OperationId other = clock.next(KEY);
         assertTrue(other.timeMillis() < scheduler.wallClockMillis() + HOUR / 2);
-        assertTrue(clock.next().isAbove(other));
+        assertTrue(clock.next(KEY).isAbove(other));
     }
 
     @Test
     void followsAWallClockThatIsSetFarBack() {
-        OperationId before = clock.next();
+        OperationId before = clock.next(KEY);
         scheduler.setBack(2 * HOUR);
-        OperationId after = clock.next();
+        OperationId after = clock.next(KEY);
         assertTrue(after.timeMillis() < before.timeMillis() - HOUR);
-        assertTrue(clock.next().isAbove(after));
+        assertTrue(clock.next(KEY).isAbove(after));
+    }
+
+    @Test
+    void remembersALimitedNumberOfKeys() {
+        long ahead = scheduler.wallClockMillis() + 700;
+        clock.observe(KEY, ahead);
+        for (int i = 0; i < OperationIdClock.MAX_KEYS_AHEAD; i++) {
+            clock.observe(Bytes.utf8("other" + i), ahead);
+        }
+        assertEquals(scheduler.wallClockMillis(), clock.next(KEY).timeMillis());
     }
 
     @Test
     void catchesUpWithObservedTimes() {
-        clock.observe(scheduler.wallClockMillis() + 700);
-        clock.observe(scheduler.wallClockMillis() + 300);
-        assertEquals(scheduler.wallClockMillis() + 700, clock.next().timeMillis());
+        clock.observe(KEY, scheduler.wallClockMillis() + 700);
+        clock.observe(KEY, scheduler.wallClockMillis() + 300);
+        assertEquals(scheduler.wallClockMillis() + 700, clock.next(KEY).timeMillis());
         scheduler.advance(1_000);
-        assertEquals(scheduler.wallClockMillis(), clock.next().timeMillis());
+        assertEquals(scheduler.wallClockMillis(), clock.next(KEY).timeMillis());
     }
 }

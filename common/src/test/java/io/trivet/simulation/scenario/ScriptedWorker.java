@@ -101,12 +101,20 @@ final class ScriptedWorker {
         return execute(partition, key, new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL));
     }
 
+    Future<OperationResponse> putWithIdAt(long idMillis, String key) {
+        return execute(0, key, new Operation.Action.Put(Bytes.EMPTY, "", Operation.Action.NO_TTL), idMillis);
+    }
+
     Future<OperationResponse> get(String key) {
         return execute(0, key, new Operation.Action.Get());
     }
 
     private Future<OperationResponse> execute(int partition, String key, Operation.Action action) {
-        OperationId id = OperationId.of(SimWallClock.START + cluster.time().now(), number, ++operations);
+        return execute(partition, key, action, SimWallClock.START + cluster.time().now());
+    }
+
+    private Future<OperationResponse> execute(int partition, String key, Operation.Action action, long idMillis) {
+        OperationId id = OperationId.of(idMillis, number, ++operations);
         Operation operation =
                 new Operation(id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE);
         return replica.execute(new OperationRequest(partition, operation, false, false, Long.MAX_VALUE, 0));

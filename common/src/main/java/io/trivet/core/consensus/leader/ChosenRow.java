@@ -26,7 +26,6 @@ final class ChosenRow {
     void learn(Optional<Row> found, boolean isStoredLocally) {
         restore(found, isStoredLocally);
         leader.env().listener().onLearned(leader.proposer().partition(), leader.ballot(), key, found);
-        found.ifPresent(r -> leader.intake().observeId(r.state().recent().newestId()));
     }
 
     /** Like {@link #learn}, for a row that this leader has already learned and then packed. */
@@ -79,6 +78,10 @@ final class ChosenRow {
 
     long step() {
         return row.map(r -> r.stamp().step()).orElse(0L);
+    }
+
+    long newestIdMillis() {
+        return row.isPresent() ? row.get().state().recent().newestId().timeMillis() : 0;
     }
 
     boolean isExpired() {

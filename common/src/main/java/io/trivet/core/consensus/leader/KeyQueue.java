@@ -157,8 +157,10 @@ final class KeyQueue {
             return Future.succeededFuture();
         }
         return propose(batch.toRow(leader.intake()::isAnswered), "write").map(chosen -> {
-            inFlight.forEach(caller ->
-                    leader.intake().respond(caller, caller.isRead() ? chosenRow.readOutcome() : caller.outcome()));
+            for (Caller caller : inFlight) {
+                OperationOutcome outcome = caller.isRead() ? chosenRow.readOutcome() : caller.outcome();
+                leader.intake().respond(caller, outcome, chosenRow.newestIdMillis());
+            }
             inFlight = List.of();
             return null;
         });

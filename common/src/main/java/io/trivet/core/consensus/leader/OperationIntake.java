@@ -18,7 +18,7 @@ import java.util.Map;
 
 /**
  * Admits operations to a leader and sends their responses. It rejects operations that are overdue or exceed the
- * leader's limits, and tracks the operation ids that leader and gateways report to each other.
+ * leader's limits, and tracks which operations the gateways have answered.
  */
 final class OperationIntake {
     private static final int MAX_GATEWAYS = 1_000;
@@ -34,7 +34,6 @@ final class OperationIntake {
         }
     };
 
-    private OperationId newestId = OperationId.NONE;
     private int pendingCount;
 
     OperationIntake(Leader leader) {
@@ -100,18 +99,18 @@ final class OperationIntake {
     }
 
     void respond(Caller caller, OperationOutcome outcome) {
-        if (caller.complete(outcome, newestId.timeMillis())) {
+        respond(caller, outcome, 0);
+    }
+
+    /** The time of the key's newest id keeps the gateway from creating ids that are too old for this key (R10). */
+    void respond(Caller caller, OperationOutcome outcome, long newestIdMillis) {
+        if (caller.complete(outcome, newestIdMillis)) {
             pendingCount--;
         }
     }
 
     WriteBatchApplier newBatch(long stepBefore, KeyState state) {
         return new WriteBatchApplier(leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
-    }
-
-    /** Responses carry the newest observed id, so that gateways do not create ids that are too old (R10). */
-    void observeId(OperationId id) {
-        newestId = OperationId.max(newestId, id);
     }
 
     /** Whether the gateway has finished this operation. A full row drops such operations first. */
