@@ -35,6 +35,11 @@ public final class FailureDetector {
         tickedAt = now;
     }
 
+    /** A node hears no heartbeats before it has joined, however long that takes. So the others are only suspect. */
+    void onNotJoined(long now) {
+        listeningSince = Math.max(listeningSince, now - suspectAfterMillis);
+    }
+
     /**
      * Whether {@code UP} can be trusted. Right after a freeze all nodes look up: their timeouts have restarted, and old
      * heartbeats of dead nodes are still arriving.

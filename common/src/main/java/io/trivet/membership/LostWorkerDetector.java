@@ -29,6 +29,7 @@ public final class LostWorkerDetector {
     private final Map<UUID, Long> lastServingAt = new HashMap<>();
     private final Map<UUID, Long> inMapSince = new HashMap<>();
     private final Map<UUID, Long> downSince = new HashMap<>();
+    private volatile WorkerSet down = WorkerSet.empty();
 
     public LostWorkerDetector(NodeList nodeList, Scheduler scheduler, FailureDetectionSettings settings) {
         this.nodeList = nodeList;
@@ -42,6 +43,9 @@ public final class LostWorkerDetector {
     public synchronized void start(ClusterMapTracker maps) {
         scheduler.schedule(TICK_MILLIS, () -> start(maps));
         detector.tick(scheduler.nowMillis());
+        if (nodeList.snapshot().nodes().isEmpty()) {
+            detector.onNotJoined(scheduler.nowMillis());
+        }
         maps.newest().ifPresent(this::update);
     }
 
@@ -63,6 +67,7 @@ public final class LostWorkerDetector {
                 downSince.remove(worker.identity());
             }
         }
+        down = workersMatching(map, worker -> downSince.containsKey(worker.identity()));
     }
 
     /**
@@ -102,11 +107,20 @@ public final class LostWorkerDetector {
         downSince.replaceAll((identity, since) -> since - replaceAfterMillis);
     }
 
+    public synchronized WorkerSet downWorkers(ClusterMap map) {
+        update(map);
+        return down;
+    }
+
+    /** Like {@link #downWorkers}, but takes no lock and may be out of date. */
+    public WorkerSet recentlyDownWorkers() {
+        return down;
+    }
+
     public synchronized ClusterHealth clusterHealth(ClusterMap map) {
         update(map);
         long now = scheduler.nowMillis();
         WorkerSet up = detector.isReliable(now) ? workersMatching(map, worker -> isUp(worker, now)) : WorkerSet.empty();
-        WorkerSet down = workersMatching(map, worker -> downSince.containsKey(worker.identity()));
         WorkerSet lost = workersMatching(
                 map, worker -> down.contains(worker.number()) && isLost(worker, map.workers(), up, now));
         return new ClusterHealth(up, down, lost, synced());

@@ -3,6 +3,7 @@ package io.trivet.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionHealth;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
@@ -90,6 +91,13 @@ final class ClusterKeyListing implements KeyListing {
          * @param confirmedLeaders the results of a leader search by partition, which override the presumed leaders
          */
         void fetch(List<Integer> partitions, Map<Integer, Integer> confirmedLeaders) {
+            PartitionHealth health = cluster.partitionHealth(newestMap());
+            long unavailable = partitions.stream().filter(health::isUnavailable).count();
+            if (unavailable > 0) {
+                done.fail(new UnavailableException(
+                        "Cannot list keys: most replicas are down for " + unavailable + " of the partitions."));
+                return;
+            }
             Map<String, List<Integer>> byAddress = new TreeMap<>();
             List<Integer> missing = new ArrayList<>();
             for (int partition : partitions) {

@@ -3,7 +3,9 @@ package io.trivet.server;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
@@ -87,11 +89,33 @@ final class ClusterStateView implements ClusterInfo {
     }
 
     @Override
-    public RebalanceProgress progress() {
-        return maps.newest()
-                .map(map -> RebalanceProgress.of(
-                        map, availability.clusterHealth(map), new Planner.Settings(map.replicationFactor(), 1)))
-                .orElse(RebalanceProgress.DONE);
+    public PartitionHealth partitionHealth(ClusterMap map) {
+        int[] down = availability.downWorkers(maps.newest().orElse(map)).stream()
+                .filter(worker -> !canVote(worker))
+                .toArray();
+        return new PartitionHealth(map, WorkerSet.of(down));
+    }
+
+    /** The detector also counts a worker that is shutting down, and this worker while it has no session. Both vote. */
+    private boolean canVote(int worker) {
+        return nodeList.snapshot()
+                .worker(worker)
+                .filter(info -> availability.health(silenceMillis(info)) != NodeHealth.DOWN)
+                .filter(info -> info.heartbeat().store().status().isUsable())
+                .isPresent();
+    }
+
+    /** Takes no lock while the partition has a quorum, because a gateway asks for every operation. */
+    boolean isUnavailable(ClusterMap map, int partition) {
+        return new PartitionHealth(map, availability.recentlyDownWorkers()).isUnavailable(partition)
+                && partitionHealth(map).isUnavailable(partition);
+    }
+
+    @Override
+    public RebalanceProgress progress(PartitionHealth partitions) {
+        ClusterMap map = partitions.map();
+        return new Planner(new Planner.Settings(map.replicationFactor(), 1))
+                .progress(partitions, availability.clusterHealth(maps.newest().orElse(map)));
     }
 
     @Override
@@ -115,13 +139,17 @@ final class ClusterStateView implements ClusterInfo {
     private NodeStatus status(NodeInfo info) {
         Heartbeat heartbeat = info.heartbeat();
         Heartbeat.Node node = heartbeat.node();
-        long silenceMillis = node.name().equals(self) ? 0 : nodeList.heartbeatAgeMillis(info);
+        long silenceMillis = silenceMillis(info);
         return new NodeStatus(
                 new NodeStatus.Node(node.name(), node.number(), node.httpUrl(), node.zone(), node.version()),
                 role(node.role()),
                 availability.health(silenceMillis),
                 silenceMillis,
                 stats(heartbeat, availability.health(silenceMillis) == NodeHealth.DOWN));
+    }
+
+    private long silenceMillis(NodeInfo info) {
+        return info.name().equals(self) ? 0 : nodeList.heartbeatAgeMillis(info);
     }
 
     /** A worker that is down leads no partitions, regardless of its last heartbeat. */

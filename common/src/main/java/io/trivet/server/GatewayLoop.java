@@ -12,7 +12,6 @@ import io.trivet.core.watch.WatchListener;
 import io.trivet.http.HttpApi;
 import io.trivet.http.HttpResources;
 import io.trivet.http.backend.Backend;
-import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
@@ -64,7 +63,7 @@ public final class GatewayLoop {
     record Node(
             ServerSettings settings,
             ClusterMembership membership,
-            ClusterInfo cluster,
+            ClusterStateView cluster,
             TelemetrySource telemetry,
             HttpResources http,
             List<GatewayLoop> loops,
@@ -100,7 +99,8 @@ public final class GatewayLoop {
                         node.settings.api().timeouts().requestMillis()),
                 scheduler,
                 random::nextLong,
-                new RpcWorkerClient(endpoint, scheduler, node.membership.directory(), MAP_TIMEOUT_MILLIS));
+                new RpcWorkerClient(
+                        endpoint, scheduler, node.membership.directory(), node.cluster, MAP_TIMEOUT_MILLIS));
     }
 
     private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint) {

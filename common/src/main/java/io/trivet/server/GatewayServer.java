@@ -4,7 +4,6 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.HttpResources;
 import io.trivet.http.NodeTelemetry;
-import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.secure.Https;
 import io.trivet.membership.ClusterMembership;
@@ -98,10 +97,12 @@ public final class GatewayServer {
         health.addReadinessCheck(
                 "shutdown", () -> leaving ? Optional.of("this node is shutting down") : Optional.empty());
         ServerMetrics.register(metrics, shared.loops(), membership, endpoint);
+        ServerMetrics.registerPartitions(metrics, shared.cluster());
+        metrics.gauge("build.info", "Always 1; the label names the release", VERSION, any -> 1, "version", VERSION);
     }
 
     private GatewayLoop.Node createShared() {
-        ClusterInfo cluster =
+        ClusterStateView cluster =
                 new ClusterStateView(membership.nodeList(), membership.maps(), availability, settings.name(), role());
         TelemetrySource telemetry = new NodeTelemetry(health, metrics);
         HttpResources http = new HttpResources(

@@ -21,12 +21,19 @@ final class RpcWorkerClient implements WorkerClient {
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
     private final AddressLookup directory;
+    private final ClusterStateView cluster;
     private final long mapTimeoutMillis;
 
-    RpcWorkerClient(RpcEndpoint endpoint, Scheduler scheduler, AddressLookup directory, long mapTimeoutMillis) {
+    RpcWorkerClient(
+            RpcEndpoint endpoint,
+            Scheduler scheduler,
+            AddressLookup directory,
+            ClusterStateView cluster,
+            long mapTimeoutMillis) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.directory = directory;
+        this.cluster = cluster;
         this.mapTimeoutMillis = mapTimeoutMillis;
     }
 
@@ -49,6 +56,11 @@ final class RpcWorkerClient implements WorkerClient {
     @Override
     public void onTimeout(int worker) {
         directory.laneAddress(worker, 0).ifPresent(endpoint::suspect);
+    }
+
+    @Override
+    public boolean isUnavailable(ClusterMap map, int partition) {
+        return cluster.isUnavailable(map, partition);
     }
 
     @Override

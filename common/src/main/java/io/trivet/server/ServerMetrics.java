@@ -1,5 +1,7 @@
 package io.trivet.server;
 
+import io.trivet.core.topology.PartitionHealth;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.NodeList;
@@ -12,6 +14,8 @@ import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Registers the metrics that workers and controllers have in common. */
 public final class ServerMetrics {
@@ -46,6 +50,28 @@ public final class ServerMetrics {
                 RelayTransport::relayedNodes);
         registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
+    }
+
+    /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */
+    static void registerPartitions(Metrics metrics, ClusterInfo cluster) {
+        metrics.gauge(
+                "partitions.unavailable",
+                "Partitions without a majority of live replicas; this node answers 503 for their keys",
+                cluster,
+                view -> countPartitions(view, PartitionHealth::unavailable));
+        metrics.gauge(
+                "partitions.under.replicated",
+                "Partitions with fewer live replicas than configured",
+                cluster,
+                view -> countPartitions(view, PartitionHealth::underReplicated));
+    }
+
+    private static long countPartitions(ClusterInfo cluster, Function<PartitionHealth, IntStream> selection) {
+        return cluster.map()
+                .map(cluster::partitionHealth)
+                .map(selection)
+                .map(IntStream::count)
+                .orElse(0L);
     }
 
     private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {

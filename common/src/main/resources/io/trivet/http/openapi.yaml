@@ -1714,7 +1714,7 @@ components:
         moving: { type: integer, description: Partitions that are moving to other workers }
         waiting: { type: integer, description: Partitions that are waiting to move }
         under_replicated: { type: integer, description: Partitions with fewer live replicas than configured }
-        unavailable: { type: integer, description: Partitions without a quorum of live replicas }
+        unavailable: { type: integer, description: Partitions without a quorum of live replicas; their keys get 503 }
         done_per_second: { type: number, description: The rate of completed moves over the last minute }
         seconds_left: { type: integer, description: The estimated time for all moves; absent if unknown }
     Recover:
@@ -1846,7 +1846,7 @@ components:
         map_version: { type: integer }
         replicas: { type: integer, description: The configured number of replicas per partition }
         partitions: { type: integer }
-        partitions_led: { type: integer, description: The number of partitions with a known leader }
+        partitions_led: { type: integer, description: The number of available partitions with a known leader }
         partitions_moving: { type: integer }
         progress: { $ref: '#/components/schemas/Progress' }
         unavailable_because: { type: string, description: Names the unavailable partitions and the workers they need }

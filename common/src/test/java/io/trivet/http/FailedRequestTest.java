@@ -66,6 +66,18 @@ class FailedRequestTest {
         assertTrue(response.json().getString("detail").contains("Nothing was changed"));
     }
 
+    @Test
+    void failsFastWithoutAQuorum() {
+        SERVER.workers.behavior = Behavior.DOWN;
+        int sends = SERVER.workers.sends.get();
+        for (RawHttpResponse response : new RawHttpResponse[] {SERVER.put("/v1/kv/a", "1"), SERVER.get("/v1/kv/a")}) {
+            response.problem(503, "unavailable").has("retry-after", "1");
+            assertEquals("not-done", response.json().getString("outcome"));
+            assertTrue(response.json().getString("detail").contains("majority"));
+        }
+        assertEquals(sends, SERVER.workers.sends.get());
+    }
+
     /** The client should try another node instead of waiting. */
     @Test
     void failsFastWithoutAMap() {

@@ -4,6 +4,7 @@ import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.AdminClient;
@@ -109,7 +110,12 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     }
 
     @Override
-    public RebalanceProgress progress() {
+    public PartitionHealth partitionHealth(ClusterMap current) {
+        return new PartitionHealth(current, WorkerSet.copyOf(down));
+    }
+
+    @Override
+    public RebalanceProgress progress(PartitionHealth partitions) {
         return progress;
     }
 

@@ -31,7 +31,9 @@ final class InMemoryWorkers implements WorkerClient {
         APPLY_SILENTLY,
         OVERLOADED,
         /** The operation is never sent. */
-        UNREACHABLE
+        UNREACHABLE,
+        /** Like {@link #SILENT}, but the gateway knows that no partition has a quorum. */
+        DOWN
     }
 
     final Map<Bytes, KeyState> states = new ConcurrentSkipListMap<>();
@@ -57,13 +59,18 @@ final class InMemoryWorkers implements WorkerClient {
     }
 
     @Override
+    public boolean isUnavailable(ClusterMap current, int partition) {
+        return behavior == Behavior.DOWN;
+    }
+
+    @Override
     public Future<OperationResponse> send(int worker, OperationRequest send) {
         sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Behavior.SILENT : behavior) {
             case HEALTHY ->
                 Future.succeededFuture(new OperationResponse(outcome(send.operation(), send.mayBeDuplicate()), 0));
-            case SILENT -> Promise.<OperationResponse>promise().future();
+            case SILENT, DOWN -> Promise.<OperationResponse>promise().future();
             case APPLY_SILENTLY -> {
                 outcome(send.operation(), send.mayBeDuplicate());
                 yield Promise.<OperationResponse>promise().future();

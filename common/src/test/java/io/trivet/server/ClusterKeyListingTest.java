@@ -94,6 +94,17 @@ final class ClusterKeyListingTest {
     }
 
     @Test
+    void failsAtOnceWithoutAQuorum() {
+        fixture.availability.start(fixture.maps);
+        fixture.workers.get(0).freeze(60_000);
+        fixture.workers.get(1).freeze(60_000);
+        fixture.network.advance(7_000);
+        assertEquals(
+                "Cannot list keys: most replicas are down for 6 of the partitions.",
+                assertInstanceOf(UnavailableException.class, list().cause()).getMessage());
+    }
+
+    @Test
     void failsInsteadOfReturningAnIncompletePage() {
         fixture.leadAll();
         fixture.lanes.get(1).verified.clear();

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
@@ -31,7 +33,12 @@ final class ClusterStateJsonTest {
         }
 
         @Override
-        public RebalanceProgress progress() {
+        public PartitionHealth partitionHealth(ClusterMap map) {
+            return new PartitionHealth(map, WorkerSet.empty());
+        }
+
+        @Override
+        public RebalanceProgress progress(PartitionHealth partitions) {
             return RebalanceProgress.DONE;
         }
 

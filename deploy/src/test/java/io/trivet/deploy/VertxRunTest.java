@@ -59,6 +59,9 @@ class VertxRunTest {
         assertEquals(
                 "ripe", client.send(key(0).build(), BodyHandlers.ofString()).body());
         ReferencePage.assertUpToDate("metrics.md", MetricsTable.markdown(metrics(0), metrics(1)));
+        awaitWorkerMetric("trivet_store_up{node=\"w1\"} 1.0");
+        postgres.stopImmediately();
+        awaitWorkerMetric("trivet_store_up{node=\"w1\"} 0.0");
 
         for (Process process : processes) {
             process.destroy();
@@ -144,6 +147,14 @@ class VertxRunTest {
         URI uri = URI.create("http://127.0.0.1:" + cluster.httpPort(node) + "/metrics");
         return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
                 .body();
+    }
+
+    private void awaitWorkerMetric(String line) throws Exception {
+        long begun = System.nanoTime();
+        while (!metrics(1).contains(line)) {
+            assertTrue(System.nanoTime() - begun < LIMIT.toNanos(), () -> "no " + line + "\n" + logs());
+            processes.get(1).waitFor(100, TimeUnit.MILLISECONDS);
+        }
     }
 
     private void awaitReady(int node) throws Exception {

@@ -1,10 +1,10 @@
 package io.trivet.worker;
 
-import io.trivet.core.topology.ClusterMap;
-import io.trivet.membership.ClusterMembership;
 import io.trivet.telemetry.Metrics;
 import io.trivet.worker.store.PostgresStore;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Registers a worker's metrics. A scrape only reads values that the event loops have already published. */
@@ -13,7 +13,18 @@ final class WorkerMetrics {
 
     private WorkerMetrics() {}
 
-    static void registerWorker(Metrics metrics, WorkerState state, ClusterMembership membership) {
+    /**
+     * @param state is empty until the worker has reached its database for the first time
+     */
+    static void registerStoreUp(Metrics metrics, Supplier<Optional<WorkerState>> state) {
+        metrics.gauge(
+                "store.up",
+                "1 while this worker serves from its PostgreSQL; 0 while that is down, stalled or not yet verified",
+                state,
+                own -> own.get().filter(WorkerState::isStoreUsable).isPresent() ? 1 : 0);
+    }
+
+    static void registerWorker(Metrics metrics, WorkerState state) {
         metrics.gauge("leaderships", "Partitions that this worker leads", state, WorkerState::leadershipCount);
         metrics.gauge(
                 "leaderships.verified",
@@ -21,25 +32,15 @@ final class WorkerMetrics {
                 state,
                 WorkerState::verifiedPartitions);
         metrics.gauge(
-                "partitions.under.replicated",
-                "Partitions led by this worker that have too few live replicas",
+                "store.estimated.keys",
+                "Estimated number of keys in this worker's replicas; may include deleted keys",
                 state,
-                own -> membership
-                        .maps()
-                        .newest()
-                        .map(map -> countUnderReplicated(map, own, membership))
-                        .orElse(0L));
-    }
-
-    private static long countUnderReplicated(ClusterMap map, WorkerState state, ClusterMembership membership) {
-        return state.ledPartitions().stream()
-                .filter(partition ->
-                        partition >= 0 && partition < map.partitions().size())
-                .filter(partition -> map.config(partition).voters().stream()
-                                .filter(worker -> !membership.nodeList().isWorkerSilent(worker))
-                                .count()
-                        < map.replicationFactor())
-                .count();
+                own -> own.storeReport().keys());
+        metrics.gauge(
+                "store.size.bytes",
+                "Disk space of this worker's keys and values, including indexes",
+                state,
+                own -> own.storeReport().bytes());
     }
 
     static void registerLane(Metrics metrics, int lane, LaneEvents.Counters counters, WorkerState state) {

@@ -86,6 +86,7 @@ final class WorkerServer implements LineageSource {
                 this::prepareShutdown);
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
+        WorkerMetrics.registerStoreUp(gateway.metrics(), () -> workerState);
     }
 
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
@@ -147,7 +148,7 @@ final class WorkerServer implements LineageSource {
         opened.startState().map().ifPresent(membership.maps()::offer);
         membership.onHeartbeat(
                 (node, heartbeat) -> heartbeat.lineage().ifPresent(lineage -> onHeartbeat(lineage, heartbeat, state)));
-        WorkerMetrics.registerWorker(gateway.metrics(), state, membership);
+        WorkerMetrics.registerWorker(gateway.metrics(), state);
         measureSizePeriodically(opened, state);
         lanes.deploy(vertx, state, this::transferLeadershipsOnce)
                 .compose(deployed -> membership.join(session -> heartbeat(session, state)))

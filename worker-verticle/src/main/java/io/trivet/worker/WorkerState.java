@@ -141,6 +141,10 @@ final class WorkerState {
                 : new StoreReport(worst.storeStatus(), worst.problem(), micros, size.rows(), size.bytes());
     }
 
+    boolean isStoreUsable() {
+        return storeReport().status().isUsable();
+    }
+
     Optional<String> problem() {
         return Optional.of(storeReport().reason()).filter(reason -> !reason.isEmpty());
     }

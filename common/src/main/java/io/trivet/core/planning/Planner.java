@@ -2,6 +2,7 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.PartitionHealth;
 import java.util.Optional;
 
 /**
@@ -32,7 +33,8 @@ public final class Planner {
         return draft.build();
     }
 
-    public RebalanceProgress progress(ClusterMap map, ClusterHealth health) {
+    public RebalanceProgress progress(PartitionHealth partitions, ClusterHealth health) {
+        ClusterMap map = partitions.map();
         PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
 
         int moving = 0;
@@ -43,8 +45,8 @@ public final class Planner {
             PartitionConfig config = map.config(partition);
             moving += config.isJoint() ? 1 : 0;
             waiting += input.isWaitingToMove(partition, config) ? 1 : 0;
-            underReplicated += input.countNotDown(config.voters()) < settings.replicationFactor() ? 1 : 0;
-            unavailable += input.isAvailable(config) ? 0 : 1;
+            underReplicated += partitions.isUnderReplicated(partition) ? 1 : 0;
+            unavailable += partitions.isUnavailable(partition) ? 1 : 0;
         }
         return new RebalanceProgress(moving, waiting, underReplicated, unavailable);
     }

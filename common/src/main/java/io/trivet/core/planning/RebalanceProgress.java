@@ -1,7 +1,5 @@
 package io.trivet.core.planning;
 
-import io.trivet.core.topology.ClusterMap;
-
 /**
  * Counts the partitions that are not yet in their target state.
  *
@@ -12,10 +10,6 @@ import io.trivet.core.topology.ClusterMap;
  */
 public record RebalanceProgress(int moving, int waiting, int underReplicated, int unavailable) {
     public static final RebalanceProgress DONE = new RebalanceProgress(0, 0, 0, 0);
-
-    public static RebalanceProgress of(ClusterMap map, ClusterHealth health, Planner.Settings settings) {
-        return new Planner(settings).progress(map, health);
-    }
 
     public int remaining() {
         return moving + waiting;

@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
@@ -68,6 +69,9 @@ public final class Gateway {
         if (refusal.isPresent()) {
             return refused(id, refusal.get());
         }
+        if (isUnavailable(operation.key())) {
+            return refused(id, Reason.NO_QUORUM);
+        }
         if (inFlight() >= settings.maxInFlight()) {
             return refused(id, Reason.OVERLOADED);
         }
@@ -111,6 +115,12 @@ public final class Gateway {
         if (!attempt.failover()) {
             attemptTimeout.record(scheduler.nowMillis() - attempt.sentAt());
         }
+    }
+
+    /** Only new operations ask this. An operation that has started may be applied, so it waits for its outcome. */
+    private boolean isUnavailable(Bytes key) {
+        Optional<ClusterMap> map = maps.newest();
+        return map.isPresent() && workers.isUnavailable(map.get(), router.partition(key));
     }
 
     private Optional<Reason> checkClientId(OperationId clientId) {

@@ -44,6 +44,8 @@ public sealed interface GatewayResult {
         OVERLOADED,
         /** No leader served the operation before its deadline. */
         DEADLINE,
+        /** The partition was known to have no quorum, so nothing was sent. */
+        NO_QUORUM,
         /** The idempotency key is not a version 7 UUID. */
         ID_NOT_VERSION_7,
         /** The idempotency key is so old that an earlier use may have been forgotten. */

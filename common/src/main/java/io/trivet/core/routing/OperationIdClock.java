@@ -53,8 +53,8 @@ final class OperationIdClock {
     /** Returns an id that is not older than the key's newest known id. */
     OperationId next(Bytes key) {
         OperationId current = nextByWallClock();
-        OperationId ahead = keysAhead.computeIfPresent(
-                key, (same, newest) -> isAhead(newest, current) ? stepAbove(newest) : null);
+        OperationId ahead =
+                keysAhead.computeIfPresent(key, (same, newest) -> isAhead(newest, current) ? stepAbove(newest) : null);
         return ahead == null ? current : ahead;
     }
 

@@ -18,6 +18,11 @@ public interface WorkerClient {
     /** Reports a worker that has not answered in time. The transport may then look for another route to it. */
     default void onTimeout(int worker) {}
 
+    /** Whether too many of the partition's replicas are known to be down. If there is any doubt, returns false. */
+    default boolean isUnavailable(ClusterMap map, int partition) {
+        return false;
+    }
+
     /** Fetches the newest cluster map that is available to this node. */
     Future<ClusterMap> fetchNewestMap();
 

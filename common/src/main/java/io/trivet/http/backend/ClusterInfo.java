@@ -2,6 +2,7 @@ package io.trivet.http.backend;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionHealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +17,15 @@ public interface ClusterInfo {
     /** Returns all known nodes, including this node and workers in the map that have not sent a heartbeat. */
     List<NodeStatus> nodes();
 
-    RebalanceProgress progress();
+    /** A worker counts as down once it has been silent or without its database for {@code DOWN_AFTER}. */
+    PartitionHealth partitionHealth(ClusterMap map);
+
+    /** Takes the numbers of under-replicated and unavailable partitions from {@code partitions}. */
+    RebalanceProgress progress(PartitionHealth partitions);
+
+    default RebalanceProgress progress() {
+        return map().map(this::partitionHealth).map(this::progress).orElse(RebalanceProgress.DONE);
+    }
 
     /** Returns the name of the active controller, if there is one. */
     Optional<String> activeController();

@@ -2,6 +2,7 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
@@ -32,8 +33,10 @@ public final class ClusterEndpoints {
     public ApiResponse overview() {
         ClusterMap map = ClusterLookup.requireMap(cluster);
         int partitions = map.partitions().size();
+        PartitionHealth health = cluster.partitionHealth(map);
+        // An idle leader does not notice that it has lost its quorum.
         long led = IntStream.range(0, partitions)
-                .filter(partition -> cluster.leader(partition).isPresent())
+                .filter(partition -> cluster.leader(partition).isPresent() && !health.isUnavailable(partition))
                 .count();
         JsonObject json = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
@@ -42,7 +45,7 @@ public final class ClusterEndpoints {
                 .put("partitions", partitions)
                 .put("partitions_led", led)
                 .put("partitions_moving", ClusterSummary.movingCount(map))
-                .put("progress", rebalance.toJson(cluster.progress()))
+                .put("progress", rebalance.toJson(cluster.progress(health)))
                 .put("workers", ClusterSummary.workersByHealth(cluster))
                 .put("answered_by", cluster.self().node().name())
                 .put("nodes", toJsonArray(cluster.nodes()));
@@ -50,7 +53,7 @@ public final class ClusterEndpoints {
         if (map.recoveredInVersion() > 0) {
             json.put("last_recovery_map_version", map.recoveredInVersion());
         }
-        PartitionHealth.of(cluster, map).describeOutage(names).ifPresent(text -> json.put("unavailable_because", text));
+        OutageDescription.of(health, names).ifPresent(text -> json.put("unavailable_because", text));
         return ApiResponse.json(200, json);
     }
 

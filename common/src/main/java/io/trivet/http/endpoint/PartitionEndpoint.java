@@ -55,18 +55,18 @@ public final class PartitionEndpoint {
 
     private IntStream filterByState(ApiRequest request, ClusterMap map) {
         IntStream all = IntStream.range(0, map.partitions().size());
-        Optional<PartitionHealth.State> state = request.query().get("state").map(PartitionEndpoint::state);
+        Optional<String> state = request.query().get("state");
         if (state.isEmpty()) {
             return all;
         }
-        PartitionHealth health = PartitionHealth.of(cluster, map);
-        return all.filter(partition -> health.is(state.get(), partition));
-    }
-
-    private static PartitionHealth.State state(String text) {
-        return PartitionHealth.State.of(text)
-                .orElseThrow(() -> new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER, "'state' must be moving, under_replicated or unavailable."));
+        return switch (state.get()) {
+            case "moving" -> all.filter(partition -> map.config(partition).isJoint());
+            case "under_replicated" -> cluster.partitionHealth(map).underReplicated();
+            case "unavailable" -> cluster.partitionHealth(map).unavailable();
+            default ->
+                throw new ProblemException(
+                        ProblemType.MALFORMED_PARAMETER, "'state' must be moving, under_replicated or unavailable.");
+        };
     }
 
     private JsonObject toJson(int partition, ClusterMap.Assignment assignment) {

@@ -22,6 +22,8 @@ final class OutcomeMapper {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeMapper.class);
     private static final String OPERATION = "operation";
     private static final String SEE_CLUSTER = " If this persists, check /v1/cluster for workers that are down.";
+    private static final String NO_QUORUM =
+            "This node cannot reach a majority of the key's replicas, or their databases are down.";
 
     private final ClusterLookup names;
 
@@ -55,9 +57,9 @@ final class OutcomeMapper {
         if (result instanceof GatewayResult.Found found) {
             return found;
         }
-        boolean overloaded =
-                result instanceof NotApplied notApplied && notApplied.reason() == GatewayResult.Reason.OVERLOADED;
-        throw withId(overloaded ? overloaded() : readTimedOut(), result.id());
+        GatewayResult.Reason reason =
+                result instanceof NotApplied notApplied ? notApplied.reason() : GatewayResult.Reason.DEADLINE;
+        throw withId(notRead(reason), result.id());
     }
 
     /** Turns an {@link UnavailableException} into a 503 and leaves other failures unchanged. */
@@ -124,6 +126,11 @@ final class OutcomeMapper {
     private static ProblemException notDone(GatewayResult.Reason reason, boolean clientChoseId) {
         return switch (reason) {
             case OVERLOADED -> overloaded();
+            case NO_QUORUM ->
+                new ProblemException(
+                        ProblemType.UNAVAILABLE,
+                        NO_QUORUM + " Nothing was changed by this request. Retry it"
+                                + (clientChoseId ? " with the same idempotency key." : ".") + SEE_CLUSTER);
             case DEADLINE ->
                 new ProblemException(
                         ProblemType.UNAVAILABLE,
@@ -157,10 +164,13 @@ final class OutcomeMapper {
                 "The cluster is overloaded. Nothing was changed. Retry in a second, or use another node.");
     }
 
-    private static ProblemException readTimedOut() {
+    private static ProblemException notRead(GatewayResult.Reason reason) {
+        if (reason == GatewayResult.Reason.OVERLOADED) {
+            return overloaded();
+        }
         return new ProblemException(
                 ProblemType.UNAVAILABLE,
-                "No worker answered the read in time."
+                (reason == GatewayResult.Reason.NO_QUORUM ? NO_QUORUM : "No worker answered the read in time.")
                         + " Retry it, or use ?consistency=local if a stale value is acceptable." + SEE_CLUSTER);
     }
 

@@ -72,7 +72,12 @@ public record Heartbeat(
         HEALTHY,
         SLOW,
         UNAVAILABLE,
-        LEAVING
+        LEAVING;
+
+        /** Whether the database answers in time. A worker that is leaving still stores its replicas. */
+        public boolean isUsable() {
+            return this == HEALTHY || this == LEAVING;
+        }
     }
 
     /**

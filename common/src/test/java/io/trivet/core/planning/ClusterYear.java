@@ -190,7 +190,7 @@ final class ClusterYear {
     }
 
     RebalanceProgress progress() {
-        return planner.progress(map, health());
+        return PlannerFixtures.progress(planner, map, health());
     }
 
     long replicaCount(int worker) {

@@ -2,6 +2,7 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import java.util.List;
@@ -134,6 +135,10 @@ final class PlannerFixtures {
             current = next.get();
         }
         throw new AssertionError(
-                "the planner has not finished after 20000 steps; " + planner.progress(current, health));
+                "the planner has not finished after 20000 steps; " + progress(planner, current, health));
+    }
+
+    static RebalanceProgress progress(Planner planner, ClusterMap map, ClusterHealth health) {
+        return planner.progress(new PartitionHealth(map, health.down().union(health.lost())), health);
     }
 }

@@ -10,20 +10,20 @@ import org.junit.jupiter.api.Test;
 
 class PlannerProgressTest {
 
-    private static final Planner.Settings SETTINGS = new Planner.Settings(3, 4);
+    private static final Planner PLANNER = new Planner(new Planner.Settings(3, 4));
 
     @Test
     void isDoneAtTheTargetPlacement() {
         ClusterMap map = PlannerFixtures.placed(5, 1, 20, 3);
 
-        assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, PlannerFixtures.allUp(map), SETTINGS));
+        assertEquals(RebalanceProgress.DONE, PlannerFixtures.progress(PLANNER, map, PlannerFixtures.allUp(map)));
     }
 
     @Test
     void countsMovingAndWaitingPartitionsAsRemaining() {
         ClusterMap map = PlannerFixtures.map(4, "0:ABC", "1:ABC>ABD", "0:ABC", "0:ABD");
         ClusterMap draining = PlannerFixtures.with(map, WorkerInfo.State.DRAINING, PlannerFixtures.set("C"));
-        RebalanceProgress progress = RebalanceProgress.of(draining, PlannerFixtures.allUp(map), SETTINGS);
+        RebalanceProgress progress = PlannerFixtures.progress(PLANNER, draining, PlannerFixtures.allUp(map));
 
         assertEquals(new RebalanceProgress(1, 1, 0, 0), progress);
         assertEquals(2, progress.remaining());
@@ -35,7 +35,7 @@ class PlannerProgressTest {
         ClusterHealth health =
                 new ClusterHealth(PlannerFixtures.set("ADE"), PlannerFixtures.set("BC"), WorkerSet.empty(), Map.of());
 
-        assertEquals(new RebalanceProgress(1, 0, 4, 1), RebalanceProgress.of(map, health, SETTINGS));
+        assertEquals(new RebalanceProgress(1, 0, 4, 1), PlannerFixtures.progress(PLANNER, map, health));
     }
 
     @Test
@@ -43,7 +43,7 @@ class PlannerProgressTest {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
         ClusterHealth allSuspect = new ClusterHealth(WorkerSet.empty(), WorkerSet.empty(), WorkerSet.empty(), Map.of());
 
-        assertEquals(RebalanceProgress.DONE, RebalanceProgress.of(map, allSuspect, SETTINGS));
+        assertEquals(RebalanceProgress.DONE, PlannerFixtures.progress(PLANNER, map, allSuspect));
     }
 
     @Test
@@ -51,7 +51,8 @@ class PlannerProgressTest {
         ClusterMap map = PlannerFixtures.map(3, "0:ABC", "0:ABC");
 
         assertEquals(
-                new RebalanceProgress(0, 0, 1, 0), RebalanceProgress.of(map, PlannerFixtures.lost(map, "C"), SETTINGS));
+                new RebalanceProgress(0, 0, 1, 0),
+                PlannerFixtures.progress(PLANNER, map, PlannerFixtures.lost(map, "C")));
     }
 
     /** Otherwise a drain that cannot proceed would look finished. */
@@ -61,6 +62,7 @@ class PlannerProgressTest {
                 PlannerFixtures.map(4, "0:ABC", "0:BCD"), WorkerInfo.State.DRAINING, PlannerFixtures.set("D"));
 
         assertEquals(
-                new RebalanceProgress(0, 1, 0, 0), RebalanceProgress.of(map, PlannerFixtures.lost(map, "A"), SETTINGS));
+                new RebalanceProgress(0, 1, 0, 0),
+                PlannerFixtures.progress(PLANNER, map, PlannerFixtures.lost(map, "A")));
     }
 }

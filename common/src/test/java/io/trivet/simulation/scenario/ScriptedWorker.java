@@ -110,7 +110,8 @@ final class ScriptedWorker {
     }
 
     private Future<OperationResponse> execute(int partition, String key, Operation.Action action) {
-        return execute(partition, key, action, SimWallClock.START + cluster.time().now());
+        return execute(
+                partition, key, action, SimWallClock.START + cluster.time().now());
     }
 
     private Future<OperationResponse> execute(int partition, String key, Operation.Action action, long idMillis) {
