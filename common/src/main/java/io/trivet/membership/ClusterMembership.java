@@ -57,6 +57,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private final NodeList nodeList;
     private final RelayView relayNodes;
     private final RelayTransport relays;
+    private final HeartbeatPublisher publisher;
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final List<BiConsumer<NodeInfo, Heartbeat>> heartbeatListeners = new ArrayList<>();
     private volatile LocalLanes localLanes = LocalLanes.NONE;
@@ -77,6 +78,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         this.relayNodes = new RelayView(nodeList, this::receiveHeartbeat);
         this.relays = new RelayTransport(
                 connection, relayNodes, scheduler, ((ContextInternal) main)::execute, connection.memory());
+        this.publisher = new HeartbeatPublisher(relays, nodeList, scheduler);
         this.endpoints = new RpcEndpointRegistry(relays, RpcLimits.DEFAULT, connection.memory());
     }
 
@@ -139,11 +141,15 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         connection.subscribe(EventBusAddresses.MAPS, main, maps::receivePublished);
         connection.listen(EventBusAddresses.HEARTBEAT_ENDPOINT, main, this::receiveHeartbeat);
         connection.listen(EventBusAddresses.RELAY_ENDPOINT, main, relays::receive);
-        HeartbeatPublisher publisher = new HeartbeatPublisher(relays, nodeList, scheduler);
         return connection.start(vertx).onSuccess(joined -> {
             publisher.start(() -> relayNodes.remember(connection.session().map(heartbeat)));
             relays.start();
         });
+    }
+
+    /** Publishes an extra heartbeat, if this node has joined. */
+    public void publishHeartbeat() {
+        publisher.publishNow();
     }
 
     public Future<Void> leave() {

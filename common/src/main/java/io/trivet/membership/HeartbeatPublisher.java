@@ -22,6 +22,7 @@ final class HeartbeatPublisher {
     private final ClusterTransport transport;
     private final NodeList nodeList;
     private final Scheduler scheduler;
+    private Supplier<Optional<Heartbeat>> source = Optional::empty;
 
     HeartbeatPublisher(ClusterTransport transport, NodeList nodeList, Scheduler scheduler) {
         this.transport = transport;
@@ -35,7 +36,13 @@ final class HeartbeatPublisher {
     void start(Supplier<Optional<Heartbeat>> heartbeat) {
         // Schedule first, so that an exception does not stop the heartbeats for good.
         scheduler.schedule(INTERVAL_MILLIS, () -> start(heartbeat));
-        heartbeat.get().ifPresent(this::publish);
+        source = heartbeat;
+        publishNow();
+    }
+
+    /** Does nothing before {@link #start}. */
+    void publishNow() {
+        source.get().ifPresent(this::publish);
     }
 
     private void publish(Heartbeat heartbeat) {

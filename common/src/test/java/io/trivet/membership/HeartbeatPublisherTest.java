@@ -60,6 +60,16 @@ final class HeartbeatPublisherTest {
     }
 
     @Test
+    void publishesAnExtraHeartbeatOnlyAfterItsStart() {
+        HeartbeatPublisher publisher = new HeartbeatPublisher(one, one.nodeList(), one.scheduler());
+        publisher.publishNow();
+        assertEquals(0, one.published().size());
+        publisher.start(() -> own);
+        publisher.publishNow();
+        assertEquals(2, one.published().size());
+    }
+
+    @Test
     void publishesOnlyWhileThereIsASession() {
         network.advance(1_100);
         assertEquals(3, localNode.published().size());

@@ -71,8 +71,17 @@ final class LaneGroup {
                                 counters,
                                 new ChangeFeed(laneScheduler, settings.watchLimits()),
                                 failure -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(failure)))),
-                status -> gateway.runOnMainLoop(() -> state.updateLane(index, status)),
+                status -> gateway.runOnMainLoop(() -> updateLane(state, index, status)),
                 beforeStop);
+    }
+
+    /** Announces a recovery at once. Otherwise gateways would still answer 503 while this worker is ready. */
+    private void updateLane(WorkerState state, int index, LaneStatus status) {
+        boolean wasUsable = state.isStoreUsable();
+        state.updateLane(index, status);
+        if (!wasUsable && state.isStoreUsable()) {
+            membership.publishHeartbeat();
+        }
     }
 
     void runOnAll(Consumer<Lane> task) {

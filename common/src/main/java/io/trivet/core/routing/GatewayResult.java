@@ -44,13 +44,13 @@ public sealed interface GatewayResult {
         OVERLOADED,
         /** No leader served the operation before its deadline. */
         DEADLINE,
-        /** The partition was known to have no quorum, so nothing was sent. */
-        NO_QUORUM,
         /** The idempotency key is not a version 7 UUID. */
         ID_NOT_VERSION_7,
         /** The idempotency key is so old that an earlier use may have been forgotten. */
         ID_TOO_OLD,
         /** The idempotency key lies too far in the future. Recording it would make other clients' keys look too old. */
-        ID_FROM_THE_FUTURE
+        ID_FROM_THE_FUTURE,
+        /** The partition was known to have no quorum, so nothing was sent. */
+        NO_QUORUM
     }
 }
