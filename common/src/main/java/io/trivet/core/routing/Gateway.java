@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
@@ -64,9 +65,12 @@ public final class Gateway {
     /** Runs an operation. The future completes by the deadline and never fails. */
     public Future<GatewayResult> submit(GatewayRequest operation) {
         Optional<Reason> refusal = operation.id().flatMap(this::checkClientId);
-        OperationId id = operation.id().orElseGet(idClock::next);
+        OperationId id = operation.id().orElseGet(() -> idClock.next(operation.key()));
         if (refusal.isPresent()) {
             return refused(id, refusal.get());
+        }
+        if (isUnavailable(operation.key())) {
+            return refused(id, Reason.NO_QUORUM);
         }
         if (inFlight() >= settings.maxInFlight()) {
             return refused(id, Reason.OVERLOADED);
@@ -96,7 +100,6 @@ public final class Gateway {
     /** Updates the shared state from a response, even if its operation finished long ago. */
     void onResponse(RetrySafety.Attempt attempt, OperationResponse response) {
         suspects.onResponse(attempt.worker());
-        idClock.observe(response.newestIdMillis());
         boolean served = response.outcome() instanceof OperationOutcome.Done
                 || response.outcome() instanceof OperationOutcome.Found;
         if (served) {
@@ -114,8 +117,14 @@ public final class Gateway {
         }
     }
 
+    /** Only new operations ask this. An operation that has started may be applied, so it waits for its outcome. */
+    private boolean isUnavailable(Bytes key) {
+        Optional<ClusterMap> map = maps.newest();
+        return map.isPresent() && workers.isUnavailable(map.get(), router.partition(key));
+    }
+
     private Optional<Reason> checkClientId(OperationId clientId) {
-        return RetrySafety.checkClientId(clientId, idClock.time(), scheduler.wallClockMillis(), settings.ids());
+        return RetrySafety.checkClientId(clientId, scheduler.wallClockMillis(), settings.ids());
     }
 
     private static Future<GatewayResult> refused(OperationId id, Reason reason) {

@@ -49,6 +49,8 @@ public sealed interface GatewayResult {
         /** The idempotency key is so old that an earlier use may have been forgotten. */
         ID_TOO_OLD,
         /** The idempotency key lies too far in the future. Recording it would make other clients' keys look too old. */
-        ID_FROM_THE_FUTURE
+        ID_FROM_THE_FUTURE,
+        /** The partition was known to have no quorum, so nothing was sent. */
+        NO_QUORUM
     }
 }
