@@ -20,7 +20,7 @@ public interface KeyView {
     /** Returns a read-only map that changes with the view. It keeps its last content after the view has ended. */
     NavigableMap<String, KeyValue> asMap();
 
-    /** Returns whether the view has caught up with a responding node. This does not prove that a key is current. */
+    /** Returns whether the view has caught up with a ready node. This does not prove that a key is current. */
     boolean isConnected();
 
     /**

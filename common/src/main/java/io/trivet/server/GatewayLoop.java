@@ -14,6 +14,7 @@ import io.trivet.http.HttpResources;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.backend.WatchReadiness;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
@@ -85,7 +86,8 @@ public final class GatewayLoop {
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx),
                 backend,
-                new WatchService(this::watch, watch.backlogBytes()),
+                new WatchService(
+                        this::watch, WatchReadiness.start(scheduler, node.telemetry, watchHub), watch.backlogBytes()),
                 node.http);
         api.mount(router);
     }

@@ -279,6 +279,9 @@ paths:
 
         Versions of a key may be skipped or repeated, but never arrive out of order. A block with only an `id` advances
         your position. Comments keep the connection alive.
+
+        A node that has not been ready for 2 s ends its streams, and answers 503. With `Accept: text/event-stream`, it
+        sends only the event `end` instead, because an `EventSource` gives up after an error status.
       parameters:
         - name: prefix
           in: query

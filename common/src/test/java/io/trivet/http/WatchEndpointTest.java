@@ -205,6 +205,33 @@ class WatchEndpointTest {
     }
 
     @Test
+    void aNodeThatIsNotReadySendsItsWatchersAway() {
+        try (RawHttpClient stream = SERVER.connect().send(HttpTestServer.request("GET", "/v1/watch", new byte[0]));
+                RawHttpClient poll =
+                        SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/a?wait=30s", new byte[0]));
+                EventStreamClient client = ready("/v1/watch")) {
+            HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 3);
+            SERVER.backend.ready = false;
+
+            poll.read().problem(503, "unavailable");
+            JsonObject end = data(client.next().orElseThrow(), "end");
+            assertEquals("unavailable", end.getString("reason"));
+            assertTrue(end.getString("detail").contains("No map has been seen yet."), end::encode);
+            stream.readHead().is(200).has("connection", "close");
+            assertEquals(Optional.empty(), stream.readStatus(), "the node closes the connection");
+
+            SERVER.get("/v1/watch").problem(503, "unavailable");
+            SERVER.get("/v1/kv/a?wait=30s").problem(503, "unavailable");
+            RawHttpResponse forBrowser = SERVER.get("/v1/watch", "Accept: text/event-stream");
+            forBrowser.is(200).has("content-type", "text/event-stream");
+            assertEquals("retry: 1000\n\nevent: end\ndata: " + end.encode() + "\n\n", forBrowser.text());
+        } finally {
+            SERVER.backend.ready = true;
+        }
+        ready("/v1/watch").close();
+    }
+
+    @Test
     void sendsEndOnShutdown() {
         try (HttpTestServer stopping = new HttpTestServer()) {
             EventStreamClient client = stopping.watch("/v1/watch");

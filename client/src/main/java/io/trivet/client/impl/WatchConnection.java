@@ -7,14 +7,12 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.parsetools.RecordParser;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 
-/** Reads server-sent events from one node, only on demand. It fails when the node is silent or no longer ready. */
+/** Reads server-sent events from one node, only on demand. It fails when the node is silent. */
 final class WatchConnection {
     static final long HEARTBEAT_MILLIS = 500;
     private static final long TICK_MILLIS = 250;
-    private static final int TICKS_PER_PROBE = 20;
     private static final int MAX_LINE_BYTES = 256 << 10;
 
     private final CallDispatcher client;
@@ -27,7 +25,6 @@ final class WatchConnection {
     private Promise<Void> waiting;
     private Throwable failure;
     private long patienceMillis;
-    private long ticks;
     private long silentTicks;
 
     /** One event. Missing fields are empty. */
@@ -145,15 +142,6 @@ final class WatchConnection {
         if (waiting != null && ++silentTicks * TICK_MILLIS > patienceMillis) {
             node.suspect();
             close(new IOException("no response"));
-        } else if (++ticks % TICKS_PER_PROBE == 0 && !client.options().isLoadBalancer()) {
-            // A node that is cut off from the cluster still sends keep-alive comments.
-            node.probe().onSuccess(answered -> {
-                if (answered
-                        && !node.isReady()
-                        && client.nodes().choose(null, List.of(node)).isReady()) {
-                    close(new IOException("the node is not ready"));
-                }
-            });
         }
     }
 

@@ -27,4 +27,7 @@ public sealed interface WatchEvent {
 
     /** The hub has closed, and no more events follow. */
     record End() implements WatchEvent {}
+
+    /** The node is not ready. The watcher must cancel its subscription, and should use another node. */
+    record Unavailable(String detail) implements WatchEvent {}
 }

@@ -256,6 +256,11 @@ public final class WatchHub {
         return new WatchCursor(WatchCursor.tagOf(map), map.partitions().size(), poller.positions()).encode();
     }
 
+    /** Tells all watchers to use another node. */
+    public void endAll(String detail) {
+        sendToAll(new WatchEvent.Unavailable(detail));
+    }
+
     /** Ends all watches and accepts no new ones. */
     public void close() {
         closed = true;

@@ -9,9 +9,10 @@ import java.util.Optional;
 /**
  * Lets HTTP clients watch changes.
  *
+ * @param readiness says whether this node serves watchers at present
  * @param backlogBytes the limit on unread events for one client
  */
-public record WatchService(Watchers watchers, int backlogBytes) {
+public record WatchService(Watchers watchers, WatchReadiness readiness, int backlogBytes) {
     /** Registers watchers, usually with the {@link WatchHub}. */
     @FunctionalInterface
     public interface Watchers {

@@ -44,8 +44,17 @@ final class EventEncoder {
             return event(reset.id(), "reset", new JsonObject().put("detail", detail));
         } else if (event instanceof WatchEvent.Checkpoint checkpoint) {
             return Buffer.buffer("id: " + checkpoint.id() + "\n\n");
+        } else if (event instanceof WatchEvent.Unavailable unavailable) {
+            return end("unavailable", unavailable.detail());
         }
         return event instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
+    }
+
+    /** Returns a whole stream that only says why the node is unavailable. */
+    static byte[] refusal(String detail) {
+        return PREAMBLE.copy()
+                .appendBuffer(text(new WatchEvent.Unavailable(detail)))
+                .getBytes();
     }
 
     static Buffer end(String reason, String detail) {

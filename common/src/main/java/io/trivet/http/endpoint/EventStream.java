@@ -6,13 +6,14 @@ import io.trivet.core.watch.WatchListener;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.LinkedList;
 import java.util.Optional;
 
 /**
  * Writes server-sent events to one client. Unread events wait in a backlog. If the backlog grows too large, the stream
- * closes with an {@code end} event.
+ * closes with an {@code end} event. The connection ends with the stream, so that a load balancer chooses a node anew.
  */
 final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     /** Each connection copies the bytes written to it, so writes are kept small. */
@@ -47,6 +48,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     public void start(HttpServerResponse httpResponse, Runnable abortConnection) {
         response = Optional.of(httpResponse);
         abort = abortConnection;
+        httpResponse.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         group.opened(this);
         add(EventEncoder.PREAMBLE);
         write();
@@ -82,7 +84,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         if (response.isEmpty() || ending) {
             return;
         }
-        if (event instanceof WatchEvent.End) {
+        if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
             end(text);
         } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
             endEarly(EventEncoder.TOO_SLOW);
@@ -119,7 +121,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         if (ending && !isBlocked()) {
             Optional<HttpServerResponse> open = response;
             close();
-            open.ifPresent(HttpServerResponse::end);
+            open.ifPresent(last -> last.end().onComplete(sent -> abort.run()));
         }
     }
 

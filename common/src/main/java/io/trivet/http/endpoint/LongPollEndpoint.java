@@ -57,6 +57,9 @@ public final class LongPollEndpoint implements Endpoint {
         }
         Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
         request.caller().requireRead(key);
+        watchService.readiness().refusal().ifPresent(detail -> {
+            throw new ProblemException(ProblemType.UNAVAILABLE, detail);
+        });
         boolean absenceIsChange = request.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
         LongPoll poll = new LongPoll(
                 vertx,
@@ -126,6 +129,9 @@ public final class LongPollEndpoint implements Endpoint {
                     || event instanceof WatchEvent.Ready;
             if (event instanceof WatchEvent.End) {
                 timeOut();
+            } else if (event instanceof WatchEvent.Unavailable unavailable) {
+                // The last result would claim that the key is unchanged, which this node cannot know.
+                response.tryFail(new ProblemException(ProblemType.UNAVAILABLE, unavailable.detail()));
             } else if (!otherKey && !noChange) {
                 readKey();
             }

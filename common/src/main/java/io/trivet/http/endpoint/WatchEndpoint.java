@@ -20,6 +20,8 @@ import java.util.Optional;
 /** Serves {@code GET /v1/watch}, which streams the changes under a prefix as server-sent events. */
 public final class WatchEndpoint implements Endpoint {
     private static final String LAST_EVENT_ID = "Last-Event-ID";
+    private static final String ACCEPT = "Accept";
+    private static final String EVENT_STREAM = "text/event-stream";
 
     private final WatchService watchService;
     private final ClusterInfo cluster;
@@ -42,11 +44,23 @@ public final class WatchEndpoint implements Endpoint {
                         .orElse(false));
         request.caller().requireList(filter.prefix());
         Optional<Long> heartbeat = request.query().get("heartbeat").map(RequestFieldParser::heartbeatMillis);
+        Optional<String> refusal = watchService.readiness().refusal();
+        if (refusal.isPresent()) {
+            return Future.succeededFuture(refuse(request, refusal.get()));
+        }
         EventStream stream = new EventStream(encoder, streams, watchService.backlogBytes());
         stream.subscribed(
                 watchService.watchers().watch(filter, since(request), stream).orElseThrow(WatchEndpoint::cannotWatch));
         heartbeat.ifPresent(millis -> streams.keepAlive(stream, millis));
-        return Future.succeededFuture(ApiResponse.stream("text/event-stream", stream));
+        return Future.succeededFuture(ApiResponse.stream(EVENT_STREAM, stream));
+    }
+
+    /** A browser's {@code EventSource} gives up for good after a 503, but connects again after a stream has ended. */
+    private static ApiResponse refuse(ApiRequest request, String detail) {
+        if (request.header(ACCEPT).filter(EVENT_STREAM::equals).isEmpty()) {
+            throw new ProblemException(ProblemType.UNAVAILABLE, detail);
+        }
+        return ApiResponse.of(200).body(EVENT_STREAM, EventEncoder.refusal(detail));
     }
 
     private Optional<WatchCursor> since(ApiRequest request) {

@@ -74,6 +74,10 @@ class WatchFailoverTest {
 
         assertEquals(List.of(), backwards);
         assertTrue(disconnects.get() > 0);
+
+        // The remaining nodes still answer, but they reach no majority.
+        cluster.pause("w1");
+        awaitTrue(() -> views.stream().noneMatch(KeyView::isConnected));
     }
 
     private int round(Optional<KeyValue> entry, int ifAbsent) {

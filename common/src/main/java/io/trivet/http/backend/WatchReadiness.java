@@ -1,0 +1,54 @@
+package io.trivet.http.backend;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.watch.WatchHub;
+import java.util.Optional;
+
+/**
+ * Ends the watches and long polls of one event loop while the node is not ready. Such a node may learn of no changes,
+ * and a load balancer redirects only new connections.
+ */
+public final class WatchReadiness {
+    private static final long CHECK_INTERVAL_MILLIS = 250;
+
+    /**
+     * One slow commit makes a worker not ready for a moment, which is no reason for all watchers to reconnect. The
+     * limit counts checks, so a frozen node does not use it up.
+     */
+    private static final long MAX_FAILED_CHECKS = 2_000 / CHECK_INTERVAL_MILLIS;
+
+    private final Scheduler scheduler;
+    private final TelemetrySource telemetry;
+    private final WatchHub hub;
+    private long failedChecks;
+
+    private WatchReadiness(Scheduler scheduler, TelemetrySource telemetry, WatchHub hub) {
+        this.scheduler = scheduler;
+        this.telemetry = telemetry;
+        this.hub = hub;
+    }
+
+    public static WatchReadiness start(Scheduler scheduler, TelemetrySource telemetry, WatchHub hub) {
+        WatchReadiness readiness = new WatchReadiness(scheduler, telemetry, hub);
+        scheduler.schedule(CHECK_INTERVAL_MILLIS, readiness::check);
+        return readiness;
+    }
+
+    private void check() {
+        scheduler.schedule(CHECK_INTERVAL_MILLIS, this::check);
+        failedChecks = telemetry.ready().isHealthy() ? 0 : failedChecks + 1;
+        refusal().ifPresent(hub::endAll);
+    }
+
+    /** Returns the message for clients if the node serves no watchers. It is empty as soon as the node is ready. */
+    public Optional<String> refusal() {
+        if (failedChecks <= MAX_FAILED_CHECKS) {
+            return Optional.empty();
+        }
+        return telemetry.ready().checks().stream()
+                .filter(check -> !check.healthy())
+                .findFirst()
+                .map(check -> "This node reports no changes, because it is not ready (" + check.text()
+                        + "). Retry later, or use another node.");
+    }
+}

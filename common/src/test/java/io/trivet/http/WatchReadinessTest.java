@@ -1,0 +1,42 @@
+package io.trivet.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.http.backend.WatchReadiness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WatchReadinessTest {
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final FakeBackend node = new FakeBackend(new InMemoryWorkers(FakeAdminCluster.MAP));
+    private final WatchHub hub = new WatchHub(new InMemoryChangeSource(), scheduler, new WatchHub.Settings(1, 10_000));
+    private final WatchReadiness readiness = WatchReadiness.start(scheduler, node, hub);
+
+    @Test
+    void onlyALastingFailureEndsWatches() {
+        List<WatchEvent> events = new ArrayList<>();
+        hub.watch(new WatchFilter(Bytes.EMPTY, false), Optional.empty(), events::add);
+        for (int flicker = 0; flicker < 3; flicker++) {
+            node.ready = false;
+            scheduler.advance(1_500);
+            assertEquals(Optional.empty(), readiness.refusal());
+            node.ready = true;
+            scheduler.advance(500);
+        }
+        assertTrue(events.stream().noneMatch(WatchEvent.Unavailable.class::isInstance));
+
+        node.ready = false;
+        scheduler.advance(2_500);
+        assertTrue(events.contains(new WatchEvent.Unavailable(readiness.refusal().orElseThrow())));
+        node.ready = true;
+        assertEquals(Optional.empty(), readiness.refusal(), "without waiting for the next check");
+    }
+}
