@@ -1,5 +1,6 @@
 package io.trivet.core.watch;
 
+import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import java.util.List;
 
 /** An event for a watcher. Watchers with the same filter receive the same instance, so it is serialized only once. */
@@ -12,7 +13,12 @@ public sealed interface WatchEvent {
      */
     record Ready(boolean resumed, String id) implements WatchEvent {}
 
-    record Changed(List<Change> changes) implements WatchEvent {}
+    /**
+     * Some keys have changed.
+     *
+     * @param source the unfiltered changes; all events with the same source follow each other directly
+     */
+    record Changed(List<Change> changes, PartitionChanges source) implements WatchEvent {}
 
     /** Some changes were missed, so the watcher must list its keys again. */
     record Reset(String id) implements WatchEvent {}

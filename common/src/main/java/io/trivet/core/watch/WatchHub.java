@@ -198,7 +198,7 @@ public final class WatchHub {
         advancedSinceCheckpoint = true;
         hasGap |= changes.hasGap();
         for (Map.Entry<WatchFilter, Set<WatchSession>> group : List.copyOf(sessions.entrySet())) {
-            WatchEvent.Changed event = new WatchEvent.Changed(group.getKey().apply(changes.changes()));
+            WatchEvent.Changed event = new WatchEvent.Changed(group.getKey().apply(changes.changes()), changes);
             List.copyOf(group.getValue()).forEach(session -> session.onLiveChanges(changes, event));
         }
         completeCoverageWaits();

@@ -150,7 +150,7 @@ final class WatchSession {
             return;
         }
         if (!matching.isEmpty()) {
-            send(new WatchEvent.Changed(matching));
+            send(new WatchEvent.Changed(matching, changes));
         }
         markBehind(changes.partition(), changes.to());
         if (changes.hasGap()) {

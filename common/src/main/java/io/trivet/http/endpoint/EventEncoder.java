@@ -9,71 +9,87 @@ import io.trivet.http.server.EntityTags;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 
-/** Encodes watch events as server-sent events. The last result is cached, because many streams get the same event. */
+/**
+ * Encodes watch events as server-sent events. Many streams get the same event, and the events of many prefixes contain
+ * the same change. Each event and each change is encoded only once.
+ */
 final class EventEncoder {
-    static final Buffer PREAMBLE = Buffer.buffer("retry: 1000\n\n");
-    static final Buffer TOO_SLOW = end("slow", "The client read too slowly. Reconnect with the last event id.");
+    private static final String RETRY = "retry: 1000\n\n";
 
-    private static final Buffer STOPPING =
+    static final EventText PREAMBLE = EventText.of(RETRY);
+    static final EventText TOO_SLOW = end("slow", "The client read too slowly. Reconnect with the last event id.");
+
+    private static final String UNAVAILABLE = "unavailable";
+    private static final EventText STOPPING =
             end("stopping", "This node is shutting down. Connect to another node with the last event id.");
-    private static final Buffer KEEP_ALIVE = Buffer.buffer(": alive\n\n");
+    private static final EventText KEEP_ALIVE = EventText.of(": alive\n\n");
 
     private WatchEvent last = new WatchEvent.KeepAlive();
-    private Buffer lastText = KEEP_ALIVE;
+    private EventText lastText = KEEP_ALIVE;
+    /** Holds only changes from the source of the last event. */
+    private Map<Change, Buffer> encodedChanges = new HashMap<>();
 
-    Buffer encode(WatchEvent event) {
+    EventText encode(WatchEvent event) {
         if (event != last) {
+            if (!haveSameSource(event, last)) {
+                encodedChanges = new HashMap<>();
+            }
             last = event;
             lastText = text(event);
         }
         return lastText;
     }
 
-    private static Buffer text(WatchEvent event) {
+    private static boolean haveSameSource(WatchEvent first, WatchEvent second) {
+        return first instanceof WatchEvent.Changed one
+                && second instanceof WatchEvent.Changed other
+                && one.source() == other.source();
+    }
+
+    private EventText text(WatchEvent event) {
         if (event instanceof WatchEvent.Changed changed) {
-            StringBuilder text = new StringBuilder();
-            changed.changes().forEach(change -> append(text, name(change.kind()), json(change)));
-            return Buffer.buffer(text.toString());
+            return new EventText(changed.changes().stream()
+                    .map(change -> encodedChanges.computeIfAbsent(change, EventEncoder::encodeChange))
+                    .toList());
         } else if (event instanceof WatchEvent.Ready ready) {
-            return event(ready.id(), "ready", new JsonObject().put("resumed", ready.resumed()));
+            return EventText.of(event(ready.id(), "ready", new JsonObject().put("resumed", ready.resumed())));
         } else if (event instanceof WatchEvent.Reset reset) {
             String detail = "Some changes were missed. To catch up, list the keys again.";
-            return event(reset.id(), "reset", new JsonObject().put("detail", detail));
+            return EventText.of(event(reset.id(), "reset", new JsonObject().put("detail", detail)));
         } else if (event instanceof WatchEvent.Checkpoint checkpoint) {
-            return Buffer.buffer("id: " + checkpoint.id() + "\n\n");
+            return EventText.of("id: " + checkpoint.id() + "\n\n");
         } else if (event instanceof WatchEvent.Unavailable unavailable) {
-            return end("unavailable", unavailable.detail());
+            return end(UNAVAILABLE, unavailable.detail());
         }
         return event instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
     }
 
     /** Returns a whole stream that only says why the node is unavailable. */
     static byte[] refusal(String detail) {
-        return PREAMBLE.copy()
-                .appendBuffer(text(new WatchEvent.Unavailable(detail)))
-                .getBytes();
+        return (RETRY + endEvent(UNAVAILABLE, detail)).getBytes(StandardCharsets.UTF_8);
     }
 
-    static Buffer end(String reason, String detail) {
+    static EventText end(String reason, String detail) {
+        return EventText.of(endEvent(reason, detail));
+    }
+
+    private static String endEvent(String reason, String detail) {
         return event("", "end", new JsonObject().put("reason", reason).put("detail", detail));
     }
 
-    private static Buffer event(String id, String name, JsonObject data) {
-        StringBuilder text = new StringBuilder(id.isEmpty() ? "" : "id: " + id + "\n");
-        append(text, name, data);
-        return Buffer.buffer(text.toString());
+    private static Buffer encodeChange(Change change) {
+        return Buffer.buffer(event("", name(change.kind()), json(change)));
     }
 
     /** Encoded JSON has no line breaks, so one data line is enough. */
-    private static void append(StringBuilder text, String name, JsonObject data) {
-        text.append("event: ")
-                .append(name)
-                .append("\ndata: ")
-                .append(data.encode())
-                .append("\n\n");
+    private static String event(String id, String name, JsonObject data) {
+        return (id.isEmpty() ? "" : "id: " + id + "\n") + "event: " + name + "\ndata: " + data.encode() + "\n\n";
     }
 
     private static String name(Kind kind) {

@@ -24,7 +24,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     private final int maxBacklog;
 
     /** A linked list, because an array would never shrink while the client is connected. */
-    private final LinkedList<Buffer> backlog = new LinkedList<>();
+    private final LinkedList<EventText> backlog = new LinkedList<>();
 
     private Optional<HttpServerResponse> response = Optional.empty();
     private Optional<WatchHub.Subscription> subscription = Optional.empty();
@@ -79,7 +79,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
 
     @Override
     public void onEvent(WatchEvent event) {
-        Buffer text = encoder.encode(event);
+        EventText text = encoder.encode(event);
         boolean fits = group.makeRoomFor(text);
         if (response.isEmpty() || ending) {
             return;
@@ -146,7 +146,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         Buffer piece = Buffer.buffer((int) Math.min(PIECE_BYTES, backlogBytes - writtenOfFirst));
         while (piece.length() < PIECE_BYTES && !backlog.isEmpty()) {
             int length = Math.min(PIECE_BYTES - piece.length(), firstLength() - writtenOfFirst);
-            piece.appendBuffer(backlog.getFirst(), writtenOfFirst, length);
+            backlog.getFirst().appendTo(piece, writtenOfFirst, writtenOfFirst + length);
             writtenOfFirst += length;
             if (writtenOfFirst == firstLength()) {
                 writtenOfFirst = 0;
@@ -156,7 +156,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         return piece;
     }
 
-    private void add(Buffer text) {
+    private void add(EventText text) {
         group.hold(text);
         backlog.add(text);
         backlogBytes += text.length();
@@ -168,18 +168,18 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         }
     }
 
-    private void removed(Buffer text) {
+    private void removed(EventText text) {
         group.release(text);
         backlogBytes -= text.length();
     }
 
-    private void endEarly(Buffer last) {
+    private void endEarly(EventText last) {
         // Finish a partly written event, so that the client can parse the end event.
         dropBacklog(writtenOfFirst > 0 ? 1 : 0);
         end(last);
     }
 
-    private void end(Buffer last) {
+    private void end(EventText last) {
         ending = true;
         unsubscribe();
         add(last);

@@ -21,7 +21,7 @@ final class EventStreamGroup {
      */
     private static final int GUARANTEED_DIVISOR = 8;
 
-    /** The overhead of one backlog entry. */
+    /** The overhead of one backlog entry, or of one part of a text. */
     private static final int ENTRY_BYTES = 24;
 
     /** Up to this many streams are written immediately. More are written in rounds, which combines their events. */
@@ -34,8 +34,8 @@ final class EventStreamGroup {
     private final Scheduler scheduler;
     private final MemoryBudget memory;
 
-    /** A buffer that many streams share is counted only once. */
-    private final Map<Buffer, Integer> referenceCounts = new IdentityHashMap<>();
+    /** A text that many streams share, or a buffer that many texts share, is counted only once. */
+    private final Map<Object, Integer> referenceCounts = new IdentityHashMap<>();
 
     private final Set<EventStream> open = new LinkedHashSet<>();
     private final Set<EventStream> due = new LinkedHashSet<>();
@@ -67,15 +67,19 @@ final class EventStreamGroup {
     }
 
     /** Disconnects blocked clients if memory is short. Returns false if the text still does not fit. */
-    boolean makeRoomFor(Buffer text) {
+    boolean makeRoomFor(EventText text) {
         if (!fits(text)) {
             open.stream().filter(EventStream::isBlocked).toList().forEach(EventStream::abort);
         }
         return fits(text);
     }
 
-    private boolean fits(Buffer text) {
-        int bytes = referenceCounts.containsKey(text) ? 0 : text.length();
+    private boolean fits(EventText text) {
+        int bytes = referenceCounts.containsKey(text)
+                ? 0
+                : text.parts().stream()
+                        .mapToInt(part -> ENTRY_BYTES + (referenceCounts.containsKey(part) ? 0 : part.length()))
+                        .sum();
         return memory.used() + bytes <= memory.limit() / GUARANTEED_DIVISOR || memory.hasRoom(bytes, Priority.SMALL);
     }
 
@@ -83,13 +87,40 @@ final class EventStreamGroup {
         return memory.used() > memory.limit();
     }
 
-    void hold(Buffer text) {
-        memory.reserve(ENTRY_BYTES + (referenceCounts.merge(text, 1, Integer::sum) == 1 ? text.length() : 0));
+    void hold(EventText text) {
+        if (addReference(text)) {
+            text.parts().forEach(this::hold);
+        }
     }
 
-    void release(Buffer text) {
-        boolean last = referenceCounts.computeIfPresent(text, (same, count) -> count == 1 ? null : count - 1) == null;
-        memory.release(ENTRY_BYTES + (last ? text.length() : 0));
+    void hold(Buffer bytes) {
+        if (addReference(bytes)) {
+            memory.reserve(bytes.length());
+        }
+    }
+
+    void release(EventText text) {
+        if (removeReference(text)) {
+            text.parts().forEach(this::release);
+        }
+    }
+
+    void release(Buffer bytes) {
+        if (removeReference(bytes)) {
+            memory.release(bytes.length());
+        }
+    }
+
+    /** Returns true for the first reference. */
+    private boolean addReference(Object shared) {
+        memory.reserve(ENTRY_BYTES);
+        return referenceCounts.merge(shared, 1, Integer::sum) == 1;
+    }
+
+    /** Returns true for the last reference. */
+    private boolean removeReference(Object shared) {
+        memory.release(ENTRY_BYTES);
+        return referenceCounts.computeIfPresent(shared, (same, count) -> count == 1 ? null : count - 1) == null;
     }
 
     void writeSoon(EventStream stream) {

@@ -42,7 +42,7 @@ class WatchSessionTest {
     }
 
     private void deliverLive(PartitionChanges live) {
-        session.onLiveChanges(live, new WatchEvent.Changed(live.changes()));
+        session.onLiveChanges(live, new WatchEvent.Changed(live.changes(), live));
     }
 
     @Test

@@ -5,19 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchPosition;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the backlog and the memory accounting of event streams. */
 class EventStreamTest {
     private static final WatchEvent LONG = new WatchEvent.Checkpoint("x".repeat(100_000));
+    private static final String LONG_TEXT = "id: " + "x".repeat(100_000) + "\n\n";
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private final MemoryBudget memory = new MemoryBudget(4 << 20);
@@ -75,7 +83,7 @@ class EventStreamTest {
         client.stream.onEvent(LONG);
         client.stream.onEvent(new WatchEvent.KeepAlive());
         client.reading.complete();
-        assertEquals("retry: 1000\n\n" + encoder.encode(LONG) + ": alive\n\n", client.received.toString());
+        assertEquals("retry: 1000\n\n" + LONG_TEXT + ": alive\n\n", client.received.toString());
     }
 
     @Test
@@ -84,7 +92,7 @@ class EventStreamTest {
         client.stream.onEvent(LONG);
         client.stream.onEvent(LONG);
         client.reading.complete();
-        assertEquals("retry: 1000\n\n" + encoder.encode(LONG) + EventEncoder.TOO_SLOW, client.received.toString());
+        assertEquals("retry: 1000\n\n" + LONG_TEXT + EventEncoder.TOO_SLOW.parts().get(0), client.received.toString());
         assertTrue(client.ended);
         assertEquals(0, memory.used());
     }
@@ -112,6 +120,36 @@ class EventStreamTest {
         assertEquals(13 + encoder.encode(LONG).length(), client.received.length());
         client.stream.onEvent(new WatchEvent.Checkpoint("x".repeat(200_000)));
         assertTrue(client.ended);
+    }
+
+    @Test
+    void theEventsOfDifferentPrefixesShareTheirChanges() {
+        List<Client> clients =
+                IntStream.range(0, 40).mapToObj(i -> new Client(1 << 20)).toList();
+        List<Change> changes =
+                IntStream.range(0, 40).mapToObj(EventStreamTest::largeChange).toList();
+        PartitionChanges source = new PartitionChanges(0, WatchPosition.NONE, WatchPosition.NONE, false, changes);
+        for (int i = 0; i < 40; i++) {
+            clients.get(i).stream.onEvent(new WatchEvent.Changed(changes.subList(i, 40), source));
+        }
+        assertTrue(memory.used() < 40 * 8_000, "bytes: " + memory.used());
+
+        scheduler.advance(1_000);
+        for (int i = 0; i < 40; i++) {
+            List<String> keys = clients.get(i).received.toString().lines()
+                    .filter(line -> line.startsWith("data: "))
+                    .map(line -> new JsonObject(line.substring(6)).getString("key"))
+                    .toList();
+            assertEquals(IntStream.range(i, 40).mapToObj(key -> "k" + key).toList(), keys);
+        }
+        assertEquals(0, memory.used());
+    }
+
+    /** The value takes 6,000 bytes in JSON. */
+    private static Change largeChange(int number) {
+        Change.Metadata metadata = new Change.Metadata(RowStamp.NONE, 1, 0, 0, "text/plain", 1_000);
+        Optional<Bytes> value = Optional.of(Bytes.of(new byte[1_000]));
+        return new Change(Bytes.utf8("k" + number), RowStamp.NONE, Change.Kind.PUT, metadata, value);
     }
 
     @Test
