@@ -33,8 +33,8 @@ public interface KeyView {
     KeyView onConnectionChange(Handler<Boolean> listener);
 
     /**
-     * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} on denied access, or with
-     * the type {@code view-too-large} if the keys exceed the {@link ViewOptions}.
+     * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} on denied access, on events
+     * that stay unreadable, or with the type {@code view-too-large} if the keys exceed the {@link ViewOptions}.
      */
     Future<Void> ended();
 

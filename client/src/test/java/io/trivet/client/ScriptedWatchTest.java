@@ -28,6 +28,7 @@ class ScriptedWatchTest extends ScriptedClientFixture {
     private static final String RESUMED = "id: resumed\nevent: ready\ndata: {\"resumed\":true}\n\n";
     private static final String RESET = "id: reset\nevent: reset\ndata: {}\n\n";
     private static final String END = "event: end\ndata: {\"reason\":\"stopping\"}\n\n";
+    private static final String TOO_LONG = "x".repeat(3 << 20);
 
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -149,9 +150,29 @@ class ScriptedWatchTest extends ScriptedClientFixture {
     void reconnectsAfterMalformedEvents() {
         watch(node(
                 stream(READY, "event: put\ndata: [\n\n"),
-                stream(RESUMED, "x".repeat(1 << 20)),
+                stream(RESUMED, TOO_LONG),
+                stream(RESUMED, delete("a"), "event: put\ndata: {}\n\n"),
                 stream("event: unknown\n\n", RESUMED)));
-        expect("READY DISCONNECTED READY DISCONNECTED READY");
+        expect("READY DISCONNECTED READY DISCONNECTED READY DELETE DISCONNECTED READY");
+    }
+
+    @Test
+    void anEventThatBreaksEveryStreamEndsTheWatch() {
+        ScriptedNode node = node(stream(READY), stream(TOO_LONG), stream("event: put\ndata: [\n\n"));
+        watch(node);
+        expect("READY");
+        send(node, END);
+        expect("READY DISCONNECTED unexpected-response");
+        assertEquals(4, node.calls.size());
+    }
+
+    @Test
+    void readsTheLargestEvent() {
+        String key = "\1".repeat(1 << 10);
+        String value = "\1".repeat(256 << 10);
+        JsonObject largest = withoutValue(key + "=1").put("value", JsonObject.of("text", value));
+        watch(node(stream(READY, "event: put\ndata: " + largest + "\n\n")));
+        expect("READY " + key + "=" + value);
     }
 
     @Test

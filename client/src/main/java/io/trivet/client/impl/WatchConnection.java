@@ -13,7 +13,8 @@ import java.util.Queue;
 final class WatchConnection {
     static final long HEARTBEAT_MILLIS = 500;
     private static final long TICK_MILLIS = 250;
-    private static final int MAX_LINE_BYTES = 256 << 10;
+    /** An event holds a value of up to 256 KiB and its key. JSON takes up to six bytes for each of their bytes. */
+    private static final int MAX_LINE_BYTES = 2 << 20;
 
     private final CallDispatcher client;
     private final RemoteNode node;
@@ -24,6 +25,7 @@ final class WatchConnection {
     private Frame partial = Frame.EMPTY;
     private Promise<Void> waiting;
     private Throwable failure;
+    private boolean streaming;
     private long patienceMillis;
     private long silentTicks;
 
@@ -48,6 +50,11 @@ final class WatchConnection {
     /** Returns the HTTP status, or 0 if no response arrived. */
     int status() {
         return response.succeeded() ? response.result().statusCode() : 0;
+    }
+
+    /** Returns whether the response was an event stream. */
+    boolean isStream() {
+        return streaming;
     }
 
     /** Returns the events that have arrived. The caller removes them. */
@@ -78,7 +85,9 @@ final class WatchConnection {
                 && String.valueOf(head.getHeader("content-type")).startsWith("text/event-stream")) {
             RecordParser lines = RecordParser.newDelimited("\n", this::onLine)
                     .maxRecordSize(MAX_LINE_BYTES)
-                    .exceptionHandler(this::close);
+                    .exceptionHandler(tooLong -> close(
+                            Problem.malformed(new IllegalStateException("a line exceeds 2 MiB")).toNotDone()));
+            streaming = true;
             head.handler(chunk -> {
                 lines.handle(chunk);
                 onChunk();

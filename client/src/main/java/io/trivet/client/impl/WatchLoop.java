@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
 /**
  * Follows a prefix across connections, and passes its events to a sink, one step at a time.
@@ -31,6 +32,8 @@ import java.util.concurrent.ThreadLocalRandom;
 final class WatchLoop {
     private static final long PATIENCE_MILLIS = 3 * WatchConnection.HEARTBEAT_MILLIS;
     private static final long MAX_RETRY_MILLIS = 2_000;
+    /** A stream resumes at the event that broke it, so one unreadable event can break every further stream. */
+    private static final int MAX_UNREADABLE_STREAMS = 3;
     /** Bounds the values that a sink reads at once. */
     private static final int MAX_CHANGES = 16;
 
@@ -52,6 +55,7 @@ final class WatchLoop {
     private boolean listsAfterGap;
     private boolean ready;
     private int failures;
+    private int unreadableStreams;
 
     /** Receives the events on the client's event loop. The loop waits for each returned future. */
     interface Sink {
@@ -172,7 +176,8 @@ final class WatchLoop {
         while (changes.size() < MAX_CHANGES
                 && !frames.isEmpty()
                 && CHANGES.containsKey(frames.peek().name())) {
-            changes.add(parseChange(frames.remove()));
+            Frame frame = frames.remove();
+            changes.add(parse(frame, json -> toChange(CHANGES.get(frame.name()), json)));
         }
         if (changes.isEmpty()) {
             return handleControl(frames.remove());
@@ -180,9 +185,15 @@ final class WatchLoop {
         return ready || lastId != null ? sink.onChanges(changes) : Future.succeededFuture();
     }
 
-    private static KeyEvent parseChange(Frame frame) {
-        JsonObject json = new JsonObject(frame.data());
-        Type type = CHANGES.get(frame.name());
+    private static <T> T parse(Frame frame, Function<JsonObject, T> reader) {
+        try {
+            return reader.apply(new JsonObject(frame.data()));
+        } catch (RuntimeException malformed) {
+            throw Problem.malformed(malformed).toNotDone();
+        }
+    }
+
+    private static KeyEvent toChange(Type type, JsonObject json) {
         return new KeyEvent(
                 type,
                 Objects.requireNonNull(json.getString("key"), "the key is missing"),
@@ -192,9 +203,9 @@ final class WatchLoop {
     /** A reset before {@code ready} needs no action, because {@code ready} then reports the gap too. */
     private Future<Void> handleControl(Frame frame) {
         Future<Void> handled = switch (frame.name()) {
-            case "ready" -> onReady(new JsonObject(frame.data()).getBoolean("resumed"));
+            case "ready" -> onReady(parse(frame, json -> json.getBoolean("resumed", false)));
             case "reset" -> ready ? listAll() : Future.succeededFuture();
-            case "end" -> Future.failedFuture(new JsonObject(frame.data()).getString("detail", frame.data()));
+            case "end" -> Future.failedFuture(WatchLoop.<String>parse(frame, json -> json.getString("detail", frame.data())));
             default -> Future.succeededFuture();
         };
         return handled.andThen(result -> {
@@ -212,6 +223,7 @@ final class WatchLoop {
         started.tryComplete();
         return (mustList ? listAll() : sink.onReady()).onSuccess(caughtUp -> {
             failures = 0;
+            unreadableStreams = 0;
             attempts = new FailedAttempts();
         });
     }
@@ -237,13 +249,16 @@ final class WatchLoop {
         Problem problem = cause instanceof TrivetException failure
                 ? new Problem(failure.status(), failure.type(), failure.getMessage(), failure.problem())
                 : FailedAttempts.unreachable(cause);
+        if (connection.isStream() && problem.type().equals(Problem.UNEXPECTED)) {
+            unreadableStreams++;
+        }
         if (client.isClosed()) {
             // A client that another thread closes refuses calls before it tells this loop.
             end(null);
         } else if (lastId != null && (connection.status() == 400 || connection.status() == 414)) {
             // The node cannot use the id. A stream without an id starts with a list.
             lastId = null;
-        } else if (isPermanent(problem)) {
+        } else if (isPermanent(problem) || unreadableStreams == MAX_UNREADABLE_STREAMS) {
             end(cause);
         }
         if (!ended().isComplete()) {
