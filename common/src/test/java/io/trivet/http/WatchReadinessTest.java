@@ -35,7 +35,8 @@ class WatchReadinessTest {
 
         node.ready = false;
         scheduler.advance(2_500);
-        assertTrue(events.contains(new WatchEvent.Unavailable(readiness.refusal().orElseThrow())));
+        assertTrue(
+                events.contains(new WatchEvent.Unavailable(readiness.refusal().orElseThrow())));
         node.ready = true;
         assertEquals(Optional.empty(), readiness.refusal(), "without waiting for the next check");
     }

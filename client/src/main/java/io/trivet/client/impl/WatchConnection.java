@@ -85,8 +85,9 @@ final class WatchConnection {
                 && String.valueOf(head.getHeader("content-type")).startsWith("text/event-stream")) {
             RecordParser lines = RecordParser.newDelimited("\n", this::onLine)
                     .maxRecordSize(MAX_LINE_BYTES)
-                    .exceptionHandler(tooLong -> close(
-                            Problem.malformed(new IllegalStateException("a line exceeds 2 MiB")).toNotDone()));
+                    .exceptionHandler(
+                            tooLong -> close(Problem.malformed(new IllegalStateException("a line exceeds 2 MiB"))
+                                    .toNotDone()));
             streaming = true;
             head.handler(chunk -> {
                 lines.handle(chunk);

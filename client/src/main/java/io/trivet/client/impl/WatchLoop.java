@@ -205,7 +205,8 @@ final class WatchLoop {
         Future<Void> handled = switch (frame.name()) {
             case "ready" -> onReady(parse(frame, json -> json.getBoolean("resumed", false)));
             case "reset" -> ready ? listAll() : Future.succeededFuture();
-            case "end" -> Future.failedFuture(WatchLoop.<String>parse(frame, json -> json.getString("detail", frame.data())));
+            case "end" ->
+                Future.failedFuture(WatchLoop.<String>parse(frame, json -> json.getString("detail", frame.data())));
             default -> Future.succeededFuture();
         };
         return handled.andThen(result -> {

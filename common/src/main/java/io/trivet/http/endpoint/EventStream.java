@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Writes server-sent events to one client. Unread events wait in a backlog. If the backlog grows too large, the stream
- * closes with an {@code end} event. The connection ends with the stream, so that a load balancer chooses a node anew.
+ * closes with an {@code end} event. The connection ends with the stream, so that a load balancer can choose again.
  */
 final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     /** Each connection copies the bytes written to it, so writes are kept small. */

@@ -92,7 +92,8 @@ class EventStreamTest {
         client.stream.onEvent(LONG);
         client.stream.onEvent(LONG);
         client.reading.complete();
-        assertEquals("retry: 1000\n\n" + LONG_TEXT + EventEncoder.TOO_SLOW.parts().get(0), client.received.toString());
+        assertEquals(
+                "retry: 1000\n\n" + LONG_TEXT + EventEncoder.TOO_SLOW.parts().get(0), client.received.toString());
         assertTrue(client.ended);
         assertEquals(0, memory.used());
     }
@@ -136,7 +137,10 @@ class EventStreamTest {
 
         scheduler.advance(1_000);
         for (int i = 0; i < 40; i++) {
-            List<String> keys = clients.get(i).received.toString().lines()
+            List<String> keys = clients.get(i)
+                    .received
+                    .toString()
+                    .lines()
                     .filter(line -> line.startsWith("data: "))
                     .map(line -> new JsonObject(line.substring(6)).getString("key"))
                     .toList();
