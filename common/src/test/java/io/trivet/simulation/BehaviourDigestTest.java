@@ -13,6 +13,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("b73b50b6183c9fff", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("ecf9e1d1500fa59a", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
     }
 }

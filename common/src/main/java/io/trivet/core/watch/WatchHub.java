@@ -7,6 +7,7 @@ import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,12 @@ import java.util.Set;
 public final class WatchHub {
     static final long PREFIX_RENEWAL_MILLIS = 4_000;
     private static final long CHECKPOINT_INTERVAL_MILLIS = 1_000;
+    /**
+     * A watcher without changes gets a new event id after this many changes in one partition. An older id misses
+     * nothing, but leads to a reset once the leader's buffer has dropped the changes that follow it.
+     */
+    private static final int MAX_CHANGES_AFTER_ID = 16;
+
     private static final long LINGER_MILLIS = 30_000;
 
     private final ChangeSource source;
@@ -30,10 +37,13 @@ public final class WatchHub {
     private final WatchCatchUp catchUp;
     private final Map<WatchFilter, Set<WatchSession>> sessions = new LinkedHashMap<>();
     private final List<CoverageWait> coverageWaits = new ArrayList<>();
+    /** The number of changes in each partition since all watchers got an event id. */
+    private final Map<Integer, Integer> changesAfterId = new HashMap<>();
+
     private volatile int watcherCount;
     private boolean running;
     private boolean closed;
-    private boolean advancedSinceCheckpoint;
+    private boolean allNeedId;
     private boolean hasGap;
     private long recoveredInVersion;
     private long nextCheckpointAt;
@@ -162,8 +172,8 @@ public final class WatchHub {
         long current = source.map().map(ClusterMap::recoveredInVersion).orElse(recoveredInVersion);
         if (current != recoveredInVersion) {
             recoveredInVersion = current;
-            advancedSinceCheckpoint = true;
             hasGap = true;
+            allNeedId = true;
             allSessions().forEach(WatchSession::requireReset);
         }
     }
@@ -195,13 +205,20 @@ public final class WatchHub {
     }
 
     private void onChanges(PartitionChanges changes) {
-        advancedSinceCheckpoint = true;
         hasGap |= changes.hasGap();
+        int count = changesAfterId.merge(changes.partition(), changes.changes().size(), Integer::sum);
+        allNeedId |= changes.hasGap() || count >= MAX_CHANGES_AFTER_ID || hasNewBallot(changes);
         for (Map.Entry<WatchFilter, Set<WatchSession>> group : List.copyOf(sessions.entrySet())) {
             WatchEvent.Changed event = new WatchEvent.Changed(group.getKey().apply(changes.changes()), changes);
             List.copyOf(group.getValue()).forEach(session -> session.onLiveChanges(changes, event));
         }
         completeCoverageWaits();
+    }
+
+    /** An event id with an older ballot costs the leader a scan. */
+    private static boolean hasNewBallot(PartitionChanges changes) {
+        return !changes.from().equals(WatchPosition.NONE)
+                && changes.to().ballot().isAbove(changes.from().ballot());
     }
 
     private void completeCoverageWaits() {
@@ -230,7 +247,7 @@ public final class WatchHub {
         allSessions().stream().filter(session -> !session.isReady()).forEach(WatchSession::onTickWhileNotReady);
     }
 
-    /** Sends the position of the live stream to all ready watchers: as a checkpoint, or as a reset after a gap. */
+    /** Sends the live position to the watchers that need it: as a checkpoint, or as a reset after a gap. */
     private void sendCheckpoint() {
         if (hasGap && !hasAllPositions()) {
             // Streams get their reset when they become ready. A client that waits for one key must know now, because
@@ -238,15 +255,21 @@ public final class WatchHub {
             hasGap = false;
             sendToAll(new WatchEvent.Gap());
         }
-        if (!hasAllPositions() || !advancedSinceCheckpoint) {
+        List<WatchSession> due = allSessions().stream()
+                .filter(session -> session.isReady() && (allNeedId || session.hasChangesAfterId()))
+                .toList();
+        if (!hasAllPositions() || !allNeedId && due.isEmpty()) {
             return;
         }
         String id = currentEventId();
         WatchEvent event = hasGap ? new WatchEvent.Reset(id) : new WatchEvent.Checkpoint(id);
-        advancedSinceCheckpoint = false;
+        if (allNeedId) {
+            changesAfterId.clear();
+        }
+        allNeedId = false;
         hasGap = false;
         if (event instanceof WatchEvent.Reset || !id.isEmpty()) {
-            allSessions().stream().filter(WatchSession::isReady).forEach(session -> session.send(event));
+            due.forEach(session -> session.sendId(event));
         }
     }
 

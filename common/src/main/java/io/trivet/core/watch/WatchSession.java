@@ -38,6 +38,7 @@ final class WatchSession {
     private boolean ready;
     private boolean muted;
     private boolean closed;
+    private boolean hasChangesAfterId;
     private long ticks;
 
     WatchSession(WatchFilter filter, WatchListener listener, Optional<WatchCursor> since, boolean foreignCursor) {
@@ -74,8 +75,20 @@ final class WatchSession {
 
     void send(WatchEvent event) {
         if (!closed) {
+            hasChangesAfterId |= event instanceof WatchEvent.Changed;
             listener.onEvent(event);
         }
+    }
+
+    /** Sends an event that has an id. */
+    void sendId(WatchEvent event) {
+        hasChangesAfterId = false;
+        send(event);
+    }
+
+    /** Whether the watcher would get some changes again if it resumed from its last event id. */
+    boolean hasChangesAfterId() {
+        return hasChangesAfterId;
     }
 
     /** Handles changes from the live stream. If the watcher is behind or cannot take them, it catches up later. */
@@ -198,6 +211,6 @@ final class WatchSession {
         if (resetRequired) {
             send(new WatchEvent.Reset(id));
         }
-        send(new WatchEvent.Ready(!mustList(), id));
+        sendId(new WatchEvent.Ready(!mustList(), id));
     }
 }

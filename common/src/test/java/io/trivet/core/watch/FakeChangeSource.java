@@ -24,8 +24,6 @@ final class FakeChangeSource implements ChangeSource {
     static final int NO_PARTITION = -1;
     static final int PARTITIONS = 20;
 
-    private static final Ballot BALLOT = Ballot.of(1, 1, 1);
-
     private final Scheduler scheduler;
     private final List<RecordedChange> changes = new ArrayList<>();
     private final List<PendingPoll> waiting = new ArrayList<>();
@@ -33,6 +31,7 @@ final class FakeChangeSource implements ChangeSource {
     private long evictedSequence;
 
     ClusterMap map = firstMap();
+    Ballot ballot = Ballot.of(1, 1, 1);
     int withoutLeader = NO_PARTITION;
     /** Catch-up polls return nothing for this partition. */
     int unverified = NO_PARTITION;
@@ -59,7 +58,7 @@ final class FakeChangeSource implements ChangeSource {
     /** The value is the key in capitals. */
     void change(int partition, String key) {
         Bytes value = Bytes.utf8(key.toUpperCase(Locale.ROOT));
-        RowStamp stamp = new RowStamp(BALLOT, ++sequence);
+        RowStamp stamp = new RowStamp(ballot, ++sequence);
         Change.Metadata metadata = new Change.Metadata(stamp, 1, 0, 0, "", value.length());
         Change change = new Change(Bytes.utf8(key), stamp, Change.Kind.PUT, metadata, Optional.of(value));
         changes.add(new RecordedChange(partition, sequence, change));
@@ -127,7 +126,7 @@ final class FakeChangeSource implements ChangeSource {
     private PartitionChanges changesOf(PartitionPosition from, boolean values) {
         List<Change> result = hasGap(from) ? List.of() : since(from, values);
         return new PartitionChanges(
-                from.partition(), from.position(), new WatchPosition(BALLOT, sequence), hasGap(from), result);
+                from.partition(), from.position(), new WatchPosition(ballot, sequence), hasGap(from), result);
     }
 
     private List<Change> since(PartitionPosition from, boolean values) {

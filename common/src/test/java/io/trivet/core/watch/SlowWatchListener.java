@@ -11,6 +11,8 @@ final class SlowWatchListener implements WatchListener {
     /** The id of the ready event. */
     String id = "";
 
+    final List<String> checkpoints = new ArrayList<>();
+
     @Override
     public void onEvent(WatchEvent event) {
         if (event instanceof WatchEvent.Changed changed) {
@@ -18,6 +20,8 @@ final class SlowWatchListener implements WatchListener {
         } else if (event instanceof WatchEvent.Ready ready) {
             id = ready.id();
             add("ready " + ready.resumed());
+        } else if (event instanceof WatchEvent.Checkpoint checkpoint) {
+            checkpoints.add(checkpoint.id());
         } else if (event instanceof WatchEvent.Reset) {
             add("reset");
         } else if (event instanceof WatchEvent.Gap) {

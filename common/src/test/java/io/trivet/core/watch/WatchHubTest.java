@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 import java.util.List;
@@ -62,6 +63,38 @@ class WatchHubTest {
         }
         scheduler.advance(300);
         assertEquals(List.of("k0", "k1", "k2", "k3", "ready true"), resumed.events);
+    }
+
+    @Test
+    void aWatcherGetsAnIdAfterItsOwnChangesButNotAfterAFewOthers() {
+        SlowWatchListener client = watching(new WatchFilter(Bytes.utf8("own"), false));
+        lane.change(0, "own");
+        for (int second = 0; second < 5; second++) {
+            lane.change(1, "other");
+            scheduler.advance(1_000);
+        }
+        assertEquals(1, client.checkpoints.size());
+
+        SlowWatchListener resumed = resumeFrom(client.checkpoints.get(0));
+        scheduler.advance(300);
+        assertEquals(List.of("other", "other", "other", "other", "ready true"), resumed.events);
+    }
+
+    @Test
+    void aWatcherWithoutChangesGetsAnIdAfterManyOthersAndAfterAFailover() {
+        SlowWatchListener client = watching(new WatchFilter(Bytes.utf8("own"), false));
+        for (int i = 0; i < 16; i++) {
+            lane.change(1, "other" + i);
+        }
+        scheduler.advance(1_000);
+        lane.change(1, "other");
+        scheduler.advance(1_000);
+        assertEquals(1, client.checkpoints.size());
+
+        lane.ballot = Ballot.of(1, 2, 1);
+        lane.change(1, "other");
+        scheduler.advance(1_000);
+        assertEquals(2, client.checkpoints.size());
     }
 
     @Test
