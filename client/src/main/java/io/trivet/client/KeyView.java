@@ -20,7 +20,7 @@ public interface KeyView {
     /** Returns a read-only map that changes with the view. It keeps its last content after the view has ended. */
     NavigableMap<String, KeyValue> asMap();
 
-    /** Returns whether the view has caught up with a responding node. This does not prove that a key is current. */
+    /** Returns whether the view has caught up with a ready node. This does not prove that a key is current. */
     boolean isConnected();
 
     /**
@@ -33,8 +33,8 @@ public interface KeyView {
     KeyView onConnectionChange(Handler<Boolean> listener);
 
     /**
-     * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} on denied access, or with
-     * the type {@code view-too-large} if the keys exceed the {@link ViewOptions}.
+     * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} on denied access, on events
+     * that stay unreadable, or with the type {@code view-too-large} if the keys exceed the {@link ViewOptions}.
      */
     Future<Void> ended();
 

@@ -7,15 +7,14 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.parsetools.RecordParser;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 
-/** Reads server-sent events from one node, only on demand. It fails when the node is silent or no longer ready. */
+/** Reads server-sent events from one node, only on demand. It fails when the node is silent. */
 final class WatchConnection {
     static final long HEARTBEAT_MILLIS = 500;
     private static final long TICK_MILLIS = 250;
-    private static final int TICKS_PER_PROBE = 20;
-    private static final int MAX_LINE_BYTES = 256 << 10;
+    /** An event holds a value of up to 256 KiB and its key. JSON takes up to six bytes for each of their bytes. */
+    private static final int MAX_LINE_BYTES = 2 << 20;
 
     private final CallDispatcher client;
     private final RemoteNode node;
@@ -26,8 +25,8 @@ final class WatchConnection {
     private Frame partial = Frame.EMPTY;
     private Promise<Void> waiting;
     private Throwable failure;
+    private boolean streaming;
     private long patienceMillis;
-    private long ticks;
     private long silentTicks;
 
     /** One event. Missing fields are empty. */
@@ -51,6 +50,11 @@ final class WatchConnection {
     /** Returns the HTTP status, or 0 if no response arrived. */
     int status() {
         return response.succeeded() ? response.result().statusCode() : 0;
+    }
+
+    /** Returns whether the response was an event stream. */
+    boolean isStream() {
+        return streaming;
     }
 
     /** Returns the events that have arrived. The caller removes them. */
@@ -81,7 +85,10 @@ final class WatchConnection {
                 && String.valueOf(head.getHeader("content-type")).startsWith("text/event-stream")) {
             RecordParser lines = RecordParser.newDelimited("\n", this::onLine)
                     .maxRecordSize(MAX_LINE_BYTES)
-                    .exceptionHandler(this::close);
+                    .exceptionHandler(
+                            tooLong -> close(Problem.malformed(new IllegalStateException("a line exceeds 2 MiB"))
+                                    .toNotDone()));
+            streaming = true;
             head.handler(chunk -> {
                 lines.handle(chunk);
                 onChunk();
@@ -145,15 +152,6 @@ final class WatchConnection {
         if (waiting != null && ++silentTicks * TICK_MILLIS > patienceMillis) {
             node.suspect();
             close(new IOException("no response"));
-        } else if (++ticks % TICKS_PER_PROBE == 0 && !client.options().isLoadBalancer()) {
-            // A node that is cut off from the cluster still sends keep-alive comments.
-            node.probe().onSuccess(answered -> {
-                if (answered
-                        && !node.isReady()
-                        && client.nodes().choose(null, List.of(node)).isReady()) {
-                    close(new IOException("the node is not ready"));
-                }
-            });
         }
     }
 

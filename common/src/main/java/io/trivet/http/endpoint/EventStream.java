@@ -6,13 +6,14 @@ import io.trivet.core.watch.WatchListener;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.LinkedList;
 import java.util.Optional;
 
 /**
  * Writes server-sent events to one client. Unread events wait in a backlog. If the backlog grows too large, the stream
- * closes with an {@code end} event.
+ * closes with an {@code end} event. The connection ends with the stream, so that a load balancer can choose again.
  */
 final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     /** Each connection copies the bytes written to it, so writes are kept small. */
@@ -23,7 +24,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     private final int maxBacklog;
 
     /** A linked list, because an array would never shrink while the client is connected. */
-    private final LinkedList<Buffer> backlog = new LinkedList<>();
+    private final LinkedList<EventText> backlog = new LinkedList<>();
 
     private Optional<HttpServerResponse> response = Optional.empty();
     private Optional<WatchHub.Subscription> subscription = Optional.empty();
@@ -47,6 +48,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     public void start(HttpServerResponse httpResponse, Runnable abortConnection) {
         response = Optional.of(httpResponse);
         abort = abortConnection;
+        httpResponse.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         group.opened(this);
         add(EventEncoder.PREAMBLE);
         write();
@@ -77,12 +79,12 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
 
     @Override
     public void onEvent(WatchEvent event) {
-        Buffer text = encoder.encode(event);
+        EventText text = encoder.encode(event);
         boolean fits = group.makeRoomFor(text);
         if (response.isEmpty() || ending) {
             return;
         }
-        if (event instanceof WatchEvent.End) {
+        if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
             end(text);
         } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
             endEarly(EventEncoder.TOO_SLOW);
@@ -119,7 +121,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         if (ending && !isBlocked()) {
             Optional<HttpServerResponse> open = response;
             close();
-            open.ifPresent(HttpServerResponse::end);
+            open.ifPresent(last -> last.end().onComplete(sent -> abort.run()));
         }
     }
 
@@ -144,7 +146,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         Buffer piece = Buffer.buffer((int) Math.min(PIECE_BYTES, backlogBytes - writtenOfFirst));
         while (piece.length() < PIECE_BYTES && !backlog.isEmpty()) {
             int length = Math.min(PIECE_BYTES - piece.length(), firstLength() - writtenOfFirst);
-            piece.appendBuffer(backlog.getFirst(), writtenOfFirst, length);
+            backlog.getFirst().appendTo(piece, writtenOfFirst, writtenOfFirst + length);
             writtenOfFirst += length;
             if (writtenOfFirst == firstLength()) {
                 writtenOfFirst = 0;
@@ -154,7 +156,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         return piece;
     }
 
-    private void add(Buffer text) {
+    private void add(EventText text) {
         group.hold(text);
         backlog.add(text);
         backlogBytes += text.length();
@@ -166,18 +168,18 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         }
     }
 
-    private void removed(Buffer text) {
+    private void removed(EventText text) {
         group.release(text);
         backlogBytes -= text.length();
     }
 
-    private void endEarly(Buffer last) {
+    private void endEarly(EventText last) {
         // Finish a partly written event, so that the client can parse the end event.
         dropBacklog(writtenOfFirst > 0 ? 1 : 0);
         end(last);
     }
 
-    private void end(Buffer last) {
+    private void end(EventText last) {
         ending = true;
         unsubscribe();
         add(last);
