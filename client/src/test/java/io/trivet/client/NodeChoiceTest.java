@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeChoiceTest extends ScriptedClientFixture {
     private static JsonObject ledByW2(Object... nodes) {
@@ -92,6 +95,26 @@ class NodeChoiceTest extends ScriptedClientFixture {
             assertEquals(1, client.increment("a", 1).await());
         }
         assertEquals(List.of(), leader.probes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 503, unavailable, keep-alive, 2",
+        "true, 504, outcome-unknown, keep-alive, 2",
+        "true, 503, overloaded, keep-alive, 1",
+        "false, 503, unavailable, keep-alive, 1",
+        "false, 503, overloaded, close, 2"
+    })
+    void leavesTheConnectionOfAFailingNode(boolean balanced, int status, String type, String header, int connections) {
+        options.setLoadBalancer(balanced);
+        ScriptedNode node = node(
+                request -> {
+                    request.response().putHeader("Connection", header);
+                    ScriptedNode.problem(status, type).handle(request);
+                },
+                ScriptedNode.status(200, "{\"keys\":[]}"));
+        clientOf(node).list("").await();
+        assertEquals(connections, node.calls.stream().map(HttpServerRequest::connection).distinct().count());
     }
 
     @Test

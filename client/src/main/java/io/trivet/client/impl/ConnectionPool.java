@@ -1,6 +1,7 @@
 package io.trivet.client.impl;
 
 import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ final class ConnectionPool {
 
     private final NodeConnector connector;
     private final NodeAddress address;
+    private final boolean loadBalancer;
     private final int limit;
     private final Set<HttpClientConnection> open = new HashSet<>();
     private final ArrayDeque<Idle> idle = new ArrayDeque<>();
@@ -28,8 +30,9 @@ final class ConnectionPool {
 
     private record Idle(HttpClientConnection connection, long since) {}
 
-    ConnectionPool(NodeConnector connector, NodeAddress address, int limit) {
-        this.connector = connector;
+    ConnectionPool(CallDispatcher client, NodeAddress address, int limit) {
+        this.connector = client.connector();
+        this.loadBalancer = client.options().isLoadBalancer();
         this.address = address;
         this.limit = limit;
     }
@@ -47,7 +50,17 @@ final class ConnectionPool {
         waiting.remove(exchange);
     }
 
-    void release(HttpClientConnection connection) {
+    /** Takes a connection back after its response. Behind a load balancer, only a new one can get past a failing node. */
+    void release(HttpClientConnection connection, NodeResponse response) {
+        if (response.headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)
+                || loadBalancer && response.isNodeFailure()) {
+            connection.close();
+        } else {
+            offer(connection);
+        }
+    }
+
+    private void offer(HttpClientConnection connection) {
         if (!open.contains(connection)) {
             return;
         }
@@ -83,7 +96,7 @@ final class ConnectionPool {
             idle.removeIf(entry -> entry.connection() == connection);
             grow();
         });
-        release(connection);
+        offer(connection);
         grow();
     }
 

@@ -6,7 +6,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -75,13 +74,10 @@ final class NodeExchange {
         if (result.future().isComplete()) {
             return;
         }
-        if (response.headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)) {
-            connection.close();
-        } else {
-            pool.release(connection);
-        }
-        result.tryComplete(new NodeResponse(
-                response.statusCode(), response.headers(), received == null ? Buffer.buffer(0) : received));
+        NodeResponse complete = new NodeResponse(
+                response.statusCode(), response.headers(), received == null ? Buffer.buffer(0) : received);
+        pool.release(connection, complete);
+        result.tryComplete(complete);
     }
 
     /** Fails the exchange. A request that was not sent by now is never sent. */

@@ -25,6 +25,11 @@ record NodeResponse(int status, MultiMap headers, Buffer body) {
         return status == 404 && replica() != null;
     }
 
+    /** An overload does not count, because new connections would only add to it. */
+    boolean isNodeFailure() {
+        return status >= 500 && !Problem.of(status, body).isOverload();
+    }
+
     String etag() {
         return require(HttpHeaders.ETAG);
     }

@@ -52,6 +52,10 @@ record Problem(int status, String type, String detail, JsonObject fields) {
         return status >= 500 || status == 408 || status == 429;
     }
 
+    boolean isOverload() {
+        return type.equals("overloaded") || status == 429;
+    }
+
     /** A proxy may send a 503 after it has forwarded the request, so only the 503 of a node is certain. */
     boolean leavesDoubt() {
         return status < 300 || status >= 500 && (status != 503 || fields.isEmpty());

@@ -37,10 +37,9 @@ final class RemoteNode {
         this.client = client;
         this.address = address;
         this.expectedId = expectedId;
-        calls = new ConnectionPool(client.connector(), address, client.options().getMaxConnections());
-        longPolls =
-                new ConnectionPool(client.connector(), address, client.options().getMaxConnections());
-        probes = new ConnectionPool(client.connector(), address, 1);
+        calls = new ConnectionPool(client, address, client.options().getMaxConnections());
+        longPolls = new ConnectionPool(client, address, client.options().getMaxConnections());
+        probes = new ConnectionPool(client, address, 1);
         verified = isSeed();
         ready = isSeed();
     }

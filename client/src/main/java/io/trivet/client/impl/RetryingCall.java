@@ -213,11 +213,10 @@ final class RetryingCall<T> {
             }
         }
         if (problem.isRetryable()) {
-            boolean overloaded = problem.type().equals("overloaded") || problem.status() == 429;
-            if (!overloaded) {
+            if (!problem.isOverload()) {
                 attempt.node.probe();
             }
-            retry(attempt, problem, !overloaded);
+            retry(attempt, problem, !problem.isOverload());
         } else if (open.isEmpty() || !problem.rejectsIdempotencyKeyTime()) {
             fail(problem);
         } else {
