@@ -104,6 +104,12 @@ final class TrivetClusterManagerTest {
     }
 
     @Test
+    void acceptsTheLongestTtl() {
+        map.put("key", 1, Long.MAX_VALUE).await();
+        assertEquals(1, map.replace("key", 2, Long.MAX_VALUE).await());
+    }
+
+    @Test
     void aMapSpansPagesButNotOtherMaps(TrivetClient client) {
         Batch batch = client.batch();
         IntStream.range(0, 510).forEach(i -> batch.put("vertx/maps/a/int:" + i, "int:" + i));

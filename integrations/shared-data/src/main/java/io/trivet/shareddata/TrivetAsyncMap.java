@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 
 /** A map with one Trivet key for each entry. Operations on one entry are atomic; those on the whole map are not. */
 final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
+    /** The longest TTL that nodes accept. Callers pass {@code Long.MAX_VALUE} to mean "never". */
+    private static final long MAX_TTL_MILLIS = Duration.ofDays(36_500).toMillis();
+
     private final SharedKeys store;
     private final TrivetClient client;
     private final String prefix;
@@ -44,7 +47,7 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Void> put(K key, V value, long ttl) {
-        return write(key, value, Duration.ofMillis(ttl));
+        return write(key, value, limited(ttl));
     }
 
     @Override
@@ -54,7 +57,7 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<V> putIfAbsent(K key, V value, long ttl) {
-        return writeIf(key, Objects::isNull, value, Duration.ofMillis(ttl)).map(Exchange::previous);
+        return writeIf(key, Objects::isNull, value, limited(ttl)).map(Exchange::previous);
     }
 
     @Override
@@ -74,7 +77,7 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<V> replace(K key, V value, long ttl) {
-        return writeIf(key, Objects::nonNull, value, Duration.ofMillis(ttl)).map(Exchange::previous);
+        return writeIf(key, Objects::nonNull, value, limited(ttl)).map(Exchange::previous);
     }
 
     @Override
@@ -84,7 +87,7 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
 
     @Override
     public Future<Boolean> replaceIfPresent(K key, V expected, V value, long ttl) {
-        return writeIfEqual(key, expected, value, Duration.ofMillis(ttl));
+        return writeIfEqual(key, expected, value, limited(ttl));
     }
 
     @Override
@@ -145,6 +148,10 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
                 return write.map(written -> new Exchange<>(written ? previous : null, written));
             });
         });
+    }
+
+    private static Duration limited(long ttlMillis) {
+        return Duration.ofMillis(Math.min(ttlMillis, MAX_TTL_MILLIS));
     }
 
     private String storedKey(K key) {
