@@ -4,7 +4,7 @@ import io.trivet.client.KeyEvent;
 import io.trivet.client.KeyEvent.Type;
 import io.trivet.client.KeyValue;
 import io.vertx.core.Future;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,8 +18,8 @@ final class LargeValueFetcher {
     private static final String ABSENT = "";
 
     private final Function<String, Future<Optional<KeyValue>>> read;
-    /** The last reported state of each key that may be ahead of the stream. */
-    private final Map<String, String> ahead = new HashMap<>();
+    /** The last reported state of each key that may be ahead of the stream, oldest first. */
+    private final Map<String, String> ahead = new LinkedHashMap<>();
 
     LargeValueFetcher(Function<String, Future<Optional<KeyValue>>> read) {
         this.read = read;
@@ -45,7 +45,8 @@ final class LargeValueFetcher {
         String state = found == null ? ABSENT : found.etag() + found.expiresAt();
         String reported = ahead.remove(key);
         if (found == null || !found.equals(change.entry())) {
-            if (ahead.size() == MAX_KEYS_AHEAD) {
+            // No event shows that the stream has caught up with a deleted key, so the oldest of them makes room.
+            if (ahead.size() == MAX_KEYS_AHEAD && !ahead.values().remove(ABSENT)) {
                 // The newer state has an event of its own.
                 return Optional.empty();
             }
