@@ -100,6 +100,7 @@ final class AdminRequests implements TrivetAdmin {
 
     private <T> Future<T> command(NodeRequest<T> request) {
         request.certainty = WriteCertainty.ofRepeatable();
+        request.urgent = true;
         return dispatcher.call("admin", request, null);
     }
 

@@ -112,18 +112,19 @@ final class CallDispatcher {
         return admit(
                 name,
                 request.bytes(),
+                request.urgent,
                 () -> run(request, 0, deadline),
                 problem -> Future.failedFuture(request.certainty.toFailure(problem)));
     }
 
     /** Starts work on the event loop if the limits allow it. Any thread may call this method. */
-    <T> Future<T> admit(String name, long bytes, Supplier<Future<T>> work, Function<Problem, Future<T>> refuse) {
+    <T> Future<T> admit(String name, long bytes, boolean urgent, Supplier<Future<T>> work, Function<Problem, Future<T>> refuse) {
         if (isClosed()) {
             // Vert.x may be closed too, and could then no longer run a handler on a plain thread's context.
             return refuse.apply(Problem.closed());
         }
         Promise<T> result = callerPromise();
-        if (!limiter.tryAcquire(bytes)) {
+        if (!limiter.tryAcquire(bytes, urgent)) {
             // Failing later keeps a caller that retries at once from overflowing its stack.
             context.runOnContext(later ->
                     metrics.measure(name, () -> refuse.apply(limiter.refusal())).onComplete(result));

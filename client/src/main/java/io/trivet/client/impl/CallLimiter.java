@@ -4,6 +4,11 @@ import io.trivet.client.TrivetClientOptions;
 
 /** Bounds the calls in progress. It counts on the caller's thread, so it also covers the event loop's task queue. */
 final class CallLimiter {
+    /** Urgent calls may exceed the limits by this much. */
+    private static final int RESERVED_CALLS = 256;
+
+    private static final long RESERVED_BYTES = 1 << 20;
+
     private final int maxCalls;
     private final long maxBytes;
     private int calls;
@@ -14,8 +19,9 @@ final class CallLimiter {
         maxBytes = options.getMaxPendingBytes();
     }
 
-    synchronized boolean tryAcquire(long callBytes) {
-        if (calls == maxCalls || bytes + callBytes > maxBytes) {
+    synchronized boolean tryAcquire(long callBytes, boolean urgent) {
+        if (calls - maxCalls >= (urgent ? RESERVED_CALLS : 0)
+                || bytes + callBytes - maxBytes > (urgent ? RESERVED_BYTES : 0)) {
             return false;
         }
         calls++;

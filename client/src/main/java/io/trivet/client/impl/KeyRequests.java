@@ -92,14 +92,17 @@ final class KeyRequests {
                 response -> Long.valueOf(response.body().toString().strip()));
     }
 
+    /** A touch with {@code If-Match} renews a lease, so it is urgent. */
     static NodeRequest<WriteResult> touch(String key, Duration ttl, WriteOptions options) {
-        return write(
+        NodeRequest<WriteResult> request = write(
                 HttpMethod.POST,
                 key,
                 uri(key).with("touch", "").with("ttl", format(ttl)),
                 null,
                 options,
                 KeyRequests::written);
+        request.urgent = options.getIfMatch() != null;
+        return request;
     }
 
     private static <T> NodeRequest<T> write(

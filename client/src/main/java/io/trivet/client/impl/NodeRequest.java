@@ -41,6 +41,9 @@ final class NodeRequest<T> {
     /** The duration of a long poll, or 0. */
     long waitMillis;
 
+    /** Whether the request may use the client's reserve, so that the client's own load cannot hold it up. */
+    boolean urgent;
+
     WriteCertainty certainty = WriteCertainty.ofRead();
 
     /** The problem that ended the call, or null. */

@@ -22,6 +22,7 @@ final class RemoteNode {
     private final String expectedId;
     private final ConnectionPool calls;
     private final ConnectionPool longPolls;
+    private final ConnectionPool urgentCalls;
     private final ConnectionPool probes;
     private boolean verified;
     private boolean ready;
@@ -39,6 +40,7 @@ final class RemoteNode {
         this.expectedId = expectedId;
         calls = new ConnectionPool(client, address, client.options().getMaxConnections());
         longPolls = new ConnectionPool(client, address, client.options().getMaxConnections());
+        urgentCalls = new ConnectionPool(client, address, client.options().getMaxConnections());
         probes = new ConnectionPool(client, address, 1);
         verified = isSeed();
         ready = isSeed();
@@ -68,8 +70,11 @@ final class RemoteNode {
         return ready;
     }
 
-    /** Long polls have their own connections, so that they cannot block the write that they wait for. */
+    /** Long polls must not block the write that they wait for, and urgent calls must not queue behind other calls. */
     ConnectionPool poolFor(NodeRequest<?> request) {
+        if (request.urgent) {
+            return urgentCalls;
+        }
         return request.waitMillis > 0 ? longPolls : calls;
     }
 
@@ -135,7 +140,7 @@ final class RemoteNode {
 
     /** Closes idle connections, and probes a suspected node. Probes become rarer while the node stays away. */
     void maintain() {
-        List.of(calls, longPolls, probes).forEach(ConnectionPool::closeIdle);
+        List.of(calls, longPolls, urgentCalls, probes).forEach(ConnectionPool::closeIdle);
         long now = ResponseTimes.now();
         if (ready) {
             readyAt = now;
@@ -145,6 +150,6 @@ final class RemoteNode {
     }
 
     void retire() {
-        List.of(calls, longPolls, probes).forEach(ConnectionPool::retire);
+        List.of(calls, longPolls, urgentCalls, probes).forEach(ConnectionPool::retire);
     }
 }

@@ -1,0 +1,67 @@
+package io.trivet.client;
+
+import static io.trivet.client.ScriptedNode.SILENCE;
+import static io.trivet.client.ScriptedNode.problem;
+import static io.trivet.client.ScriptedNode.status;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests locks against a node whose answer depends on the kind of request. */
+@Timeout(60)
+class ScriptedLockTest extends ScriptedClientFixture {
+    private static final LockOptions SHORT = new LockOptions().setLease(Duration.ofSeconds(3));
+
+    private final AtomicInteger renewals = new AtomicInteger();
+    private volatile Handler<HttpServerRequest> onTicketRead = request -> succeed(request, 404);
+    private volatile Handler<HttpServerRequest> onClaim = request -> succeed(request, 201);
+    private volatile Handler<HttpServerRequest> onRenewal = request -> succeed(request, 200);
+    private final ScriptedNode node = node(this::answer);
+
+    private void answer(HttpServerRequest request) {
+        String line = request.method() + " " + request.path();
+        if (request.params().contains("touch")) {
+            renewals.incrementAndGet();
+            onRenewal.handle(request);
+        } else if (line.matches("GET .*tickets")) {
+            onTicketRead.handle(request);
+        } else if (line.matches("PUT .*holder.0")) {
+            onClaim.handle(request);
+        } else if (line.contains("/v1/kv/locks")) {
+            succeed(request, 200);
+        } else {
+            (line.equals("POST /v1/rebalance") ? status(202, "{}") : SILENCE).handle(request);
+        }
+    }
+
+    private static void succeed(HttpServerRequest request, int status) {
+        request.response()
+                .setStatusCode(status)
+                .putHeader("ETag", "e1")
+                .putHeader("Trivet-Replica", "w1")
+                .putHeader("Trivet-Version", "1")
+                .putHeader("Trivet-Fencing-Number", "1")
+                .end();
+    }
+
+    @Test
+    void renewalsAndAdminCommandsGetPastTheClientsOwnLoad() {
+        options.setMaxConnections(1).setMaxPendingCalls(1).setMaxPendingBytes(20);
+        TrivetClient client = clientOf(node);
+        Lease lease = client.lock("a", SHORT).tryAcquire().await().orElseThrow();
+        client.put("unanswered", "1");
+        assertEquals("client-overloaded", assertThrows(NotDoneException.class, client.get("b")::await).type());
+
+        awaitThat(() -> renewals.get() > 0 || !lease.isHeld());
+        assertTrue(lease.isHeld());
+        client.touch("own-lease", Duration.ofMinutes(1), new WriteOptions().setIfMatch("e1")).await();
+        client.admin().rebalance().await();
+    }
+}
