@@ -64,4 +64,13 @@ class ScriptedLockTest extends ScriptedClientFixture {
         client.touch("own-lease", Duration.ofMinutes(1), new WriteOptions().setIfMatch("e1")).await();
         client.admin().rebalance().await();
     }
+
+    @Test
+    void aShortLeaseRetriesItsRenewalMoreOften() {
+        onRenewal = problem(503, "unavailable");
+        Lease lease = clientOf(node).lock("a", SHORT).tryAcquire().await().orElseThrow();
+        // With the pauses of other calls, the ninth attempt would come after the loss.
+        awaitThat(() -> renewals.get() >= 9 || !lease.isHeld());
+        assertTrue(lease.isHeld());
+    }
 }

@@ -82,8 +82,11 @@ final class LockStore {
                 .orElseGet(Future::succeededFuture));
     }
 
+    /** A short lease retries more often. Otherwise it could run out during a pause, after an outage has ended. */
     Future<WriteResult> renew(String key, String etag, Duration lease) {
-        return run(KeyRequests.touch(key, lease, new WriteOptions().setIfMatch(etag)));
+        NodeRequest<WriteResult> request = KeyRequests.touch(key, lease, new WriteOptions().setIfMatch(etag));
+        request.maxBackoffMillis = Math.min(request.maxBackoffMillis, lease.toMillis() / 50);
+        return run(request);
     }
 
     /** Succeeds once the value with this ETag is gone, even if it was gone before. */

@@ -44,6 +44,9 @@ final class NodeRequest<T> {
     /** Whether the request may use the client's reserve, so that the client's own load cannot hold it up. */
     boolean urgent;
 
+    /** The longest pause between two attempts. */
+    long maxBackoffMillis = ResponseTimes.MAX_BACKOFF_MILLIS;
+
     WriteCertainty certainty = WriteCertainty.ofRead();
 
     /** The problem that ended the call, or null. */

@@ -4,10 +4,11 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Tracks how fast nodes answer. The client waits longer for a slow cluster, because retries would only add load. */
 final class ResponseTimes {
+    static final long MAX_BACKOFF_MILLIS = 1_000;
+
     private static final long ORIGIN = System.nanoTime();
     private static final long MIN_PATIENCE_MILLIS = 120;
     private static final long MAX_PATIENCE_MILLIS = 2_000;
-    private static final long MAX_BACKOFF_MILLIS = 1_000;
     /** A false alarm is forgotten at this many milliseconds of patience per second. */
     private static final long FORGET_PER_SECOND = 200;
 
@@ -22,7 +23,11 @@ final class ResponseTimes {
 
     /** Returns a random pause that doubles with each failure. */
     static long backoffMillis(int failures) {
-        long limit = Math.min(MAX_BACKOFF_MILLIS, 20L << Math.min(failures, 10));
+        return backoffMillis(failures, MAX_BACKOFF_MILLIS);
+    }
+
+    static long backoffMillis(int failures, long maxMillis) {
+        long limit = Math.min(maxMillis, 20L << Math.min(failures, 10));
         return ThreadLocalRandom.current().nextLong(limit / 2, limit);
     }
 

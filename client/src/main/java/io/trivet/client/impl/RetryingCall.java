@@ -241,7 +241,8 @@ final class RetryingCall<T> {
     private void retry(Attempt attempt, Problem problem, boolean promptly) {
         failed.add(attempt.node, problem);
         if (attempt == awaited) {
-            retryAfter(promptly && attempts <= IMMEDIATE_RETRIES ? 0 : ResponseTimes.backoffMillis(attempts));
+            boolean immediate = promptly && attempts <= IMMEDIATE_RETRIES;
+            retryAfter(immediate ? 0 : ResponseTimes.backoffMillis(attempts, request.maxBackoffMillis));
         }
     }
 
