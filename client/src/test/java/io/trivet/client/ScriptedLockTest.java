@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,5 +73,22 @@ class ScriptedLockTest extends ScriptedClientFixture {
         // With the pauses of other calls, the ninth attempt would come after the loss.
         awaitThat(() -> renewals.get() >= 9 || !lease.isHeld());
         assertTrue(lease.isHeld());
+    }
+
+    @Test
+    void aContendedLockIsGrantedWhileListsAndWatchesHang() {
+        options.setTimeout(Duration.ofMinutes(2));
+        onTicketRead = request -> succeed(request, 200);
+        AtomicInteger claims = new AtomicInteger();
+        onClaim = request -> {
+            if (claims.incrementAndGet() <= 2) {
+                problem(412, "precondition-failed").handle(request);
+            } else {
+                succeed(request, 201);
+            }
+        };
+        LockRequest request = clientOf(node).lock("a").request();
+        // The limit ends before a waiter's periodic attempt.
+        assertTrue(request.lease().timeout(25, TimeUnit.SECONDS).await().isHeld());
     }
 }

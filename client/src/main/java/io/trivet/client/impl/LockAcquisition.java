@@ -110,7 +110,7 @@ final class LockAcquisition implements LockRequest {
     }
 
     private void keepWaiting(String blocker) {
-        wakeAfter(WaiterQueue.REFRESH_MILLIS);
+        wakeAfter(queue.pauseMillis());
         if (!queueing || woken) {
             queueing = true;
             wake();
@@ -121,7 +121,7 @@ final class LockAcquisition implements LockRequest {
 
     private void onFailure(Throwable cause) {
         lastFailure = cause;
-        if (!isTemporary(cause)) {
+        if (!LockStore.isTemporary(cause)) {
             giveUp();
             return;
         }
@@ -133,14 +133,6 @@ final class LockAcquisition implements LockRequest {
                     spec.name(),
                     cause.getMessage());
         }
-    }
-
-    private static boolean isTemporary(Throwable cause) {
-        if (!(cause instanceof TrivetException failure)) {
-            return false;
-        }
-        Problem problem = Problem.of(failure.status(), failure.problem());
-        return failure.status() == 0 || problem.isRetryable() || problem.rejectsIdempotencyKeyTime();
     }
 
     /** Also enforces the deadline, even during an attempt. */

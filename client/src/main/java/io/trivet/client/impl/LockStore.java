@@ -5,6 +5,7 @@ import io.trivet.client.KeyValue;
 import io.trivet.client.ListOptions;
 import io.trivet.client.OutcomeUnknownException;
 import io.trivet.client.ReadOptions;
+import io.trivet.client.TrivetException;
 import io.trivet.client.WriteOptions;
 import io.trivet.client.WriteResult;
 import io.vertx.core.Future;
@@ -29,24 +30,31 @@ final class LockStore {
         return run(KeyRequests.get(key, new ReadOptions()));
     }
 
-    /** Returns the first key with the prefix that sorts after the given key. */
-    Future<Optional<String>> nextKey(String prefix, String key) {
-        return keys(prefix, KeyRequests.pageAfter(key), 1)
+    /**
+     * Returns the first key with the prefix. A list waits for the leaders of all partitions, so this call gives up
+     * early: after about a second, or later while the whole cluster is slow.
+     *
+     * @param after the key to start behind, or null
+     */
+    Future<Optional<String>> firstKey(String prefix, String after) {
+        long soon = ResponseTimes.now() + 8 * dispatcher.times().patienceMillis();
+        return keys(prefix, after == null ? null : KeyRequests.pageAfter(after), 1, soon)
                 .map(keys -> keys.stream().findFirst());
     }
 
     /** Lists up to {@code limit} keys, across pages. */
     Future<List<String>> keys(String prefix, int limit) {
-        return keys(prefix, null, limit);
+        return keys(prefix, null, limit, Long.MAX_VALUE);
     }
 
-    private Future<List<String>> keys(String prefix, String after, int limit) {
+    private Future<List<String>> keys(String prefix, String after, int limit, long deadline) {
         ListOptions options = new ListOptions().setAfter(after).setLimit(limit).setValues(false);
-        return run(KeyRequests.list(prefix, options)).compose(page -> {
+        long pageDeadline = Math.min(deadline, dispatcher.deadline(null));
+        return dispatcher.run(KeyRequests.list(prefix, options), 0, pageDeadline).compose(page -> {
             List<String> keys = page.entries().stream().map(KeyValue::key).toList();
             return page.next().isEmpty() || keys.size() >= limit
                     ? Future.succeededFuture(keys)
-                    : keys(prefix, page.next().get(), limit - keys.size())
+                    : keys(prefix, page.next().get(), limit - keys.size(), deadline)
                             .map(rest ->
                                     Stream.concat(keys.stream(), rest.stream()).toList());
         });
@@ -96,6 +104,15 @@ final class LockStore {
                         ? Future.succeededFuture()
                         : Future.failedFuture(cause))
                 .mapEmpty();
+    }
+
+    /** Returns whether the same operation may succeed later. */
+    static boolean isTemporary(Throwable cause) {
+        if (!(cause instanceof TrivetException failure)) {
+            return false;
+        }
+        Problem problem = Problem.of(failure.status(), failure.problem());
+        return failure.status() == 0 || problem.isRetryable() || problem.rejectsIdempotencyKeyTime();
     }
 
     private <T> Future<T> run(NodeRequest<T> request) {

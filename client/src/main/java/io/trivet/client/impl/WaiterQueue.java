@@ -4,15 +4,18 @@ import io.trivet.client.WriteOptions;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One request's place among the waiters of a lock. The queue gives the order, and has no part in exclusion. */
+/**
+ * One request's place among the waiters of a lock. The queue gives the order, and has no part in exclusion. So while
+ * the waiters cannot be listed, a request acts as if nobody were ahead of it.
+ */
 final class WaiterQueue {
     /** A waiter must call {@link #predecessor} this often, which keeps the ticket key alive. */
     static final long REFRESH_MILLIS = 30_000;
 
+    private static final long RELIST_MILLIS = 100;
     private static final Duration TICKET_TTL = Duration.ofMillis(4 * REFRESH_MILLIS);
 
     private final LockStore store;
@@ -20,6 +23,7 @@ final class WaiterQueue {
     private final Consumer<KeyLease> onJoined;
     private KeyLease place;
     private boolean first;
+    private boolean listFailed;
     private long refreshedAt;
 
     WaiterQueue(LockStore store, LockSpec spec, Consumer<KeyLease> onJoined) {
@@ -33,7 +37,7 @@ final class WaiterQueue {
         return store.get(spec.ticketKey())
                 .compose(tickets -> tickets.isEmpty()
                         ? Future.succeededFuture(true)
-                        : store.keys(spec.waiterPrefix(), 1).map(List::isEmpty));
+                        : waiterAfter(null).map(Optional::isEmpty));
     }
 
     /** Joins the queue if necessary, and returns the key of the waiter directly ahead. */
@@ -41,10 +45,23 @@ final class WaiterQueue {
         return keepPlace()
                 .compose(queued -> first
                         ? Future.succeededFuture(Optional.empty())
-                        : store.nextKey(spec.waiterPrefix(), place.key()).map(ahead -> {
-                            first = ahead.isEmpty();
+                        : waiterAfter(place.key()).map(ahead -> {
+                            first = ahead.isEmpty() && !listFailed;
                             return ahead;
                         }));
+    }
+
+    private Future<Optional<String>> waiterAfter(String key) {
+        return store.firstKey(spec.waiterPrefix(), key)
+                .andThen(listed -> listFailed = listed.failed())
+                .recover(cause -> LockStore.isTemporary(cause)
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause));
+    }
+
+    /** Returns how long the waiter may rely on its watch. While lists fail, watches are likely to fail too. */
+    long pauseMillis() {
+        return listFailed ? RELIST_MILLIS : REFRESH_MILLIS;
     }
 
     private Future<?> keepPlace() {
