@@ -151,9 +151,9 @@ final class ApiRoutes {
     private void addAdminCommands() {
         AdminEndpoints commands =
                 new AdminEndpoints(backend, rebalance, settings.timeouts().requestMillis());
-        admin(POST, "/v1/workers/{id}/drain", NO_BODY, commands::drain);
-        admin(POST, "/v1/workers/{id}/undrain", NO_BODY, commands::undrain);
-        admin(DELETE, "/v1/workers/{id}", NO_BODY, commands::remove);
+        onWorker(POST, "/v1/workers/{id}/drain", commands::drain);
+        onWorker(POST, "/v1/workers/{id}/undrain", commands::undrain);
+        onWorker(DELETE, "/v1/workers/{id}", commands::remove);
         admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance);
         admin(POST, "/rebalance", NO_BODY, commands::rebalance);
         admin(POST, "/v1/leave", NO_BODY, commands::leave);
@@ -185,6 +185,12 @@ final class ApiRoutes {
         routes.add(Route.of(method, path, Kind.ADMIN, Privilege.ADMIN, endpoint)
                 .withParameters("timeout")
                 .withBodyLimit(maxBodyBytes));
+    }
+
+    private void onWorker(HttpMethod method, String path, Endpoint endpoint) {
+        routes.add(Route.of(method, path, Kind.ADMIN, Privilege.ADMIN, endpoint)
+                .withParameters("timeout", "map_version")
+                .withBodyLimit(NO_BODY));
     }
 
     private void status(

@@ -57,6 +57,10 @@ final class RpcAdminClient implements AdminClient {
             if (result.status() == CommandResult.Status.DONE || result.status() == CommandResult.Status.REFUSED) {
                 return Future.succeededFuture(result);
             }
+            if (result.status() == CommandResult.Status.OUTDATED) {
+                // The newer command may be an earlier attempt of this one.
+                return Future.succeededFuture(earlierUnknown.orElse(result));
+            }
             Optional<CommandResult> unknown =
                     result.status() == CommandResult.Status.UNKNOWN ? Optional.of(result) : earlierUnknown;
             if (deadline - scheduler.nowMillis() <= RETRY_DELAY_MILLIS) {
@@ -98,6 +102,7 @@ final class RpcAdminClient implements AdminClient {
         return switch (result.status()) {
             case DONE -> Future.succeededFuture(result.mapVersion());
             case REFUSED -> Future.failedFuture(new AdminCommand.RefusedException(result.reason()));
+            case OUTDATED -> Future.failedFuture(new AdminCommand.OutdatedException(result.mapVersion()));
             case NOT_STARTED -> Future.failedFuture(new UnavailableException(result.reason()));
             case UNKNOWN ->
                 Future.failedFuture(new AdminClient.OutcomeUnknownException(

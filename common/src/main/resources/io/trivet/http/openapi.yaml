@@ -812,6 +812,7 @@ paths:
         destroy a quorum.
       parameters:
         - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/MapVersion'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
@@ -829,6 +830,7 @@ paths:
       description: The drain is complete when `replicas` is 0 and `map_voter` is false in `/v1/workers/{id}`.
       parameters:
         - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/MapVersion'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
@@ -845,6 +847,7 @@ paths:
       summary: Let a drained worker hold replicas again
       parameters:
         - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/MapVersion'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
         '400': { $ref: '#/components/responses/Malformed' }
@@ -1155,6 +1158,13 @@ components:
       description: The time limit, from 100ms to 30s
       schema: { type: string, pattern: '^[0-9]{1,15}(ms|s|m|h|d)$', default: 5s }
       example: 500ms
+    MapVersion:
+      name: map_version
+      in: query
+      description: |
+        The `map_version` that you have read from `/v1/cluster`. If another command may have been stored since then,
+        you get 409 with the type `command-outdated`. So a delayed request cannot undo a later command.
+      schema: { type: integer, minimum: 0 }
     Ttl:
       name: ttl
       in: query
@@ -1571,6 +1581,7 @@ components:
         etag: { type: string, description: The current ETag of the key }
         version: { type: integer, description: The current version of the key; 0 if it does not exist }
         newest_time_ms: { type: integer, description: The Unix time of the newest idempotency key that this key has seen }
+        map_version: { type: integer, description: The current version of the cluster map }
         confirm: { type: string, description: The value to send as `confirm` }
         subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
         index: { type: integer, description: The position of the malformed operation in a batch }
@@ -1600,6 +1611,7 @@ components:
         - urn:trivet:problem:not-a-number
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused
+        - urn:trivet:problem:command-outdated
         - urn:trivet:problem:not-confirmed
         - urn:trivet:problem:precondition-failed
         - urn:trivet:problem:content-too-large

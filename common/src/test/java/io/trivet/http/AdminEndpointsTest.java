@@ -73,6 +73,19 @@ class AdminEndpointsTest {
     }
 
     @Test
+    void aMapVersionMakesACommandConditional() {
+        SERVER.post("/v1/workers/w2/drain?map_version=7").is(202);
+        SERVER.post("/v1/workers/w2/undrain?map_version=8").is(202);
+        SERVER.cluster.response = Future.failedFuture(new AdminCommand.OutdatedException(12));
+        RawHttpResponse response = SERVER.delete("/v1/workers/w2?map_version=9").problem(409, "command-outdated");
+        assertEquals(12, response.json().getInteger("map_version"));
+        assertExecuted(
+                new AdminCommand.Conditional(new AdminCommand.Drain(1), 7),
+                new AdminCommand.Conditional(new AdminCommand.Undrain(1), 8),
+                new AdminCommand.Conditional(new AdminCommand.Remove(1), 9));
+    }
+
+    @Test
     void rebalancesAtBothPaths() {
         SERVER.post("/v1/rebalance").is(202);
         SERVER.post("/rebalance").is(202);
@@ -90,6 +103,7 @@ class AdminEndpointsTest {
         "GET, /v1/workers/w1/drain, 405, method-not-allowed",
         "POST, /v1/workers/w1/drain?force=true, 400, unknown-parameter",
         "POST, /v1/workers/w1/drain?timeout=1h, 400, malformed-parameter",
+        "POST, /v1/workers/w1/drain?map_version=-1, 400, malformed-parameter",
         "DELETE, /v1/workers/w1?force, 400, unknown-parameter",
         "POST, /v1/rebalance?timeout=x, 400, malformed-parameter",
     })

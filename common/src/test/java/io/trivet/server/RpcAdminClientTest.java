@@ -76,6 +76,24 @@ final class RpcAdminClientTest {
     }
 
     @Test
+    void anOutdatedCommandFailsWithTheCurrentMapVersion() {
+        answer = Future.succeededFuture(new CommandResult(Status.OUTDATED, 9, ""));
+        assertEquals(9, assertInstanceOf(AdminCommand.OutdatedException.class, failure()).mapVersion());
+    }
+
+    @Test
+    void aCommandThatItsOwnAttemptMayHaveOutdatedHasAnUnknownOutcome() {
+        controller("c1", 90_000);
+        answer = Future.future(never -> {});
+        network.advance(1_000);
+        Future<Long> result = client.execute(COMMAND, 5_000);
+        network.advance(100);
+        answer = Future.succeededFuture(new CommandResult(Status.OUTDATED, 9, ""));
+        network.advance(5_000);
+        assertInstanceOf(AdminClient.OutcomeUnknownException.class, result.cause());
+    }
+
+    @Test
     void aCommandThatIsNeverAcceptedFailsAsUnavailable() {
         answer = Future.succeededFuture(AdminCommandHandler.notAccepted("This controller is not active."));
         assertInstanceOf(UnavailableException.class, failure());

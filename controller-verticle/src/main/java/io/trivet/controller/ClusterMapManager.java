@@ -7,7 +7,6 @@ import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.planning.AdminCommand;
-import io.trivet.core.planning.AdminCommandPlanner;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
@@ -54,6 +53,7 @@ final class ClusterMapManager {
     private final MapMaintenance maintenance;
     private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
+    private final CommandOrder order = new CommandOrder();
     private Optional<ReplicatedClusterMap> leadership = Optional.empty();
     private long publishedAt;
     private boolean changing;
@@ -180,11 +180,15 @@ final class ClusterMapManager {
         }
         if (!changing && maintenance.next(map).isPresent()) {
             changing = true;
-            change(leadership.orElseThrow(), known -> known.flatMap(maintenance::next))
+            change(leadership.orElseThrow(), known -> known.flatMap(this::nextMaintained))
                     .onFailure(cause ->
                             LOG.warn("An update of the cluster map failed and will be retried: {}", cause.getMessage()))
                     .onComplete(done -> changing = false);
         }
+    }
+
+    private Optional<ClusterMap> nextMaintained(ClusterMap map) {
+        return maintenance.next(map).map(next -> order.noteMaintenance(map, next));
     }
 
     private boolean isDueToPublish(ClusterMap map) {
@@ -289,9 +293,9 @@ final class ClusterMapManager {
     }
 
     /** Applies an admin command to the map that it will replace, and remembers whether the command was refused. */
-    private static final class CommandAttempt {
+    private final class CommandAttempt {
         private final AdminCommand command;
-        private Optional<AdminCommand.RefusedException> refusal = Optional.empty();
+        private Optional<CommandResult> refusal = Optional.empty();
 
         CommandAttempt(AdminCommand command) {
             this.command = command;
@@ -301,12 +305,14 @@ final class ClusterMapManager {
         Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth health) {
             try {
                 refusal = Optional.empty();
-                return Optional.of(AdminCommandPlanner.apply(command, map, health))
+                return Optional.of(order.apply(command, map, health))
                         .filter(next -> next != map);
             } catch (AdminCommand.RefusedException refused) {
-                refusal = Optional.of(refused);
-                return Optional.empty();
+                refusal = Optional.of(new CommandResult(Status.REFUSED, 0, refused.getMessage()));
+            } catch (AdminCommand.OutdatedException outdated) {
+                refusal = Optional.of(new CommandResult(Status.OUTDATED, outdated.mapVersion(), outdated.getMessage()));
             }
+            return Optional.empty();
         }
 
         boolean isRefused() {
@@ -314,8 +320,7 @@ final class ClusterMapManager {
         }
 
         CommandResult result(ClusterMap resultingMap) {
-            return refusal.map(refused -> new CommandResult(Status.REFUSED, 0, refused.getMessage()))
-                    .orElseGet(() -> new CommandResult(Status.DONE, resultingMap.version(), ""));
+            return refusal.orElseGet(() -> new CommandResult(Status.DONE, resultingMap.version(), ""));
         }
 
         static CommandResult unknown(String reason) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.controller.ControllerFixture.TestController;
 import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo.State;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.MembershipSamples;
@@ -56,12 +57,56 @@ final class ClusterMapManagerCommandsTest {
     }
 
     @Test
-    void repeatingACommandChangesNothing() {
+    void repeatingACommandChangesOnlyTheVersion() {
         CommandResult once = execute(controller, new AdminCommand.Drain(3));
-        long version = controller.map().version();
+        ClusterMap before = controller.map();
         assertEquals(
                 once.status(), execute(controller, new AdminCommand.Drain(3)).status());
-        assertEquals(version, controller.map().version());
+        assertEquals(before.nextVersion().build(), controller.map());
+    }
+
+    private AdminCommand asOfNow(AdminCommand.OnWorker command) {
+        return new AdminCommand.Conditional(command, controller.map().version());
+    }
+
+    @Test
+    void aDelayedAttemptDoesNotUndoALaterCommandEvenAtTheNextController() {
+        AdminCommand drain = asOfNow(new AdminCommand.Drain(3));
+        assertEquals(Status.DONE, execute(controller, drain).status());
+        assertEquals(Status.DONE, execute(controller, asOfNow(new AdminCommand.Undrain(3))).status());
+        CommandResult late = execute(controller, drain);
+        assertEquals(Status.OUTDATED, late.status());
+        assertEquals(controller.map().version(), late.mapVersion());
+
+        TestController other = fixture.addController("c2");
+        fixture.advance(2_000);
+        controller.node.freeze(FOREVER_MILLIS);
+        fixture.advance(5_000);
+        assertEquals(Status.OUTDATED, execute(other, drain).status());
+        assertEquals(State.ACTIVE, other.map().worker(3).orElseThrow().state());
+    }
+
+    @Test
+    void aCommandWithoutAnEffectStillOutdatesEarlierCommands() {
+        AdminCommand drain = asOfNow(new AdminCommand.Drain(3));
+        assertEquals(Status.DONE, execute(controller, new AdminCommand.Undrain(3)).status());
+        assertEquals(Status.OUTDATED, execute(controller, drain).status());
+        assertEquals(State.ACTIVE, state(3));
+    }
+
+    @Test
+    void movingPartitionsOutdateNoCommand() {
+        long drained = execute(controller, new AdminCommand.Drain(0)).mapVersion();
+        assertTrue(controller.map().version() > drained + 1);
+        AdminCommand.OnWorker undrain = new AdminCommand.Undrain(0);
+        assertEquals(Status.OUTDATED, execute(controller, new AdminCommand.Conditional(undrain, drained - 1)).status());
+        assertEquals(Status.DONE, execute(controller, new AdminCommand.Conditional(undrain, drained)).status());
+    }
+
+    @Test
+    void aVersionFromTheFutureDoesNotBypassTheOrder() {
+        AdminCommand drain = new AdminCommand.Conditional(new AdminCommand.Drain(3), Long.MAX_VALUE);
+        assertEquals(Status.OUTDATED, execute(controller, drain).status());
     }
 
     @Test

@@ -4,14 +4,17 @@ import io.trivet.core.topology.WorkerSet;
 
 /** An operator's command to the active controller. All commands are idempotent. */
 public sealed interface AdminCommand {
+    /** A command that sets the state of one worker. Such commands can contradict each other, so their order matters. */
+    sealed interface OnWorker extends AdminCommand {}
+
     /** Moves all replicas off a worker, which keeps serving meanwhile. */
-    record Drain(int worker) implements AdminCommand {}
+    record Drain(int worker) implements OnWorker {}
 
     /** Cancels a drain, so that the worker receives replicas again. */
-    record Undrain(int worker) implements AdminCommand {}
+    record Undrain(int worker) implements OnWorker {}
 
     /** Removes a worker permanently. The worker must be down or empty. */
-    record Remove(int worker) implements AdminCommand {}
+    record Remove(int worker) implements OnWorker {}
 
     /** Plans replica moves now, and stops waiting for workers that are down. */
     record Rebalance() implements AdminCommand {}
@@ -21,6 +24,27 @@ public sealed interface AdminCommand {
      * from its survivors, and so does the cluster map. Writes that no survivor has are lost.
      */
     record Recover(WorkerSet lost) implements AdminCommand {}
+
+    /**
+     * Runs the command only if no other command is stored in a later map than the one that the sender has seen. So an
+     * attempt that waited in a paused node cannot undo a later command.
+     */
+    record Conditional(OnWorker command, long seenMapVersion) implements AdminCommand {}
+
+    /** A {@link Conditional} command may be older than another command, and has changed nothing. */
+    final class OutdatedException extends RuntimeException {
+        private final long mapVersion;
+
+        public OutdatedException(long mapVersion) {
+            super("Another command may be newer than this command.", null, false, false);
+            this.mapVersion = mapVersion;
+        }
+
+        /** Returns the current version of the cluster map. */
+        public long mapVersion() {
+            return mapVersion;
+        }
+    }
 
     /** The command was refused and has changed nothing. The message is shown to the operator. */
     final class RefusedException extends RuntimeException {

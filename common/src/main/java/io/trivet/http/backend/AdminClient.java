@@ -7,8 +7,8 @@ import io.vertx.core.Future;
 public interface AdminClient {
     /**
      * Completes with the version of the cluster map that records the command. After a failure with {@link
-     * AdminCommand.RefusedException} or {@link UnavailableException}, nothing has changed. It can also fail with {@link
-     * OutcomeUnknownException}.
+     * AdminCommand.RefusedException}, {@link AdminCommand.OutdatedException} or {@link UnavailableException}, nothing
+     * has changed. It can also fail with {@link OutcomeUnknownException}.
      */
     Future<Long> execute(AdminCommand command, long timeoutMillis);
 

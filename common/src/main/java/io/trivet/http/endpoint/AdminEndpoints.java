@@ -14,6 +14,7 @@ import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -34,15 +35,15 @@ public final class AdminEndpoints {
     }
 
     public Future<ApiResponse> drain(ApiRequest request) {
-        return execute(new AdminCommand.Drain(worker(request)), request);
+        return executeOnWorker(new AdminCommand.Drain(worker(request)), request);
     }
 
     public Future<ApiResponse> undrain(ApiRequest request) {
-        return execute(new AdminCommand.Undrain(worker(request)), request);
+        return executeOnWorker(new AdminCommand.Undrain(worker(request)), request);
     }
 
     public Future<ApiResponse> remove(ApiRequest request) {
-        return execute(new AdminCommand.Remove(worker(request)), request);
+        return executeOnWorker(new AdminCommand.Remove(worker(request)), request);
     }
 
     public Future<ApiResponse> rebalance(ApiRequest request) {
@@ -60,6 +61,19 @@ public final class AdminEndpoints {
                         failure instanceof TimeoutException
                                 ? outcomeUnknown("This node is still handing over the partitions that it leads.")
                                 : toProblem(failure)));
+    }
+
+    private Future<ApiResponse> executeOnWorker(AdminCommand.OnWorker command, ApiRequest request) {
+        Optional<Long> seen = request.query().get("map_version").map(AdminEndpoints::parseMapVersion);
+        return execute(seen.isPresent() ? new AdminCommand.Conditional(command, seen.get()) : command, request);
+    }
+
+    private static long parseMapVersion(String text) {
+        if (!text.matches("[0-9]{1,18}")) {
+            throw new ProblemException(
+                    ProblemType.MALFORMED_PARAMETER, "'map_version' must be the integer that /v1/cluster shows.");
+        }
+        return Long.parseLong(text);
     }
 
     Future<ApiResponse> execute(AdminCommand command, ApiRequest request) {
@@ -86,6 +100,12 @@ public final class AdminEndpoints {
     private static Throwable toProblem(Throwable failure) {
         if (failure instanceof AdminCommand.RefusedException) {
             return new ProblemException(ProblemType.COMMAND_REFUSED, failure.getMessage());
+        }
+        if (failure instanceof AdminCommand.OutdatedException outdated) {
+            String detail = outdated.getMessage() + " Nothing was changed. If you still want the command, repeat it"
+                    + " with map_version=" + outdated.mapVersion() + ".";
+            return new ProblemException(ProblemType.COMMAND_OUTDATED, detail)
+                    .withField("map_version", outdated.mapVersion());
         }
         if (failure instanceof UnavailableException) {
             return new ProblemException(ProblemType.UNAVAILABLE, failure.getMessage() + " Nothing was changed.");

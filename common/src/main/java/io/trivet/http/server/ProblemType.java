@@ -30,6 +30,7 @@ public enum ProblemType {
     NOT_A_NUMBER(409, "Not a number"),
     VERSION_CONFLICT(409, "Version conflict"),
     COMMAND_REFUSED(409, "Command refused"),
+    COMMAND_OUTDATED(409, "Command outdated"),
     NOT_CONFIRMED(409, "Confirmation required"),
     PRECONDITION_FAILED(412, "Precondition failed"),
     CONTENT_TOO_LARGE(413, "Content too large"),

@@ -46,7 +46,7 @@ public final class RpcCodec {
 
     private static final int MIN_LISTED_KEY_BYTES = 16;
     private static final List<Status> STATUSES =
-            List.of(Status.DONE, Status.REFUSED, Status.NOT_STARTED, Status.UNKNOWN);
+            List.of(Status.DONE, Status.REFUSED, Status.NOT_STARTED, Status.UNKNOWN, Status.OUTDATED);
 
     // Admin commands
     private static final int DRAIN = 0;
@@ -54,6 +54,7 @@ public final class RpcCodec {
     private static final int REMOVE = 2;
     private static final int REBALANCE = 3;
     private static final int RECOVER = 4;
+    private static final int CONDITIONAL = 5;
 
     private RpcCodec() {}
 
@@ -244,16 +245,28 @@ public final class RpcCodec {
         } else if (command instanceof AdminCommand.Recover recover) {
             out.writeByte(RECOVER);
             ClusterMapCodec.writeWorkerSet(out, recover.lost());
+        } else if (command instanceof AdminCommand.Conditional conditional) {
+            out.writeByte(CONDITIONAL);
+            writeCommand(out, conditional.command());
+            out.writeVarint(conditional.seenMapVersion());
         }
     }
 
     private static AdminCommand readCommand(ByteReader in) {
-        return switch (in.readByte()) {
+        int type = in.readByte();
+        return switch (type) {
+            case REBALANCE -> new AdminCommand.Rebalance();
+            case RECOVER -> new AdminCommand.Recover(ClusterMapCodec.readWorkerSet(in));
+            case CONDITIONAL -> new AdminCommand.Conditional(readWorkerCommand(in.readByte(), in), in.readVarint());
+            default -> readWorkerCommand(type, in);
+        };
+    }
+
+    private static AdminCommand.OnWorker readWorkerCommand(int type, ByteReader in) {
+        return switch (type) {
             case DRAIN -> new AdminCommand.Drain(readWorker(in));
             case UNDRAIN -> new AdminCommand.Undrain(readWorker(in));
             case REMOVE -> new AdminCommand.Remove(readWorker(in));
-            case REBALANCE -> new AdminCommand.Rebalance();
-            case RECOVER -> new AdminCommand.Recover(ClusterMapCodec.readWorkerSet(in));
             default -> throw malformed("unknown admin command");
         };
     }

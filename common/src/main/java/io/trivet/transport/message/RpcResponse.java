@@ -34,7 +34,8 @@ public sealed interface RpcResponse {
     /**
      * The result of an admin command.
      *
-     * @param mapVersion the cluster map version that contains the change, if the command is done
+     * @param mapVersion the cluster map version that contains the change, if the command is done; the current version,
+     *     if the command is outdated
      * @param reason one sentence that says why the command is not done
      */
     record CommandResult(Status status, long mapVersion, String reason) implements RpcResponse {
@@ -45,7 +46,9 @@ public sealed interface RpcResponse {
             /** The receiver cannot run commands now. Nothing changed, and the command can be retried. */
             NOT_STARTED,
             /** The command was started and may still take effect. */
-            UNKNOWN
+            UNKNOWN,
+            /** The condition of the command does not hold. Nothing changed. */
+            OUTDATED
         }
     }
 

@@ -95,6 +95,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new AdminCommand.Drain(worker()),
                 () -> new AdminCommand.Undrain(worker()),
                 () -> new AdminCommand.Remove(worker()),
+                () -> new AdminCommand.Conditional(new AdminCommand.Drain(worker()), natural()),
                 AdminCommand.Rebalance::new,
                 () -> new AdminCommand.Recover(WorkerSet.of(worker(), worker()))));
     }
