@@ -8,6 +8,7 @@ import java.util.List;
  * The cluster's status and the admin commands. Results are the JSON objects that {@code /openapi.yaml} describes.
  *
  * <p>A command succeeds once it is stored; {@link #cluster()} shows its progress. You can safely repeat a command.
+ * Once its call has ended, a drain, undrain or removal cannot undo a later one, even if its outcome was unknown.
  */
 public interface TrivetAdmin {
     /** Returns all nodes and the progress of partition moves. */

@@ -49,17 +49,17 @@ final class AdminRequests implements TrivetAdmin {
 
     @Override
     public Future<JsonObject> drain(String worker) {
-        return command(HttpMethod.POST, pathOf(worker) + "/drain", null);
+        return onWorker(HttpMethod.POST, pathOf(worker) + "/drain");
     }
 
     @Override
     public Future<JsonObject> undrain(String worker) {
-        return command(HttpMethod.POST, pathOf(worker) + "/undrain", null);
+        return onWorker(HttpMethod.POST, pathOf(worker) + "/undrain");
     }
 
     @Override
     public Future<JsonObject> remove(String worker) {
-        return command(HttpMethod.DELETE, pathOf(worker), null);
+        return onWorker(HttpMethod.DELETE, pathOf(worker));
     }
 
     @Override
@@ -89,6 +89,12 @@ final class AdminRequests implements TrivetAdmin {
 
     private Future<JsonObject> status(RequestUri uri) {
         return dispatcher.call("status", new NodeRequest<>(HttpMethod.GET, uri, Kind.STATUS, NodeResponse::json), null);
+    }
+
+    private Future<JsonObject> onWorker(HttpMethod method, String path) {
+        ConditionalCommand command = new ConditionalCommand(dispatcher, method, path);
+        return dispatcher.admit(
+                "admin", path.length(), true, command::start, problem -> Future.failedFuture(problem.toNotDone()));
     }
 
     private Future<JsonObject> command(HttpMethod method, String path, Buffer body) {

@@ -34,8 +34,8 @@ class CliAdminTest {
     private void respond(HttpServerRequest request, String body) {
         HttpServerResponse response = request.response();
         if (request.path().equals("/v1/cluster")) {
-            // The first response is older than the command, so its lack of replicas means nothing.
-            int version = polls.incrementAndGet();
+            // The first response after the command is still older than it, so its lack of replicas means nothing.
+            int version = accepted.get() == 0 ? 1 : polls.incrementAndGet();
             JsonObject worker = JsonObject.of("name", "w4", "replicas", version == 2 ? 9 : 0);
             response.end(
                     JsonObject.of("map_version", version, "progress", JsonObject.of(), "nodes", JsonArray.of(worker))
