@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class AdminCommandRetryTest extends ScriptedClientFixture {
     private static final Handler<HttpServerRequest> CLUSTER = status(200, "{\"map_version\":3}");
-    private static final Handler<HttpServerRequest> OUTDATED =
-            status(409, problemJson(409, "command-outdated").put("map_version", 5).encode());
+    private static final Handler<HttpServerRequest> OUTDATED = status(
+            409, problemJson(409, "command-outdated").put("map_version", 5).encode());
 
     @Test
     void everyAttemptNamesTheMapVersionThatTheCallHasSeen() {
@@ -26,7 +26,10 @@ class AdminCommandRetryTest extends ScriptedClientFixture {
         assertEquals(6, clientOf(node).admin().drain("w4").await().getInteger("map_version"));
         assertEquals(
                 List.of("3", "3", "5"),
-                node.calls.stream().skip(1).map(call -> call.getParam("map_version")).toList());
+                node.calls.stream()
+                        .skip(1)
+                        .map(call -> call.getParam("map_version"))
+                        .toList());
     }
 
     @Test
@@ -38,6 +41,7 @@ class AdminCommandRetryTest extends ScriptedClientFixture {
     @Test
     void allVersionsShareOneTimeout() {
         options.setTimeout(Duration.ofMillis(600));
-        assertThrows(TrivetException.class, clientOf(node(CLUSTER, OUTDATED)).admin().undrain("w4")::await);
+        assertThrows(
+                TrivetException.class, clientOf(node(CLUSTER, OUTDATED)).admin().undrain("w4")::await);
     }
 }

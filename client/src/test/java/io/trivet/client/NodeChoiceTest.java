@@ -114,7 +114,12 @@ class NodeChoiceTest extends ScriptedClientFixture {
                 },
                 ScriptedNode.status(200, "{\"keys\":[]}"));
         clientOf(node).list("").await();
-        assertEquals(connections, node.calls.stream().map(HttpServerRequest::connection).distinct().count());
+        assertEquals(
+                connections,
+                node.calls.stream()
+                        .map(HttpServerRequest::connection)
+                        .distinct()
+                        .count());
     }
 
     @Test

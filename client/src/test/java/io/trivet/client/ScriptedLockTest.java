@@ -58,11 +58,14 @@ class ScriptedLockTest extends ScriptedClientFixture {
         TrivetClient client = clientOf(node);
         Lease lease = client.lock("a", SHORT).tryAcquire().await().orElseThrow();
         client.put("unanswered", "1");
-        assertEquals("client-overloaded", assertThrows(NotDoneException.class, client.get("b")::await).type());
+        assertEquals(
+                "client-overloaded",
+                assertThrows(NotDoneException.class, client.get("b")::await).type());
 
         awaitThat(() -> renewals.get() > 0 || !lease.isHeld());
         assertTrue(lease.isHeld());
-        client.touch("own-lease", Duration.ofMinutes(1), new WriteOptions().setIfMatch("e1")).await();
+        client.touch("own-lease", Duration.ofMinutes(1), new WriteOptions().setIfMatch("e1"))
+                .await();
         client.admin().rebalance().await();
     }
 
@@ -77,7 +80,7 @@ class ScriptedLockTest extends ScriptedClientFixture {
 
     @Test
     void aContendedLockIsGrantedWhileListsAndWatchesHang() {
-        options.setTimeout(Duration.ofMinutes(2));
+        options.setTimeout(Duration.ofSeconds(5));
         onTicketRead = request -> succeed(request, 200);
         AtomicInteger claims = new AtomicInteger();
         onClaim = request -> {
@@ -88,7 +91,6 @@ class ScriptedLockTest extends ScriptedClientFixture {
             }
         };
         LockRequest request = clientOf(node).lock("a").request();
-        // The limit ends before a waiter's periodic attempt.
         assertTrue(request.lease().timeout(25, TimeUnit.SECONDS).await().isHeld());
     }
 }

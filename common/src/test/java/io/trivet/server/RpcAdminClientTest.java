@@ -78,7 +78,10 @@ final class RpcAdminClientTest {
     @Test
     void anOutdatedCommandFailsWithTheCurrentMapVersion() {
         answer = Future.succeededFuture(new CommandResult(Status.OUTDATED, 9, ""));
-        assertEquals(9, assertInstanceOf(AdminCommand.OutdatedException.class, failure()).mapVersion());
+        assertEquals(
+                9,
+                assertInstanceOf(AdminCommand.OutdatedException.class, failure())
+                        .mapVersion());
     }
 
     @Test

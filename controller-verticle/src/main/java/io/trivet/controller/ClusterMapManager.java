@@ -305,8 +305,7 @@ final class ClusterMapManager {
         Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth health) {
             try {
                 refusal = Optional.empty();
-                return Optional.of(order.apply(command, map, health))
-                        .filter(next -> next != map);
+                return Optional.of(order.apply(command, map, health)).filter(next -> next != map);
             } catch (AdminCommand.RefusedException refused) {
                 refusal = Optional.of(new CommandResult(Status.REFUSED, 0, refused.getMessage()));
             } catch (AdminCommand.OutdatedException outdated) {

@@ -73,7 +73,9 @@ final class ClusterMapManagerCommandsTest {
     void aDelayedAttemptDoesNotUndoALaterCommandEvenAtTheNextController() {
         AdminCommand drain = asOfNow(new AdminCommand.Drain(3));
         assertEquals(Status.DONE, execute(controller, drain).status());
-        assertEquals(Status.DONE, execute(controller, asOfNow(new AdminCommand.Undrain(3))).status());
+        assertEquals(
+                Status.DONE,
+                execute(controller, asOfNow(new AdminCommand.Undrain(3))).status());
         CommandResult late = execute(controller, drain);
         assertEquals(Status.OUTDATED, late.status());
         assertEquals(controller.map().version(), late.mapVersion());
@@ -89,7 +91,8 @@ final class ClusterMapManagerCommandsTest {
     @Test
     void aCommandWithoutAnEffectStillOutdatesEarlierCommands() {
         AdminCommand drain = asOfNow(new AdminCommand.Drain(3));
-        assertEquals(Status.DONE, execute(controller, new AdminCommand.Undrain(3)).status());
+        assertEquals(
+                Status.DONE, execute(controller, new AdminCommand.Undrain(3)).status());
         assertEquals(Status.OUTDATED, execute(controller, drain).status());
         assertEquals(State.ACTIVE, state(3));
     }
@@ -99,8 +102,14 @@ final class ClusterMapManagerCommandsTest {
         long drained = execute(controller, new AdminCommand.Drain(0)).mapVersion();
         assertTrue(controller.map().version() > drained + 1);
         AdminCommand.OnWorker undrain = new AdminCommand.Undrain(0);
-        assertEquals(Status.OUTDATED, execute(controller, new AdminCommand.Conditional(undrain, drained - 1)).status());
-        assertEquals(Status.DONE, execute(controller, new AdminCommand.Conditional(undrain, drained)).status());
+        assertEquals(
+                Status.OUTDATED,
+                execute(controller, new AdminCommand.Conditional(undrain, drained - 1))
+                        .status());
+        assertEquals(
+                Status.DONE,
+                execute(controller, new AdminCommand.Conditional(undrain, drained))
+                        .status());
     }
 
     @Test

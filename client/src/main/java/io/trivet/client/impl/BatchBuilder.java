@@ -99,7 +99,9 @@ final class BatchBuilder implements Batch {
         BatchRounds rounds = new BatchRounds(dispatcher, operations, dispatcher.deadline(timeout));
         executed = true;
         long bytes = operations.stream().mapToLong(BatchOperation::bytes).sum();
-        return dispatcher.admit("batch", bytes, false, rounds::start, rounds::failRest).map(finished -> failures());
+        return dispatcher
+                .admit("batch", bytes, false, rounds::start, rounds::failRest)
+                .map(finished -> failures());
     }
 
     private Map<Integer, TrivetException> failures() {

@@ -118,7 +118,8 @@ final class CallDispatcher {
     }
 
     /** Starts work on the event loop if the limits allow it. Any thread may call this method. */
-    <T> Future<T> admit(String name, long bytes, boolean urgent, Supplier<Future<T>> work, Function<Problem, Future<T>> refuse) {
+    <T> Future<T> admit(
+            String name, long bytes, boolean urgent, Supplier<Future<T>> work, Function<Problem, Future<T>> refuse) {
         if (isClosed()) {
             // Vert.x may be closed too, and could then no longer run a handler on a plain thread's context.
             return refuse.apply(Problem.closed());

@@ -50,7 +50,7 @@ final class ConnectionPool {
         waiting.remove(exchange);
     }
 
-    /** Takes a connection back after its response. Behind a load balancer, only a new one can get past a failing node. */
+    /** Behind a load balancer, only a new connection can get past a failing node. */
     void release(HttpClientConnection connection, NodeResponse response) {
         if (response.headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)
                 || loadBalancer && response.isNodeFailure()) {

@@ -32,13 +32,15 @@ final class LockStore {
 
     /**
      * Returns the first key with the prefix. A list waits for the leaders of all partitions, so this call gives up
-     * early: after about a second, or later while the whole cluster is slow.
+     * after a fifth of the client's timeout. It waits longer while the whole cluster is slow.
      *
      * @param after the key to start behind, or null
      */
     Future<Optional<String>> firstKey(String prefix, String after) {
-        long soon = ResponseTimes.now() + 8 * dispatcher.times().patienceMillis();
-        return keys(prefix, after == null ? null : KeyRequests.pageAfter(after), 1, soon)
+        long millis = Math.max(
+                dispatcher.options().getTimeout().toMillis() / 5,
+                4 * dispatcher.times().patienceMillis());
+        return keys(prefix, after == null ? null : KeyRequests.pageAfter(after), 1, ResponseTimes.now() + millis)
                 .map(keys -> keys.stream().findFirst());
     }
 
@@ -50,14 +52,17 @@ final class LockStore {
     private Future<List<String>> keys(String prefix, String after, int limit, long deadline) {
         ListOptions options = new ListOptions().setAfter(after).setLimit(limit).setValues(false);
         long pageDeadline = Math.min(deadline, dispatcher.deadline(null));
-        return dispatcher.run(KeyRequests.list(prefix, options), 0, pageDeadline).compose(page -> {
-            List<String> keys = page.entries().stream().map(KeyValue::key).toList();
-            return page.next().isEmpty() || keys.size() >= limit
-                    ? Future.succeededFuture(keys)
-                    : keys(prefix, page.next().get(), limit - keys.size(), deadline)
-                            .map(rest ->
-                                    Stream.concat(keys.stream(), rest.stream()).toList());
-        });
+        return dispatcher
+                .run(KeyRequests.list(prefix, options), 0, pageDeadline)
+                .compose(page -> {
+                    List<String> keys =
+                            page.entries().stream().map(KeyValue::key).toList();
+                    return page.next().isEmpty() || keys.size() >= limit
+                            ? Future.succeededFuture(keys)
+                            : keys(prefix, page.next().get(), limit - keys.size(), deadline)
+                                    .map(rest -> Stream.concat(keys.stream(), rest.stream())
+                                            .toList());
+                });
     }
 
     Future<WriteResult> put(String key, Buffer value, WriteOptions options) {

@@ -25,6 +25,10 @@ import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.WithTrivet;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +148,21 @@ class ClientOperationsTest {
         assertFalse(
                 admin.partitions(null, null).await().getJsonArray("partitions").isEmpty());
         assertTrue(admin.rebalance().await().containsKey("map_version"));
+    }
+
+    @Test
+    void aDelayedDrainDoesNotUndoAnUndrain(TrivetCluster cluster, TrivetClient client) {
+        long seen = client.admin().cluster().await().getLong("map_version");
+        assertTrue(client.admin().undrain("w1").await().getLong("map_version") > seen);
+        RequestOptions late = new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setAbsoluteURI(cluster.url("w2") + "/v1/workers/w1/drain?timeout=30s&map_version=" + seen);
+        HttpClientAgent http = cluster.vertx().createHttpClient();
+        Buffer body = http.request(late)
+                .compose(request -> request.send().compose(HttpClientResponse::body))
+                .eventually(http::close)
+                .await();
+        assertEquals("urn:trivet:problem:command-outdated", body.toJsonObject().getString("type"));
     }
 
     @Test
