@@ -92,8 +92,9 @@ class LockMessagesTest extends LockFixture {
     @Test
     void aLeaseCountsFromSending() {
         proxy.dropsResponse = line -> line.startsWith("PUT");
+        // A key that other tests have made hot can reject the first attempt, and the proxy would hide that answer.
         Future<?> slow = newClient(proxy.clientOptions().setTimeout(MINUTE))
-                .lock("a", SHORT)
+                .lock("unused", SHORT)
                 .tryAcquire();
         awaitTrue(() -> proxy.hasSeen("PUT"));
         cluster.vertx().timer(SHORT.getLease().toMillis()).await();
