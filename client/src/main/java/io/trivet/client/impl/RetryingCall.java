@@ -213,11 +213,10 @@ final class RetryingCall<T> {
             }
         }
         if (problem.isRetryable()) {
-            boolean overloaded = problem.type().equals("overloaded") || problem.status() == 429;
-            if (!overloaded) {
+            if (!problem.isOverload()) {
                 attempt.node.probe();
             }
-            retry(attempt, problem, !overloaded);
+            retry(attempt, problem, !problem.isOverload());
         } else if (open.isEmpty() || !problem.rejectsIdempotencyKeyTime()) {
             fail(problem);
         } else {
@@ -242,7 +241,8 @@ final class RetryingCall<T> {
     private void retry(Attempt attempt, Problem problem, boolean promptly) {
         failed.add(attempt.node, problem);
         if (attempt == awaited) {
-            retryAfter(promptly && attempts <= IMMEDIATE_RETRIES ? 0 : ResponseTimes.backoffMillis(attempts));
+            boolean immediate = promptly && attempts <= IMMEDIATE_RETRIES;
+            retryAfter(immediate ? 0 : ResponseTimes.backoffMillis(attempts, request.maxBackoffMillis));
         }
     }
 
