@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.http.backend.ReadinessMonitor;
 import io.vertx.core.http.HttpConnection;
 import io.trivet.http.server.AdaptiveRequestLimit;
 import io.trivet.http.connection.ClientConnections;
@@ -42,10 +43,12 @@ public final class HttpApi {
     private final RouteTable routes;
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
+    private final ReadinessMonitor readiness;
 
     public HttpApi(Vertx vertx, Scheduler scheduler, Backend backend, WatchService watchService, HttpResources shared) {
         this.vertx = vertx;
         this.admin = backend.admin();
+        this.readiness = watchService.readiness();
         this.settings = shared.settings;
         this.connections = shared.connections;
         AdaptiveRequestLimit limit =
@@ -108,8 +111,9 @@ public final class HttpApi {
 
     void accept(HttpConnection connection, Optional<Https> https) {
         connections.accept(connection, https).ifPresent(accepted -> {
-            FastPath fastPath = new FastPath(dispatcher, connection);
-            accepted.serveDirectly(input -> !admin.isLeaving() && fastPath.tryServe(input));
+            accepted.serveDirectly(new FastPath(dispatcher, connection)::tryServe);
+            // A load balancer redirects only new connections.
+            accepted.keepOnlyWhile(() -> !admin.isLeaving() && readiness.refusal().isEmpty());
         });
     }
 
@@ -120,10 +124,6 @@ public final class HttpApi {
     }
 
     private void handle(HttpServerRequest request, Router router) {
-        if (admin.isLeaving()) {
-            // A load balancer redirects only new connections. An open connection would break when this node stops.
-            request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-        }
         (isForKey(request) ? dispatcher : router).handle(request);
     }
 

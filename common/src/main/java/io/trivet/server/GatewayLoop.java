@@ -13,7 +13,7 @@ import io.trivet.http.HttpApi;
 import io.trivet.http.HttpResources;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.TelemetrySource;
-import io.trivet.http.backend.WatchReadiness;
+import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
@@ -86,7 +86,7 @@ public final class GatewayLoop {
                 VertxScheduler.forCurrentEventLoop(vertx),
                 backend,
                 new WatchService(
-                        this::watch, WatchReadiness.start(scheduler, node.telemetry, watchHub), watch.backlogBytes()),
+                        this::watch, ReadinessMonitor.start(scheduler, node.telemetry, watchHub), watch.backlogBytes()),
                 node.http);
         api.mount(router);
     }

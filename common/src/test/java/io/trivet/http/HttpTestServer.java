@@ -9,7 +9,7 @@ import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchReadiness;
+import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
@@ -107,7 +107,7 @@ final class HttpTestServer implements AutoCloseable {
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),
                 new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
-        WatchReadiness readiness = WatchReadiness.start(VertxScheduler.forCurrentEventLoop(vertx), backend, hub);
+        ReadinessMonitor readiness = ReadinessMonitor.start(VertxScheduler.forCurrentEventLoop(vertx), backend, hub);
         workers.onChange = leaders::changed;
         context.complete(vertx.getOrCreateContext());
         HttpResources shared = new HttpResources(settings, authenticator, auditor, memory, 1);

@@ -44,7 +44,7 @@ class SlowReaderTest {
                 start(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
             server.put("/v1/kv/large", VALUE).is(201);
             try (RawHttpClient slow = askWithoutReading(server)) {
-                HttpTestServer.awaitThat(() -> server.memory.used() > 5 * MIB);
+                HttpTestServer.awaitThat(() -> server.metric("http.connections.held.bytes") > 5 * MIB);
                 HttpTestServer.awaitThat(() -> server.memory.used() == 0);
                 assertThrows(Throwable.class, () -> slow.read().json());
             }

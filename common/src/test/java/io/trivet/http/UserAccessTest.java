@@ -230,6 +230,7 @@ final class UserAccessTest {
             assertTrue(SERVER.memory.used() < 200_000);
 
             verification.complete(new Identity(CLIENT, "test", Optional.empty()));
+            // The token is checked again after a late body.
             nextVerification().complete(new Identity(CLIENT, "test", Optional.empty()));
             sent.join();
             client.read().is(201);

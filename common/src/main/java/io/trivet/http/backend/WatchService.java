@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param readiness says whether this node serves watchers at present
  * @param backlogBytes the limit on unread events for one client
  */
-public record WatchService(Watchers watchers, WatchReadiness readiness, int backlogBytes) {
+public record WatchService(Watchers watchers, ReadinessMonitor readiness, int backlogBytes) {
     /** Registers watchers, usually with the {@link WatchHub}. */
     @FunctionalInterface
     public interface Watchers {

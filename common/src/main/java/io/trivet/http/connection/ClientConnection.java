@@ -1,5 +1,6 @@
 package io.trivet.http.connection;
 
+import java.util.function.BooleanSupplier;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -124,6 +125,11 @@ public final class ClientConnection {
             }
             return accepted;
         });
+    }
+
+    /** While the condition is false, a response says {@code Connection: close}, and the connection closes after it. */
+    public void keepOnlyWhile(BooleanSupplier condition) {
+        gate.keepOnlyWhile(condition);
     }
 
     /** Sends a whole response. The head must be encoded, including the empty line at its end. */

@@ -1,5 +1,7 @@
 package io.trivet.http.connection;
 
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.function.BooleanSupplier;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -29,6 +31,7 @@ final class RequestGate extends ChannelDuplexHandler {
     private final Runnable onResize;
     private ChannelHandlerContext context;
     private Predicate<ByteBuf> shortcut = input -> false;
+    private BooleanSupplier keepsConnections = () -> true;
 
     /** Input that is not decoded yet. It is on the heap and needs no release. */
     private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
@@ -64,6 +67,10 @@ final class RequestGate extends ChannelDuplexHandler {
 
     void setShortcut(Predicate<ByteBuf> handler) {
         shortcut = handler;
+    }
+
+    void keepOnlyWhile(BooleanSupplier condition) {
+        keepsConnections = condition;
     }
 
     void setPaused(boolean pause) {
@@ -106,7 +113,7 @@ final class RequestGate extends ChannelDuplexHandler {
         if (!isOpen()) {
             putBack(input);
             input.release();
-        } else if (!receiving && shortcut.test(input)) {
+        } else if (!receiving && keepsConnections.getAsBoolean() && shortcut.test(input)) {
             input.release();
             account.resetDelay();
             unanswered = true;
@@ -178,6 +185,9 @@ final class RequestGate extends ChannelDuplexHandler {
     void onReceived(boolean broken) {
         receiving = false;
         lastRequest |= broken;
+        if (lastRequest && !unanswered) {
+            context.executor().execute(context::close);
+        }
     }
 
     private void onAnswered() {
@@ -199,14 +209,22 @@ final class RequestGate extends ChannelDuplexHandler {
         return new ChannelOutboundHandlerAdapter() {
             @Override
             public void write(ChannelHandlerContext observing, Object message, ChannelPromise promise) {
-                boolean ends = message instanceof LastHttpContent;
-                if (message instanceof HttpResponse response) {
-                    ends &= !response.status().equals(HttpResponseStatus.CONTINUE);
-                    lastRequest |= response.headers().contains(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
+                boolean interim = message instanceof HttpResponse response
+                        && response.status().equals(HttpResponseStatus.CONTINUE);
+                if (message instanceof HttpResponse response && !interim) {
+                    onResponseHead(response.headers());
                 }
+                boolean ends = message instanceof LastHttpContent && !interim;
                 observing.write(message, ends ? promise.unvoid().addListener(sent -> onAnswered()) : promise);
             }
         };
+    }
+
+    private void onResponseHead(HttpHeaders headers) {
+        if (!keepsConnections.getAsBoolean()) {
+            headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        }
+        lastRequest |= headers.contains(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
     }
 
     /** Vert.x takes the connection for idle while it is served directly, so its shutdown would not wait. */

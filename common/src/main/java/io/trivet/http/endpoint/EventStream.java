@@ -121,7 +121,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         if (ending && !isBlocked()) {
             Optional<HttpServerResponse> open = response;
             close();
-            open.ifPresent(last -> last.end().onComplete(sent -> abort.run()));
+            open.ifPresent(HttpServerResponse::end);
         }
     }
 

@@ -145,10 +145,11 @@ final class HttpExchange {
         if (framing.isEmpty()) {
             return Future.succeededFuture(new byte[0]);
         }
-        return unlessRevoked(
-                RequestBodyReader.read(request, framing, limit, server).andThen((body, failure) -> {
-                    ticket.resize(failure == null ? body.length : 0);
-                }));
+        return RequestBodyReader.read(request, framing, limit, server).compose(body -> {
+            ticket.resize(body.bytes().length);
+            Future<byte[]> bytes = Future.succeededFuture(body.bytes());
+            return body.isLate() ? unlessRevoked(bytes) : bytes;
+        });
     }
 
     /**

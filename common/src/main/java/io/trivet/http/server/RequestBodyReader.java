@@ -19,9 +19,10 @@ final class RequestBodyReader {
     private final boolean chunked;
     private final RequestMemory memory;
     private final ClientConnection connection;
-    private final Promise<byte[]> result = Promise.promise();
+    private final Promise<Body> result = Promise.promise();
     private byte[] bytes = new byte[0];
     private int size;
+    private boolean late;
 
     private RequestBodyReader(HttpServerRequest request, BodyFraming framing, int limit, RequestMemory memory) {
         this.request = request;
@@ -32,14 +33,17 @@ final class RequestBodyReader {
         this.maxLength = chunked ? limit : (int) framing.length();
     }
 
+    /** @param isLate the body did not arrive together with its headers */
+    record Body(byte[] bytes, boolean isLate) {}
+
     /** Call {@link BodyFraming#check} first. Throws or fails with a {@link ProblemException}. */
-    static Future<byte[]> read(HttpServerRequest request, BodyFraming framing, int limit, HttpDispatcher server) {
+    static Future<Body> read(HttpServerRequest request, BodyFraming framing, int limit, HttpDispatcher server) {
         server.memory.checkRoom(0, Math.max(0, framing.length()));
         return new RequestBodyReader(request, framing, limit, server.memory)
                 .start(framing, server.vertx, server.settings.timeouts().bodyMillis());
     }
 
-    private Future<byte[]> start(BodyFraming framing, Vertx vertx, long timeoutMillis) {
+    private Future<Body> start(BodyFraming framing, Vertx vertx, long timeoutMillis) {
         request.handler(this::add);
         request.endHandler(ended -> finish());
         request.exceptionHandler(broken -> failIncomplete());
@@ -50,7 +54,8 @@ final class RequestBodyReader {
         // Most bodies arrive with the headers, within this turn of the event loop. They need no timer.
         vertx.runOnContext(turn -> {
             if (!result.future().isComplete()) {
-                long timer = vertx.setTimer(timeoutMillis, late -> result.tryFail(tooSlow(timeoutMillis)));
+                late = true;
+                long timer = vertx.setTimer(timeoutMillis, expired -> result.tryFail(tooSlow(timeoutMillis)));
                 result.future().onComplete(done -> vertx.cancelTimer(timer));
             }
         });
@@ -99,7 +104,7 @@ final class RequestBodyReader {
     }
 
     private void finish() {
-        result.tryComplete(size == bytes.length ? bytes : Arrays.copyOf(bytes, size));
+        result.tryComplete(new Body(size == bytes.length ? bytes : Arrays.copyOf(bytes, size), late));
     }
 
     private static ProblemException tooSlow(long timeoutMillis) {

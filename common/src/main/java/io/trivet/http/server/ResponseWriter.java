@@ -47,7 +47,7 @@ final class ResponseWriter {
         }
         Future<Void> sent = end(request, apiResponse);
         if (unread.exists()) {
-            linger(request, unread.closes());
+            linger(request);
         }
         return sent;
     }
@@ -94,17 +94,12 @@ final class ResponseWriter {
     }
 
     /** Discards the rest of the body for a while. Closing now could reset the connection and lose the response. */
-    private void linger(HttpServerRequest request, boolean closes) {
+    private void linger(HttpServerRequest request) {
         request.handler(discarded -> {});
         long timer = vertx.setTimer(
                 timeouts.lingerMillis(), finished -> request.connection().close());
         request.exceptionHandler(broken -> vertx.cancelTimer(timer));
-        request.endHandler(ended -> {
-            vertx.cancelTimer(timer);
-            if (closes) {
-                request.connection().close();
-            }
-        });
+        request.endHandler(ended -> vertx.cancelTimer(timer));
     }
 
     /** How to handle a request body that has not been read. */

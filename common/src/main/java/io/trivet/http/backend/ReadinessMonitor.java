@@ -5,15 +5,15 @@ import io.trivet.core.watch.WatchHub;
 import java.util.Optional;
 
 /**
- * Ends the watches and long polls of one event loop while the node is not ready. Such a node may learn of no changes,
- * and a load balancer redirects only new connections.
+ * Notices on one event loop that the node is not ready, and ends the loop's watches and long polls. Such a node may
+ * learn of no changes, and a load balancer redirects only new connections.
  */
-public final class WatchReadiness {
+public final class ReadinessMonitor {
     private static final long CHECK_INTERVAL_MILLIS = 250;
 
     /**
-     * One slow commit makes a worker not ready for a moment, which is no reason for all watchers to reconnect. The
-     * limit counts checks, so a frozen node does not use it up.
+     * One slow commit makes a worker not ready for a moment, which is not a reason for all clients to reconnect.
+     * The limit counts checks, so a frozen node does not use it up.
      */
     private static final long MAX_FAILED_CHECKS = 2_000 / CHECK_INTERVAL_MILLIS;
 
@@ -22,14 +22,14 @@ public final class WatchReadiness {
     private final WatchHub hub;
     private long failedChecks;
 
-    private WatchReadiness(Scheduler scheduler, TelemetrySource telemetry, WatchHub hub) {
+    private ReadinessMonitor(Scheduler scheduler, TelemetrySource telemetry, WatchHub hub) {
         this.scheduler = scheduler;
         this.telemetry = telemetry;
         this.hub = hub;
     }
 
-    public static WatchReadiness start(Scheduler scheduler, TelemetrySource telemetry, WatchHub hub) {
-        WatchReadiness readiness = new WatchReadiness(scheduler, telemetry, hub);
+    public static ReadinessMonitor start(Scheduler scheduler, TelemetrySource telemetry, WatchHub hub) {
+        ReadinessMonitor readiness = new ReadinessMonitor(scheduler, telemetry, hub);
         scheduler.schedule(CHECK_INTERVAL_MILLIS, readiness::check);
         return readiness;
     }

@@ -8,17 +8,17 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
-import io.trivet.http.backend.WatchReadiness;
+import io.trivet.http.backend.ReadinessMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class WatchReadinessTest {
+class ReadinessMonitorTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private final FakeBackend node = new FakeBackend(new InMemoryWorkers(FakeAdminCluster.MAP));
     private final WatchHub hub = new WatchHub(new InMemoryChangeSource(), scheduler, new WatchHub.Settings(1, 10_000));
-    private final WatchReadiness readiness = WatchReadiness.start(scheduler, node, hub);
+    private final ReadinessMonitor readiness = ReadinessMonitor.start(scheduler, node, hub);
 
     @Test
     void onlyALastingFailureEndsWatches() {
