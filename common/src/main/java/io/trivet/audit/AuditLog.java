@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +18,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the audit log on its own thread. Anyone can cause anonymous refusals, so these have a rate limit and their own
- * queue and files. Otherwise a flood would displace the records of writes.
+ * queue and files. The rejected requests of each user have a rate limit too. Otherwise a flood would displace the
+ * records of writes.
  */
 public final class AuditLog {
-    static final int ANONYMOUS_BYTES_PER_MINUTE = 256 << 10;
+    private static final int REJECTED_BYTES_PER_MINUTE = 256 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final int ANONYMOUS_FILES = 2;
@@ -32,6 +35,7 @@ public final class AuditLog {
     private final AuditQueue main;
     private final AuditQueue anonymous;
     private final AtomicLong anonymousBytes = new AtomicLong();
+    private final Map<String, AtomicLong> rejectedBytesByUser = new ConcurrentHashMap<>();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "trivet-audit");
         thread.setDaemon(true);
@@ -42,7 +46,8 @@ public final class AuditLog {
     public enum Loss {
         QUEUE_FULL,
         WRITE_FAILED,
-        ANONYMOUS_LIMIT;
+        ANONYMOUS_LIMIT,
+        USER_LIMIT;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
@@ -86,7 +91,7 @@ public final class AuditLog {
         add(newLine("start"));
         writer.scheduleWithFixedDelay(this::drain, 0, DRAIN_MILLIS, TimeUnit.MILLISECONDS);
         writer.scheduleWithFixedDelay(this::noteLosses, NOTE_LOSSES_SECONDS, NOTE_LOSSES_SECONDS, TimeUnit.SECONDS);
-        writer.scheduleWithFixedDelay(() -> anonymousBytes.set(0), 1, 1, TimeUnit.MINUTES);
+        writer.scheduleWithFixedDelay(this::resetLimits, 1, 1, TimeUnit.MINUTES);
     }
 
     public AuditLine newLine(String event) {
@@ -100,13 +105,28 @@ public final class AuditLog {
 
     /** Like {@link #add}, for a request without valid credentials. */
     public void addAnonymous(AuditLine line) {
-        if (anonymousBytes.get() >= ANONYMOUS_BYTES_PER_MINUTE) {
-            anonymous.countLoss(Loss.ANONYMOUS_LIMIT);
+        addWithinLimit(line, anonymous, anonymousBytes, Loss.ANONYMOUS_LIMIT);
+    }
+
+    /** Like {@link #add}, for a user's request that was rejected before it could change anything. */
+    public void addRejected(String user, AuditLine line) {
+        AtomicLong used = rejectedBytesByUser.computeIfAbsent(user, first -> new AtomicLong());
+        addWithinLimit(line, main, used, Loss.USER_LIMIT);
+    }
+
+    private static void addWithinLimit(AuditLine line, AuditQueue queue, AtomicLong usedBytes, Loss reason) {
+        if (usedBytes.get() >= REJECTED_BYTES_PER_MINUTE) {
+            queue.countLoss(reason);
             return;
         }
         byte[] bytes = line.encode();
-        anonymousBytes.addAndGet(bytes.length);
-        anonymous.add(bytes);
+        usedBytes.addAndGet(bytes.length);
+        queue.add(bytes);
+    }
+
+    private void resetLimits() {
+        anonymousBytes.set(0);
+        rejectedBytesByUser.clear();
     }
 
     public long lost(Loss reason) {

@@ -152,14 +152,19 @@ final class HttpAuditTest {
         assertEquals(503, server.put("/v1/kv/unrecorded", "", OPERATOR).status());
     }
 
-    @Test
-    void theSubjectOfAProvidersTokenIsRecorded() throws Exception {
+    private TestOidcProvider startProvider() {
         TestOidcProvider provider = new TestOidcProvider(server.vertx, new HttpServerOptions());
         provider.warmUp(server.vertx);
         server.run(() -> oidc = new OidcVerifier(
                 server.vertx,
                 VertxScheduler.forCurrentEventLoop(server.vertx),
                 TestOidcProvider.read(provider.settings())));
+        return provider;
+    }
+
+    @Test
+    void theSubjectOfAProvidersTokenIsRecorded() throws Exception {
+        TestOidcProvider provider = startProvider();
         String ada = "Authorization: Bearer " + provider.sign(provider.claims("ada", "sales"));
 
         server.put("/v1/kv/s/a", "SECRET", ada);
@@ -178,6 +183,26 @@ final class HttpAuditTest {
                 List.of("shop ada s/a 201", "shop ada x 403", "shop ada - 403", "shop ada s/revoked 401"),
                 lines(file, "user subject key status"));
         assertEquals(List.of("- shop 401"), lines(Path.of(file + ".anonymous"), "user subject status"));
+    }
+
+    @Test
+    void rejectedRequestsOfAUserDisplaceNoWrite() throws Exception {
+        TestOidcProvider provider = startProvider();
+        String ada = "Authorization: Bearer " + provider.sign(provider.claims("ada", "sales"));
+        String forbidden = "/v1/kv/" + "%01".repeat(1_000);
+
+        server.put("/v1/kv/s/a", "SECRET", ada);
+        for (int i = 0; i < 200; i++) {
+            assertEquals(403, server.put(forbidden, "", ada).status());
+            assertEquals(400, server.put(forbidden + "?unknown", "", ada).status());
+        }
+        server.put("/v1/kv/s/a", "SECRET", ada, "If-None-Match: *");
+        server.put("/v1/kv/b?unknown", "SECRET", OPERATOR);
+
+        List<String> lines = lines(file, "user status");
+        assertEquals("shop 201", lines.get(0));
+        assertEquals(List.of("shop 412", "(token) 400"), lines.subList(lines.size() - 2, lines.size()));
+        assertEquals(403, lines.size() + auditor.log().lost(AuditLog.Loss.USER_LIMIT));
     }
 
     private void sendAndDisconnect(String key) {

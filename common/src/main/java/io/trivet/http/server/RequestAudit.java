@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * no URL, header or error message, because these may contain values or tokens.
  */
 public final class RequestAudit {
+    private static final String REFUSAL = "refusal";
+
     private final HttpAuditor auditor;
     private final String address;
     private final HttpMethod method;
@@ -28,6 +30,7 @@ public final class RequestAudit {
     private Optional<OperationId> id = Optional.empty();
     private String workers = "";
     private OptionalInt index = OptionalInt.empty();
+    private volatile boolean changeBegun;
     private boolean recorded;
 
     RequestAudit(HttpAuditor auditor, String address, HttpMethod method) {
@@ -71,6 +74,7 @@ public final class RequestAudit {
 
     /** Call this before a change can take effect. Throws a {@link ProblemException} if the audit log has stopped. */
     public void beginChange() {
+        changeBegun = true;
         auditor.track(this);
     }
 
@@ -89,7 +93,7 @@ public final class RequestAudit {
         boolean unverifiable = caller.isEmpty() && problem.type() == ProblemType.UNAVAILABLE;
         boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
         if (status == 401 || status == 403 || unverifiable) {
-            record("refusal", status, Optional.of(problem));
+            record(REFUSAL, status, Optional.of(problem));
         } else if (match.isPresent() && !reads) {
             record(changeEvent(), status, Optional.of(problem));
         }
@@ -128,10 +132,17 @@ public final class RequestAudit {
                 .with("problem", problem.map(known -> known.type().urn()).orElse(""))
                 .with("idempotency_key", id.map(OperationId::toString).orElse(""));
         index.ifPresent(position -> line.with("index", position));
-        if (caller.isPresent()) {
-            auditor.log().add(line);
-        } else {
+        write(line, problem.isPresent() && (!changeBegun || event.equals(REFUSAL)));
+    }
+
+    /** A rejected request needs no permission, so its line has a rate limit. */
+    private void write(AuditLine line, boolean rejected) {
+        if (caller.isEmpty()) {
             auditor.log().addAnonymous(line);
+        } else if (rejected) {
+            auditor.log().addRejected(caller.get().user().name(), line);
+        } else {
+            auditor.log().add(line);
         }
     }
 
