@@ -7,10 +7,12 @@ import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.OidcSettings;
+import java.nio.charset.StandardCharsets;
 import java.security.Key;
 import java.text.ParseException;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
 final class JwtValidator {
     private static final long CLOCK_SKEW_MILLIS = 60_000;
     private static final int MAX_SUBJECT_CHARS = 255;
+    private static final String MALFORMED = "The token is not a well-formed, signed JSON Web Token.";
 
     /** With a symmetric algorithm, anyone could use the public key as the secret. */
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
@@ -54,6 +57,7 @@ final class JwtValidator {
     Optional<OidcIdentity> validate(String token, JWKSet keys, long wallClockMillis) {
         try {
             SignedJWT jwt = SignedJWT.parse(token);
+            require(isCanonical(token, jwt), MALFORMED);
             if (!isSignedWith(keys, jwt)) {
                 return Optional.empty();
             }
@@ -64,8 +68,14 @@ final class JwtValidator {
             throw rejected;
         } catch (ParseException | JOSEException | RuntimeException malformed) {
             // The library also throws unchecked exceptions for malformed input, and its messages quote that input.
-            throw new AuthenticationException("The token is not a well-formed, signed JSON Web Token.");
+            throw new AuthenticationException(MALFORMED);
         }
+    }
+
+    /** The library ignores stray characters. One token could then fill {@link VerifiedTokens} with its spellings. */
+    private static boolean isCanonical(String token, SignedJWT jwt) {
+        String signed = new String(jwt.getSigningInput(), StandardCharsets.UTF_8);
+        return token.equals(signed + "." + Base64URL.encode(jwt.getSignature().decode()));
     }
 
     private static boolean isSignedWith(JWKSet keys, SignedJWT jwt) throws JOSEException {

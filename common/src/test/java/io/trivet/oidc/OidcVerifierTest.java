@@ -131,6 +131,20 @@ final class OidcVerifierTest {
         }
     }
 
+    /** Each spelling would take its own place among the remembered tokens. */
+    @Test
+    void otherSpellingsOfAValidTokenAreRejected() {
+        assertEquals("shop", userOf(token));
+        int last = token.length() - 1;
+        String withUnusedBit = token.substring(0, last) + (char) (token.charAt(last) + 1);
+        String withNoise = token.substring(0, last) + "!" + token.charAt(last);
+
+        for (String spelling :
+                List.of(token + "!", token + "!!~", token + "=", " " + token, withUnusedBit, withNoise)) {
+            assertRejected("well-formed", spelling);
+        }
+    }
+
     @Test
     void aCachedTokenExpiresAndFollowsTheUsersFile() {
         userOf(token);
