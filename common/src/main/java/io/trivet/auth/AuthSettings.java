@@ -24,10 +24,14 @@ public record AuthSettings(
     public static final AuthSettings DEFAULTS =
             new AuthSettings(Optional.empty(), Optional.empty(), Optional.empty(), false, false);
 
+    /** Applies beyond loopback, because wrong tokens have no rate limit. */
+    static final int MIN_TOKEN_CHARS = 16;
+
     private static final Setting<Optional<String>> TOKEN = Setting.optional(
                     "TOKEN",
                     SettingType.TEXT.where(text -> !text.isBlank(), "a string"),
-                    "The token of one operator with all keys. Requests send it in the header `Authorization: Bearer`.")
+                    "The token of one operator with all keys. Requests send it in the header `Authorization: Bearer`."
+                            + " Beyond loopback, it needs at least " + MIN_TOKEN_CHARS + " characters.")
             .asSecret();
     private static final Setting<Optional<Path>> USERS_FILE = Setting.optional(
             "USERS_FILE",

@@ -71,6 +71,14 @@ public final class NodeAuthentication {
         if (isLoopback(host)) {
             return;
         }
+        if (settings.token()
+                .filter(token -> token.length() < AuthSettings.MIN_TOKEN_CHARS)
+                .isPresent()) {
+            throw new InvalidSettingsException(List.of("HTTP_HOST is " + host
+                    + ", so other machines could guess the short TOKEN (TRIVET_OPERATOR_TOKEN). Use at least "
+                    + AuthSettings.MIN_TOKEN_CHARS
+                    + " random characters, such as the output of 'openssl rand -hex 32'."));
+        }
         if (!authenticator.isEnabled()) {
             if (!settings.off()) {
                 throw new InvalidSettingsException(List.of("HTTP_HOST is " + host

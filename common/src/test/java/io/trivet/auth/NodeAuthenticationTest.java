@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests when a node may listen. */
 final class NodeAuthenticationTest {
     private static final Vertx VERTX = Vertx.vertx();
+    private static final String TOKEN = "0123456789abcdef";
 
     @AfterAll
     static void close() {
@@ -57,7 +58,14 @@ final class NodeAuthenticationTest {
     void otherAddressesNeedADecision(String host) throws TimeoutException {
         assertThrows(InvalidSettingsException.class, () -> isOpen(host, JsonObject.of()));
         assertTrue(isOpen(host, JsonObject.of("HTTP_AUTH", "off")));
-        assertFalse(isOpen(host, JsonObject.of("HTTP_AUTH", "off", "TOKEN", "secret")));
+        assertFalse(isOpen(host, JsonObject.of("HTTP_AUTH", "off", "TOKEN", TOKEN)));
+    }
+
+    @Test
+    void aShortTokenIsAllowedOnlyOnLoopback() throws TimeoutException {
+        JsonObject settings = JsonObject.of("TOKEN", TOKEN.substring(1), "HTTP_AUTH", "off");
+        assertFalse(isOpen("127.0.0.1", settings));
+        assertThrows(InvalidSettingsException.class, () -> isOpen("0.0.0.0", settings));
     }
 
     @Test
@@ -66,7 +74,7 @@ final class NodeAuthenticationTest {
         assertTrue(isOpen("127.0.0.1", JsonObject.of(), client));
         assertThrows(
                 InvalidSettingsException.class, () -> isOpen("0.0.0.0", JsonObject.of("HTTP_AUTH", "off"), client));
-        assertFalse(isOpen("0.0.0.0", JsonObject.of(), Map.of("TRIVET_OPERATOR_TOKEN", "a", "TRIVET_TOKEN", "b")));
+        assertFalse(isOpen("0.0.0.0", JsonObject.of(), Map.of("TRIVET_OPERATOR_TOKEN", TOKEN, "TRIVET_TOKEN", "b")));
     }
 
     @Test
