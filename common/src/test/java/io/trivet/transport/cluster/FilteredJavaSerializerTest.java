@@ -18,8 +18,16 @@ import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.net.URI;
 import java.time.Duration;
+import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,6 +64,38 @@ class FilteredJavaSerializerTest {
     }
 
     @Test
+    void flatCollectionsPass() {
+        for (Object sent : List.of(
+                Collections.singletonList(UUID.randomUUID()),
+                Collections.singletonMap("a", 1L),
+                Collections.unmodifiableList(new ArrayList<>(List.of(1, 2))),
+                Collections.unmodifiableSet(new LinkedHashSet<>(List.of(1, 2))),
+                Collections.unmodifiableMap(new HashMap<>(Map.of("a", ClusterState.ACTIVE))),
+                List.of(1, 2, 3),
+                Set.of(1),
+                Map.of("a", 1))) {
+            assertEquals(sent, service.toObject(service.toData(sent)));
+        }
+    }
+
+    /** With shared members, each further level would multiply the time for the hash code. */
+    @Test
+    void nestedCollectionsAreRejected() {
+        List<Object> shared = new ArrayList<>(List.of(1));
+        assertRejected(service.toData(Collections.unmodifiableList(new ArrayList<>(List.of(shared, shared)))));
+        assertRejected(service.toData(Collections.unmodifiableSet(new HashSet<>(Set.of(Set.of(1))))));
+        assertRejected(service.toData(Collections.singletonMap(shared, 1)));
+        assertRejected(service.toData(Collections.singletonMap(1, Map.of())));
+        assertRejected(service.toData(Collections.singleton(new AbstractMap.SimpleEntry<>(shared, shared))));
+    }
+
+    @Test
+    void aSecondHashTableIsRejected() {
+        Object[] tables = {new HashSet<>(Set.of(1)), new HashMap<>(Map.of(1, 2))};
+        assertRejected(service.toData(Collections.singleton(tables)));
+    }
+
+    @Test
     void otherClassesAreRejected() {
         assertRejected(service.toData(Collections.singleton(URI.create("urn:a"))));
     }
@@ -67,11 +107,11 @@ class FilteredJavaSerializerTest {
 
     @Test
     void deepNestingIsRejected() {
-        Object nested = Stream.<Object>iterate("", Collections::singleton)
+        Object nested = Stream.<Object>iterate("", inner -> new Object[] {inner})
                 .skip(30)
                 .findFirst()
                 .orElseThrow();
-        assertRejected(service.toData(nested));
+        assertRejected(service.toData(Collections.singleton(nested)));
     }
 
     @Test
