@@ -18,21 +18,27 @@ import java.util.List;
  * <p>The row also holds the lane's commit count (column {@code beat}). Each write requires the count that the previous
  * write leaves, and increments it. If a pipelined write fails, the writes behind it therefore do nothing, although
  * PostgreSQL still executes them.
+ *
+ * <p>During a long transaction, PostgreSQL keeps every version of the row. The guards skip the old versions by the
+ * column {@code era}, which follows from the commit count and is part of the primary key.
  */
 final class Fence {
     /** Starts every query. {@code f} has a row only if the fence holds. */
-    static final String READ_GUARD = "with f as (select fence from fences where lane = $1 and fence = $2)\n";
+    static final String READ_GUARD =
+            "with f as (select fence from fences where lane = $1 and fence = $2 order by era desc limit 1)\n";
 
     /** Starts every write statement. {@code f} has a row only if the fence holds and the previous write committed. */
     static final String WRITE_GUARD = """
             with f as (
-              update fences set beat = beat + 1 where lane = $1 and fence = $2 and beat = $3 returning beat
+              update fences set beat = beat + 1
+              where lane = $1 and era = $3::bigint / 1024 and fence = $2 and beat = $3 returning beat
             )""";
 
     private static final String RAISE = "update fences set fence = fence + 1 where lane = $1 returning fence, beat";
     private static final String RAISE_ALL = "update fences set fence = fence + 1";
-    private static final String ADD_LANES =
-            "insert into fences select lane, 1, 0 from generate_series(0, $1 - 1) as lane on conflict do nothing";
+    private static final String ADD_LANES = """
+            insert into fences select lane, 1, 0 from generate_series(0, $1 - 1) as lane
+            where lane not in (select lane from fences) on conflict do nothing""";
 
     private final int lane;
     private final long number;

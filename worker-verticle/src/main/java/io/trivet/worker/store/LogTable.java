@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
  * <p>A move cannot use the {@link Fence}, whose row lock would stall all commits. It locks one of its log records
  * instead. Recovery deletes all records, so no move of an earlier connection can commit afterwards.
  *
+ * <p>During a long transaction, PostgreSQL keeps the deleted records. Statements skip them by starting after the lane's
+ * last checkpoint.
+ *
  * @param statements returns the query for some SQL, always on the same connection
  */
 record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclient.Row>>> statements) {
@@ -31,7 +34,12 @@ record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclie
     private static final String MOVE = "with f as (select from log where lane = $1 and record = $2 for update)"
             + RowColumns.Parameters.upsert(3) + "\nselect 1 from f";
 
-    private static final String DELETE = "delete from log where lane = $1 and record <= $2";
+    private static final String LAST_DELETED = "coalesce((select record from checkpoints where lane = $1), 0)";
+
+    private static final String DELETE = """
+            with d as (delete from log where lane = $1 and record > %s and record <= $2)
+            insert into checkpoints as c values ($1, $2)
+            on conflict (lane) do update set record = greatest(c.record, excluded.record)""".formatted(LAST_DELETED);
 
     static final List<String> STATEMENTS = List.of(MOVE, DELETE);
 
@@ -40,8 +48,8 @@ record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclie
             select record, content from (
               select record, content,
                 sum(octet_length(content)) over (order by record) - octet_length(content) as before
-              from log where lane = $1 and record > $2 and record <= $3 order by record limit 500
-            ) l where before < 1048576 order by record""";
+              from log where lane = $1 and record > greatest($2, %s) and record <= $3 order by record limit 500
+            ) l where before < 1048576 order by record""".formatted(LAST_DELETED);
 
     /** Upserts the rows, provided that the log still has the given record. */
     Future<Void> move(SortedMap<RowColumns.PrimaryKey, Row> rows, long record) {

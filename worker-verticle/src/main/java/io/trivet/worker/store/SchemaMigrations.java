@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Creates and upgrades the tables with the scripts {@code schema-N.sql}. The caller must hold the ownership lock. */
 final class SchemaMigrations {
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     private SchemaMigrations() {}
 

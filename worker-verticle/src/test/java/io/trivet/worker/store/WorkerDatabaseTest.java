@@ -217,7 +217,8 @@ class WorkerDatabaseTest {
         StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
         database.sql("drop function passed_over");
         database.sql("create table room (filler text)");
-        database.sql("drop table log");
+        database.sql("drop table log, checkpoints");
+        database.sql("alter table fences drop column era, add primary key (lane)");
         database.sql("update node set schema_version = 1");
         EventLoopStore store = database.start().connect();
         assertEquals(
