@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The files of one server: its database, settings, log and password. */
+/** The files of one server: its database, settings, log and passwords. */
 record DataDirectory(Path home) {
     private static final int LOG_TAIL_BYTES = 16_384;
     private static final String SETTINGS_FILE = "embedded.conf";
@@ -42,8 +42,12 @@ record DataDirectory(Path home) {
         return home.resolve("log");
     }
 
-    private Path passwordFile() {
+    Path passwordFile() {
         return home.resolve("password");
+    }
+
+    Path superuserPasswordFile() {
+        return home.resolve("superuser-password");
     }
 
     private Path settingsFile() {
@@ -90,7 +94,8 @@ record DataDirectory(Path home) {
     private void createDatabase(PostgresBinaries binaries, PostgresOsUser user, boolean durable) throws IOException {
         Path staging = home.resolve("half");
         FileTrees.delete(staging);
-        writePassword(user);
+        writePassword(passwordFile(), user);
+        writePassword(superuserPasswordFile(), user);
         initialize(staging, binaries, user);
         if (durable) {
             sync(staging, binaries, user);
@@ -101,12 +106,13 @@ record DataDirectory(Path home) {
     private void initialize(Path staging, PostgresBinaries binaries, PostgresOsUser user) throws IOException {
         String failure = "Cannot create a database in " + home;
         user.command(binaries.tool("initdb"), "--no-sync", "-D", staging.toString())
-                .with("--username=" + PostgresAccess.NAME, "--pwfile=" + passwordFile(), "--auth=scram-sha-256")
-                .with("--encoding=UTF8", "--locale=C", "--data-checksums")
+                .with("--username=" + PostgresAccess.SUPERUSER, "--pwfile=" + superuserPasswordFile())
+                .with("--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums")
                 .run(failure);
-        byte[] statement = ("create database " + PostgresAccess.NAME + ";\n").getBytes(StandardCharsets.UTF_8);
+        String statements = "create user %1$s password '%2$s';%ncreate database %1$s owner %1$s;%n"
+                .formatted(PostgresAccess.NAME, Files.readString(passwordFile()));
         user.command(binaries.tool("postgres"), "--single", "-F", "-D", staging.toString(), "postgres")
-                .run(failure, new ByteArrayInputStream(statement));
+                .run(failure, new ByteArrayInputStream(statements.getBytes(StandardCharsets.UTF_8)));
         // Included last, so that our settings override the generated ones.
         Files.writeString(
                 staging.resolve("postgresql.conf"),
@@ -121,12 +127,12 @@ record DataDirectory(Path home) {
         command.run("Cannot sync the new database in " + home + " to disk");
     }
 
-    private void writePassword(PostgresOsUser user) throws IOException {
+    private static void writePassword(Path file, PostgresOsUser user) throws IOException {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
-        Files.writeString(passwordFile(), HexFormat.of().formatHex(random));
-        Files.setPosixFilePermissions(passwordFile(), PosixFilePermissions.fromString("rw-------"));
-        user.takeOwnership(passwordFile());
+        Files.writeString(file, HexFormat.of().formatHex(random));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        user.takeOwnership(file);
     }
 
     void writeSettings(Map<String, String> overrides, int port, PostgresOsUser user) throws IOException {
@@ -151,10 +157,6 @@ record DataDirectory(Path home) {
                 .filter(line -> line.startsWith("port = "))
                 .map(line -> Integer.valueOf(line.replaceAll("\\D", "")))
                 .findFirst();
-    }
-
-    String password() throws IOException {
-        return Files.readString(passwordFile());
     }
 
     Optional<ProcessControl> process() throws IOException {

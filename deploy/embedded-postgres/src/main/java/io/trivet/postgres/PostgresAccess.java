@@ -4,10 +4,7 @@ package io.trivet.postgres;
 public record PostgresAccess(String host, int port, String database, String user, String password) {
     static final String HOST = "127.0.0.1";
     static final String NAME = "trivet";
-
-    static PostgresAccess of(int port, String password) {
-        return new PostgresAccess(HOST, port, NAME, NAME, password);
-    }
+    static final String SUPERUSER = "postgres";
 
     /** Returns a connection URL with the password. Generated passwords are hexadecimal and need no escaping. */
     public String url() {

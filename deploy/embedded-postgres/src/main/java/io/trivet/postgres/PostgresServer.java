@@ -193,11 +193,21 @@ public final class PostgresServer implements AutoCloseable {
         return accessFiles(directory::lastPort);
     }
 
-    /** The credentials stay the same across restarts. */
+    /** Logs in as the owner of the database, who has no other privileges. The credentials never change. */
     public PostgresAccess access() {
+        return accessAs(PostgresAccess.NAME, directory.passwordFile());
+    }
+
+    /** For tests and tools that administer the server. Never give these credentials to a worker. */
+    public PostgresAccess superuserAccess() {
+        return accessAs(PostgresAccess.SUPERUSER, directory.superuserPasswordFile());
+    }
+
+    private PostgresAccess accessAs(String user, Path passwordFile) {
         int port =
                 port().orElseThrow(() -> new PostgresException("PostgreSQL has never been started in " + home() + "."));
-        return PostgresAccess.of(port, accessFiles(directory::password));
+        String password = accessFiles(() -> Files.readString(passwordFile));
+        return new PostgresAccess(PostgresAccess.HOST, port, PostgresAccess.NAME, user, password);
     }
 
     /** Copies a stopped server into a new or empty directory. Open the copy with {@link #in}. */

@@ -2,6 +2,7 @@ package io.trivet.postgres;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Future;
@@ -40,6 +41,12 @@ class PostgresServerTest {
         assertEquals("on", PostgresTestClient.get(server, "show full_page_writes"));
         assertEquals("on", PostgresTestClient.get(server, "show synchronous_commit"));
         assertEquals("on", PostgresTestClient.get(server, "show data_checksums"));
+    }
+
+    @Test
+    void theWorkersUserIsNotASuperuser() {
+        assertEquals("off", PostgresTestClient.get(server, "show is_superuser"));
+        assertNotEquals(server.access().password(), server.superuserAccess().password());
     }
 
     @Test

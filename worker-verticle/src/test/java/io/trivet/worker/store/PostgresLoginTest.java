@@ -37,6 +37,7 @@ final class PostgresLoginTest {
     private static final String ACCESS_RULES = """
             hostssl all certified all cert
             host    all trivet    all scram-sha-256
+            host    all postgres  all scram-sha-256
             """;
 
     @AutoClose

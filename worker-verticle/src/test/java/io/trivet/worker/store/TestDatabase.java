@@ -35,7 +35,7 @@ final class TestDatabase implements AutoCloseable {
     }
 
     PgConnectOptions options() {
-        PostgresAccess access = server.access();
+        PostgresAccess access = server.superuserAccess();
         return new PgConnectOptions()
                 .setHost(access.host())
                 .setPort(access.port())

@@ -48,7 +48,7 @@ public final class PostgresBaseline implements SystemUnderTest {
                 context.query(server.access(), readResource("floor.sql"))
                         .compose(created -> context.query(server.access(), insert))
                         .compose(filled -> context.query(server.access(), "vacuum analyze entries"))
-                        .compose(cleaned -> context.query(server.access(), "checkpoint")));
+                        .compose(cleaned -> context.query(server.superuserAccess(), "checkpoint")));
     }
 
     private String readResource(String name) {
