@@ -37,9 +37,9 @@ x-postgres: &postgres
   user: postgres
   depends_on: &after-init {init: {condition: service_completed_successfully}}
   environment:
-    POSTGRES_USER: trivet
+    # deploy/container/create-database.sql gives this password to the user "trivet", and takes it from the superuser.
     POSTGRES_PASSWORD_FILE: &password /secrets/postgres/password
-    POSTGRES_INITDB_ARGS: --data-checksums
+    POSTGRES_INITDB_ARGS: --data-checksums --auth-host=scram-sha-256
   healthcheck:
     # Use TCP, because the Unix socket already accepts connections while the database is being initialized.
     test: [CMD, pg_isready, -q, -h, 127.0.0.1, -U, trivet]
@@ -143,24 +143,24 @@ services:
 
   pg1:
     <<: *postgres
-    volumes: ["pg1:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
+    volumes: ["pg1:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
 
   pg2:
     <<: *postgres
-    volumes: ["pg2:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
+    volumes: ["pg2:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
 
   pg3:
     <<: *postgres
-    volumes: ["pg3:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
+    volumes: ["pg3:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
 
   pg4:
     <<: *postgres
-    volumes: ["pg4:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
+    volumes: ["pg4:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
 
   pg5:
     <<: *postgres
     profiles: [grow]
-    volumes: ["pg5:/var/lib/postgresql/data", "password:/secrets/postgres:ro"]
+    volumes: ["pg5:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
 
   # docker compose --profile metrics up
   prometheus:
