@@ -31,11 +31,14 @@ final class ProbeHttpClient {
     private boolean warnedOfTls;
 
     ProbeHttpClient(Vertx vertx, HttpClientOptions options, Optional<String> token) {
-        this.client = vertx.createHttpClient(
-                options.setConnectTimeout((int) CLIENT_TIMEOUT_MILLIS)
+        this.client = vertx.httpClientBuilder()
+                .with(options.setConnectTimeout((int) CLIENT_TIMEOUT_MILLIS)
                         .setIdleTimeout(10)
-                        .setIdleTimeoutUnit(TimeUnit.SECONDS),
-                new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS));
+                        .setIdleTimeoutUnit(TimeUnit.SECONDS))
+                .with(new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS))
+                // The requests report the failure. Without a handler, Vert.x would log an error for each killed node.
+                .withConnectHandler(connection -> connection.exceptionHandler(broken -> {}))
+                .build();
         this.token = token;
     }
 
