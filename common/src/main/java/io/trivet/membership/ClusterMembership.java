@@ -216,7 +216,6 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     @Override
     public void onSessionStarted(String session) {
         endpoints.onSessionStarted(name, session);
-        LOG.info("Joined the cluster with session {}", session);
     }
 
     @Override

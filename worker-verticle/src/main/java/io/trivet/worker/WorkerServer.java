@@ -203,9 +203,7 @@ final class WorkerServer implements LineageSource {
     private void checkLineageAndServe(int assignedNumber, WorkerState state) {
         number = assignedNumber;
         membership.serveAs(number, settings.lanes());
-        LOG.info(
-                "Joined as worker {}. Asking other workers to verify that the database is not a backup or copy",
-                number);
+        LOG.info("This is worker {}. Asking other workers to verify that the database is not a backup or copy", number);
         LineageCollector.run(
                         state.commitCounter()::lineage,
                         gateway.endpoint(),

@@ -113,16 +113,6 @@ final class BusTlsHandler extends ChannelDuplexHandler implements TlsHandshake.C
         own.close();
     }
 
-    /** A reset during the handshake is not worth a log line, and Vert.x may have no handler for it yet. */
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        if (codec == null && failure instanceof IOException) {
-            context.close();
-        } else {
-            context.fireExceptionCaught(failure);
-        }
-    }
-
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         handshake.onClosed();

@@ -77,6 +77,8 @@ final class ProcessExitDetector implements ConnectionListener<ServerConnection> 
         NetClient client =
                 local.owner().createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS));
         client.connect(address.getPort(), address.getHost())
+                // A process that is exiting resets the connection. Without a handler, Vert.x would log an error.
+                .onSuccess(socket -> socket.exceptionHandler(reset -> {}))
                 .onFailure(refused -> HazelcastConfigFactory.sessionOf(member).ifPresent(onExit))
                 .eventually(client::close);
     }

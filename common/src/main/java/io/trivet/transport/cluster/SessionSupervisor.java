@@ -113,7 +113,11 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
         environment.counters().countSession();
         session = Optional.of(joined);
         long millis = environment.freezeDetector().runningMillis() - lifetime.startedAtMillis();
-        LOG.atInfo().addKeyValue("session", joined.id()).log("Joined the cluster after {} ms", millis);
+        // Hazelcast starts alone if no node answers, and also if all nodes refuse this node's certificate.
+        String message = joined.memberCount() > 1
+                ? "Joined the cluster after {} ms"
+                : "Started alone after {} ms, because no other node has accepted this node yet";
+        LOG.atInfo().addKeyValue("session", joined.id()).log(message, millis);
         listener.onSessionStarted(joined.id());
         firstJoined.tryComplete();
     }

@@ -121,6 +121,7 @@ final class SharedEventLoopTransport implements Transport, io.vertx.core.transpo
         // The event bus is the only client of a session.
         return () -> {
             Channel channel = delegate.channelFactory(domainSocket).newChannel();
+            channel.pipeline().addFirst(new BusResetHandler());
             tls.ifPresent(port -> channel.pipeline().addFirst(new BusTlsHandler(port)));
             return channel;
         };

@@ -27,7 +27,7 @@ record SecuredNode(NodeUnderTest node, int busPort, Path data) {
 
     private static final int CLUSTER_PORT_OFFSET = 10_000;
     private static final int TIMEOUT_MILLIS = (int) UnretriedLoad.TIMEOUT.toMillis();
-    private static final Pattern SESSION = Pattern.compile("with session (\\S+)");
+    private static final Pattern SESSION = Pattern.compile("SessionSupervisor .* session=(\\S+)");
 
     /** Chooses an event bus port for each node, above the cluster ports. */
     static List<SecuredNode> allOf(LocalTestCluster cluster) {

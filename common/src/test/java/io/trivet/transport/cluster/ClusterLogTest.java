@@ -1,0 +1,119 @@
+package io.trivet.transport.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.trivet.certs.CertificateAuthority;
+import io.trivet.settings.HostPort;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Tests that the log does not mislead an operator. */
+@Timeout(120)
+class ClusterLogTest {
+    private static final String HOST = "127.0.0.1";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Logger supervisorLog = (Logger) LoggerFactory.getLogger(SessionSupervisor.class);
+    private final List<ClusterConnection> nodes = new ArrayList<>();
+
+    @AutoClose
+    private final ClusterWarnings warnings = new ClusterWarnings();
+
+    @AfterEach
+    void stop() {
+        supervisorLog.setLevel(null);
+        supervisorLog.detachAndStopAllAppenders();
+        Future.join(nodes.stream().map(node -> node.stop(vertx)).toList()).await();
+        vertx.close().await();
+    }
+
+    /** The kernel resets a connection of a killed process if it has unread bytes. */
+    @Test
+    void aResetOfTheEventBusIsNotAnErrorInEitherDirection() throws IOException {
+        Vertx session = Vertx.builder()
+                .withTransport(SharedEventLoopTransport.of(vertx, Optional.empty()))
+                .build();
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+            NetClient client = session.createNetClient();
+            NetSocket outgoing = client.connect(other.getLocalPort(), HOST).await();
+            reset(other.accept(), outgoing);
+            client.close().await();
+
+            Promise<NetSocket> incoming = Promise.promise();
+            int port = session.createNetServer()
+                    .connectHandler(incoming::complete)
+                    .listen(0, HOST)
+                    .await()
+                    .actualPort();
+            reset(new Socket(HOST, port), incoming.future().await());
+        } finally {
+            session.close().await();
+        }
+        assertFalse(warnings.contains("reset"));
+    }
+
+    private static void reset(Socket otherEnd, NetSocket ownEnd) throws IOException {
+        Promise<Void> closed = Promise.promise();
+        ownEnd.closeHandler(closed::complete);
+        otherEnd.setSoLinger(true, 0);
+        otherEnd.close();
+        closed.future().await();
+    }
+
+    @Test
+    void onlyANodeThatFindsAnotherNodeReportsAJoin(@TempDir Path directory) throws IOException {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        supervisorLog.addAppender(lines);
+        supervisorLog.setLevel(Level.INFO);
+        CertificateAuthority authority = CertificateAuthority.create();
+        int seed = ClusterTestPorts.choose();
+
+        start(authority, directory.resolve("first"), seed, seed);
+        start(CertificateAuthority.create(), directory.resolve("foreign"), ClusterTestPorts.choose(), seed);
+        assertEquals(0, countJoins(lines));
+
+        start(authority, directory.resolve("second"), ClusterTestPorts.choose(), seed);
+        assertEquals(1, countJoins(lines));
+    }
+
+    private static long countJoins(ListAppender<ILoggingEvent> lines) {
+        return lines.list.stream()
+                .filter(line -> line.getMessage().startsWith("Joined the cluster"))
+                .count();
+    }
+
+    private void start(CertificateAuthority authority, Path files, int port, int seed) throws IOException {
+        String name = files.getFileName().toString();
+        ClusterTlsSettings tls =
+                ClusterTestMain.tlsSettings(Optional.of(authority.node(name).writeTo(files)));
+        ClusterSettings settings = new ClusterSettings(
+                "logged", HOST, port, List.of(new HostPort(HOST, seed)), 0, Duration.ofSeconds(30), tls);
+        ClusterConnection node = new ClusterConnection(name, settings, new ClusterPortsTest.NoListener());
+        nodes.add(node);
+        node.start(vertx).await();
+    }
+}
