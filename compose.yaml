@@ -143,24 +143,28 @@ services:
 
   pg1:
     <<: *postgres
-    volumes: ["pg1:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
+    volumes:
+      - pg1:/var/lib/postgresql/data
+      - &secrets password:/secrets/postgres:ro
+      # Without nocopy, Docker would give the empty volume to root, and "init" could not write to it.
+      - &init-scripts password:/docker-entrypoint-initdb.d:ro,nocopy
 
   pg2:
     <<: *postgres
-    volumes: ["pg2:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
+    volumes: ["pg2:/var/lib/postgresql/data", *secrets, *init-scripts]
 
   pg3:
     <<: *postgres
-    volumes: ["pg3:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
+    volumes: ["pg3:/var/lib/postgresql/data", *secrets, *init-scripts]
 
   pg4:
     <<: *postgres
-    volumes: ["pg4:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
+    volumes: ["pg4:/var/lib/postgresql/data", *secrets, *init-scripts]
 
   pg5:
     <<: *postgres
     profiles: [grow]
-    volumes: ["pg5:/var/lib/postgresql/data", "password:/secrets/postgres:ro", "password:/docker-entrypoint-initdb.d:ro"]
+    volumes: ["pg5:/var/lib/postgresql/data", *secrets, *init-scripts]
 
   # docker compose --profile metrics up
   prometheus:
