@@ -1,17 +1,16 @@
 package io.trivet.http;
 
-import io.trivet.http.backend.ReadinessMonitor;
-import io.vertx.core.http.HttpConnection;
-import io.trivet.http.server.AdaptiveRequestLimit;
-import io.trivet.http.connection.ClientConnections;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
+import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.secure.Https;
+import io.trivet.http.server.AdaptiveRequestLimit;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RouteTable;
@@ -19,6 +18,7 @@ import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueClassifier;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -54,7 +54,8 @@ public final class HttpApi {
         AdaptiveRequestLimit limit =
                 new AdaptiveRequestLimit(settings.capacity().requests(), shared.loops, scheduler.nowMillis());
         Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations()), scheduler, limit));
-        Backend queued = LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
+        Backend queued =
+                LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
         ApiRoutes all = new ApiRoutes(
                 vertx, scheduler, queued, watchService, settings, shared.rebalance, shared.shareOfClientMemory());
         this.routes = new RouteTable(all.all(shared.openApi));
@@ -68,7 +69,8 @@ public final class HttpApi {
     }
 
     /** Reports the latency of each served operation to the limit. */
-    private static Backend.Operations timed(Backend.Operations operations, Scheduler scheduler, AdaptiveRequestLimit limit) {
+    private static Backend.Operations timed(
+            Backend.Operations operations, Scheduler scheduler, AdaptiveRequestLimit limit) {
         return operation -> {
             long start = scheduler.nowMillis();
             return operations.submit(operation).onSuccess(result -> {
@@ -113,7 +115,8 @@ public final class HttpApi {
         connections.accept(connection, https).ifPresent(accepted -> {
             accepted.serveDirectly(new FastPath(dispatcher, connection)::tryServe);
             // A load balancer redirects only new connections.
-            accepted.keepOnlyWhile(() -> !admin.isLeaving() && readiness.refusal().isEmpty());
+            accepted.keepOnlyWhile(
+                    () -> !admin.isLeaving() && readiness.refusal().isEmpty());
         });
     }
 

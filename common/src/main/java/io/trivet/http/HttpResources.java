@@ -1,22 +1,20 @@
 package io.trivet.http;
 
-import java.util.function.ToIntFunction;
-import java.util.function.LongSupplier;
-import io.trivet.http.service.RequestFieldParser;
-import io.trivet.core.Scheduler;
-import io.trivet.http.server.AdaptiveRequestLimit;
-import io.trivet.http.server.RequestQueue;
-import io.trivet.http.connection.ClientConnections;
 import io.trivet.auth.Authenticator;
+import io.trivet.core.Scheduler;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.endpoint.RebalanceEstimator;
+import io.trivet.http.server.AdaptiveRequestLimit;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.RequestQueue;
 import io.trivet.http.server.RouteTable;
+import io.trivet.http.service.RequestFieldParser;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -25,6 +23,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /** The limits, memory and credentials that the {@link HttpApi}s of one node share. Any event loop may use them. */
 public final class HttpResources {
@@ -76,13 +76,22 @@ public final class HttpResources {
         vertx.setPeriodic(
                 RebalanceEstimator.INTERVAL_MILLIS,
                 tick -> rebalance.sample(cluster.progress().remaining()));
-        telemetry.gauge("http.requests.limit", "Current limit on concurrent requests for keys", sum(RequestQueue::limit));
+        telemetry.gauge(
+                "http.requests.limit", "Current limit on concurrent requests for keys", sum(RequestQueue::limit));
         telemetry.gauge("http.requests.active", "Requests for keys in progress", sum(RequestQueue::running));
-        telemetry.gauge("http.requests.waiting", "Requests for keys that wait for their turn", sum(RequestQueue::waiting));
-        telemetry.gauge("http.content.active.bytes", "Bytes of the bodies that this node is working on", requestMemory::bytes);
+        telemetry.gauge(
+                "http.requests.waiting", "Requests for keys that wait for their turn", sum(RequestQueue::waiting));
+        telemetry.gauge(
+                "http.content.active.bytes", "Bytes of the bodies that this node is working on", requestMemory::bytes);
         telemetry.gauge("http.connections", "Open HTTP connections", connections::open);
-        telemetry.gauge("http.connections.held.bytes", "Bytes of unfinished requests and unread responses", connections.budget()::used);
-        telemetry.counter("http.connections.evicted", "Connections that were closed because memory was short", connections.budget()::closed);
+        telemetry.gauge(
+                "http.connections.held.bytes",
+                "Bytes of unfinished requests and unread responses",
+                connections.budget()::used);
+        telemetry.counter(
+                "http.connections.evicted",
+                "Connections that were closed because memory was short",
+                connections.budget()::closed);
         telemetry.counter("http.refused", "Requests rejected because this node was overloaded", requestMemory::refused);
         telemetry.counter("http.fast", "Plain requests for keys that took the fast path", this::fastRequests);
     }
@@ -103,7 +112,8 @@ public final class HttpResources {
                 scheduler,
                 limit,
                 new RequestQueue.Size(maxWaiting / loops, clients.limit() / QUEUE_DIVISOR / loops),
-                request -> RequestFieldParser.timeoutMillis(request.query(), settings.timeouts().requestMillis()),
+                request -> RequestFieldParser.timeoutMillis(
+                        request.query(), settings.timeouts().requestMillis()),
                 requestMemory::overloaded);
         queues.add(queue);
         HttpDispatcher dispatcher =

@@ -76,9 +76,7 @@ public final class MemoryBudget {
 
     /** The result is negative if the budget is already too full for this priority. */
     public long room(Priority priority) {
-        return parent.isPresent()
-                ? Math.min(limit - used(), parent.get().room(priority))
-                : priority.of(limit) - used();
+        return parent.isPresent() ? Math.min(limit - used(), parent.get().room(priority)) : priority.of(limit) - used();
     }
 
     /** Counts before it checks, so that two threads cannot both take the last free bytes. */

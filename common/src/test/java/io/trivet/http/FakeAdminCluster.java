@@ -41,7 +41,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
 
     volatile Future<Long> response = Future.succeededFuture(2L);
     volatile Future<Void> leaveResult = Future.succeededFuture();
-    private volatile boolean leaving;
+    volatile boolean leaving;
     final List<AdminCommand> commands = new CopyOnWriteArrayList<>();
 
     private static ClusterMap firstMap() {

@@ -3,8 +3,6 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.HttpApiSettings.Capacity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,22 +149,6 @@ class HttpConnectionTest {
                     .read()
                     .is(404);
             assertTrue(client.isClosedByServer());
-        }
-    }
-
-    @Test
-    void closesConnectionsAboveTheLimit() {
-        try (HttpTestServer small = new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Capacity(10, 1 << 20, 3)));
-                RawHttpClient first = small.connect();
-                RawHttpClient second = small.connect();
-                RawHttpClient third = small.connect()) {
-            assertTrue(third.isClosedByServer());
-            first.send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]))
-                    .read()
-                    .is(404);
-            second.send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]))
-                    .read()
-                    .is(404);
         }
     }
 

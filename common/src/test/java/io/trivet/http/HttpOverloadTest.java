@@ -3,7 +3,6 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Optional;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.trivet.http.backend.HttpApiSettings;
@@ -11,6 +10,7 @@ import io.trivet.http.backend.HttpApiSettings.Capacity;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,10 @@ class HttpOverloadTest {
     }
 
     private static void awaitIdle() {
-        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == 0 && SERVER.memory.used() == 0);
+        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == 0
+                && SERVER.memory.used() == 0
+                && SERVER.metric("http.connections") == 1);
+        SERVER.run(() -> {});
     }
 
     @Test
@@ -47,7 +50,8 @@ class HttpOverloadTest {
             clients.add(SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/slow?timeout=30s", new byte[0])));
         }
         HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == MAX_REQUESTS);
-        RawHttpClient patient = SERVER.connect().send(HttpTestServer.request("PUT", "/v1/kv/a?timeout=30s", new byte[1]));
+        RawHttpClient patient =
+                SERVER.connect().send(HttpTestServer.request("PUT", "/v1/kv/a?timeout=30s", new byte[1]));
         HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.waiting") == 1);
 
         SERVER.put("/v1/kv/b?timeout=100ms", "1")

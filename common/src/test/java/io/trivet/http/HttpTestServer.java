@@ -1,8 +1,6 @@
 package io.trivet.http;
 
-import io.vertx.core.net.impl.ConnectionBase;
 import io.netty.channel.ChannelOption;
-import java.util.OptionalInt;
 import io.trivet.auth.Authenticator;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
@@ -21,11 +19,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,5 @@
 package io.trivet.http;
 
-import java.util.OptionalInt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -8,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Many connections that send the same bytes and never read. */
 final class StalledClients implements AutoCloseable {

@@ -48,6 +48,7 @@ final class StalledClientsTest {
 
     @BeforeEach
     void reset() {
+        SERVER.cluster.leaving = false;
         SERVER.reset();
         SERVER.put("/v1/kv/a", BODY, as(OPERATOR)).is(201);
         awaitThat(() -> SERVER.metric("http.connections") == 1);
@@ -167,6 +168,7 @@ final class StalledClientsTest {
                 probe.send(HttpTestServer.request("GET", "/health/live", new byte[0]))
                         .read()
                         .is(200);
+                assertEquals(20, small.metric("http.connections"));
             }
         }
     }

@@ -213,7 +213,9 @@ class WatchEndpointTest {
             HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 3);
             SERVER.backend.ready = false;
 
-            poll.read().problem(503, "unavailable");
+            poll.read().problem(503, "unavailable").has("connection", "close");
+            assertTrue(poll.isClosedByServer());
+            SERVER.get("/v1/kv/a").has("connection", "close");
             JsonObject end = data(client.next().orElseThrow(), "end");
             assertEquals("unavailable", end.getString("reason"));
             assertTrue(end.getString("detail").contains("No map has been seen yet."), end::encode);

@@ -80,7 +80,8 @@ public final class ConnectionBudget {
         }
         long now = System.nanoTime();
         List<Holder> heaviestFirst = holders.stream()
-                .map(account -> new Holder(account, account.isTrusted(), (double) account.bytes * account.delayNanos(now)))
+                .map(account ->
+                        new Holder(account, account.isTrusted(), (double) account.bytes * account.delayNanos(now)))
                 .sorted(Comparator.comparingDouble(Holder::weight).reversed())
                 .toList();
         long strangerBytes = heaviestFirst.stream()

@@ -36,9 +36,11 @@ final class ConnectionLimiter {
                 && openByAddress.getOrDefault(address, 0) >= limits.connectionsPerAddress();
         Optional<ConnectionAccount> replaced = Optional.empty();
         if (addressIsFull || open.size() >= limits.connections()) {
-            replaced = longestSilent(nowNanos, other -> !other.isTrusted()
-                            && other.delayNanos(nowNanos) > GRACE_NANOS
-                            && (!addressIsFull || open.get(other).equals(address)))
+            replaced = longestSilent(
+                            nowNanos,
+                            other -> !other.isTrusted()
+                                    && other.delayNanos(nowNanos) > GRACE_NANOS
+                                    && (!addressIsFull || open.get(other).equals(address)))
                     .or(() -> longestSilent(nowNanos, other -> address.isLoopbackAddress()));
             if (replaced.isEmpty()) {
                 return Optional.of(account);

@@ -22,7 +22,7 @@ final class ResponseQueue extends ChannelOutboundHandlerAdapter {
     /** An estimate for the objects around one write. */
     private static final int BYTES_PER_WRITE = 128;
 
-    /** Vert.x keeps output in a queue of its own while the channel is not writable. That output would not be counted. */
+    /** Vert.x keeps output in a queue of its own while the channel is not writable, where nothing would count it. */
     private static final WriteBufferWaterMark ALWAYS_WRITABLE = new WriteBufferWaterMark(0, Integer.MAX_VALUE);
 
     private final ConnectionAccount account;

@@ -28,7 +28,10 @@ public final class MonitoringEndpoints {
     }
 
     public ApiResponse metrics() {
-        return ApiResponse.of(200).body("text/plain; version=0.0.4; charset=utf-8", telemetry.scrape().getBytes(StandardCharsets.UTF_8));
+        return ApiResponse.of(200)
+                .body(
+                        "text/plain; version=0.0.4; charset=utf-8",
+                        telemetry.scrape().getBytes(StandardCharsets.UTF_8));
     }
 
     public ApiResponse whoAmI(ApiRequest request) {

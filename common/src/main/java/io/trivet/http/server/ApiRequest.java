@@ -1,8 +1,8 @@
 package io.trivet.http.server;
 
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.trivet.http.server;
 
-import io.trivet.http.connection.ClientConnection;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.server.RequestMemory.Ticket;
 import io.trivet.http.server.RouteTable.Match;
 import io.vertx.core.Future;
@@ -25,7 +25,12 @@ final class FastExchange {
     private final Ticket ticket;
     private final long startNanos = System.nanoTime();
 
-    private FastExchange(HttpDispatcher server, FastRequest request, ClientConnection connection, Match match, QueryParameters query) {
+    private FastExchange(
+            HttpDispatcher server,
+            FastRequest request,
+            ClientConnection connection,
+            Match match,
+            QueryParameters query) {
         this.server = server;
         this.request = request;
         this.connection = connection;

@@ -1,13 +1,13 @@
 package io.trivet.http.server;
 
-import io.trivet.http.backend.Backend;
-import io.vertx.core.Future;
-import io.trivet.http.connection.ClientConnection;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.trivet.auth.Authenticator;
+import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.connection.ClientConnection;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,7 +1,7 @@
 package io.trivet.http.server;
 
-import io.trivet.http.connection.ClientConnection;
 import io.trivet.auth.Privilege;
+import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.server.RequestMemory.Ticket;
 import io.trivet.http.server.RouteTable.Match;
 import io.vertx.core.Future;
@@ -131,8 +131,9 @@ final class HttpExchange {
 
     /** The caller may have lost its access while the client or this node was waiting. */
     private <T> Future<T> unlessRevoked(Future<T> awaited) {
-        return awaited.transform(
-                result -> caller.map(server.callers::recheck).orElseGet(Future::succeededFuture).compose(allowed -> awaited));
+        return awaited.transform(result -> caller.map(server.callers::recheck)
+                .orElseGet(Future::succeededFuture)
+                .compose(allowed -> awaited));
     }
 
     private ApiRequest.Waiting untilDisconnected() {
@@ -197,8 +198,8 @@ final class HttpExchange {
         int status = response.status();
         Future<Void> ended = server.writer
                 .send(request, response)
-                .onComplete(sent ->
-                        server.telemetry.recordRequest(route, request.method().name(), status, System.nanoTime() - startNanos));
+                .onComplete(sent -> server.telemetry.recordRequest(
+                        route, request.method().name(), status, System.nanoTime() - startNanos));
         response.stream().ifPresent(stream -> endWhenRevoked(stream, ended));
     }
 

@@ -1,16 +1,16 @@
 package io.trivet.http.server;
 
-import io.trivet.http.server.Route.Endpoint;
-import java.util.function.ToLongFunction;
-import java.util.function.BooleanSupplier;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeyState;
+import io.trivet.http.server.Route.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Starts the requests for keys of one event loop, as many at a time as the {@link AdaptiveRequestLimit} allows. The
@@ -64,7 +64,11 @@ public final class RequestQueue {
     }
 
     public RequestQueue(
-            Scheduler scheduler, AdaptiveRequestLimit limit, Size maxSize, ToLongFunction<ApiRequest> timeoutMillis, Supplier<ProblemException> overloaded) {
+            Scheduler scheduler,
+            AdaptiveRequestLimit limit,
+            Size maxSize,
+            ToLongFunction<ApiRequest> timeoutMillis,
+            Supplier<ProblemException> overloaded) {
         this.scheduler = scheduler;
         this.limit = limit;
         this.maxSize = maxSize;

@@ -1,17 +1,16 @@
 package io.trivet.http.server;
 
-import io.vertx.core.internal.buffer.BufferInternal;
 import io.netty.buffer.Unpooled;
-import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
+import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.function.LongSupplier;
 
 /** Writes responses with their common headers, and disposes of unread request bodies. */
