@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.http.server.RequestQueue;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
@@ -10,7 +11,6 @@ import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.secure.Https;
-import io.trivet.http.server.AdaptiveRequestLimit;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RouteTable;
@@ -51,15 +51,14 @@ public final class HttpApi {
         this.readiness = watchService.readiness();
         this.settings = shared.settings;
         this.connections = shared.connections;
-        AdaptiveRequestLimit limit =
-                new AdaptiveRequestLimit(settings.capacity().requests(), shared.loops, scheduler.nowMillis());
-        Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations()), scheduler, limit));
+        RequestQueue queue = shared.newQueue(scheduler);
+        Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations()), scheduler, queue));
         Backend queued =
                 LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
         ApiRoutes all = new ApiRoutes(
                 vertx, scheduler, queued, watchService, settings, shared.rebalance, shared.shareOfClientMemory());
         this.routes = new RouteTable(all.all(shared.openApi));
-        this.dispatcher = shared.newDispatcher(vertx, scheduler, limit, routes, backend);
+        this.dispatcher = shared.newDispatcher(vertx, queue, routes, backend);
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
@@ -68,15 +67,15 @@ public final class HttpApi {
                 : Future.failedFuture(ClusterLookup.noClusterMap());
     }
 
-    /** Reports the latency of each served operation to the limit. */
+    /** Reports the latency of each served operation to the queue. */
     private static Backend.Operations timed(
-            Backend.Operations operations, Scheduler scheduler, AdaptiveRequestLimit limit) {
+            Backend.Operations operations, Scheduler scheduler, RequestQueue queue) {
         return operation -> {
             long start = scheduler.nowMillis();
             return operations.submit(operation).onSuccess(result -> {
                 // Large values are slow even without overload, and they have their own queue.
-                if (result instanceof GatewayResult.Served && operation.action().largeBytes() == 0) {
-                    limit.recordLatency(scheduler.nowMillis() - start);
+                if (result instanceof GatewayResult.Served served && operation.action().largeBytes() == 0) {
+                    queue.recordLatency(served.worker(), scheduler.nowMillis() - start);
                 }
             });
         };

@@ -8,7 +8,6 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.endpoint.RebalanceEstimator;
-import io.trivet.http.server.AdaptiveRequestLimit;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestMemory;
@@ -104,18 +103,19 @@ public final class HttpResources {
         return () -> queues.stream().mapToInt(value).sum();
     }
 
-    HttpDispatcher newDispatcher(
-            Vertx vertx, Scheduler scheduler, AdaptiveRequestLimit limit, RouteTable routes, Backend backend) {
+    RequestQueue newQueue(Scheduler scheduler) {
         // A full queue must leave connections for refusals, which cost far less than new connections.
         int maxWaiting = settings.capacity().connections() * 3 / 4;
         RequestQueue queue = new RequestQueue(
                 scheduler,
-                limit,
-                new RequestQueue.Size(maxWaiting / loops, clients.limit() / QUEUE_DIVISOR / loops),
-                request -> RequestFieldParser.timeoutMillis(
-                        request.query(), settings.timeouts().requestMillis()),
+                new RequestQueue.Size(Math.max(1, settings.capacity().requests() / loops), maxWaiting / loops, clients.limit() / QUEUE_DIVISOR / loops),
+                request -> RequestFieldParser.timeoutMillis(request.query(), settings.timeouts().requestMillis()),
                 requestMemory::overloaded);
         queues.add(queue);
+        return queue;
+    }
+
+    HttpDispatcher newDispatcher(Vertx vertx, RequestQueue queue, RouteTable routes, Backend backend) {
         HttpDispatcher dispatcher =
                 new HttpDispatcher(vertx, settings, routes, authenticator, auditor, requestMemory, queue, backend);
         dispatchers.add(dispatcher);

@@ -137,14 +137,24 @@ final class StalledClientsTest {
     }
 
     @Test
-    void unfinishedUploadsOfAUserMakeRoomForALargeValue() {
+    void theUnfinishedUploadsOfOneUserLeaveRoomForOthers() {
         byte[] upload = HttpTestServer.request("POST", "/v1/batch", new byte[MIB], as(SampleUsers.READER));
         try (StalledClients uploads = new StalledClients(SERVER, 190)) {
             uploads.send(Arrays.copyOf(upload, 10_000));
-            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 18 * MIB);
+            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 10 * MIB);
 
-            assertEquals(BODY, SERVER.get("/v1/kv/a", as(OPERATOR)).is(200).text());
-            // The node first gives the uploads a few seconds.
+            putAsNewcomer("x".repeat(MIB)).is(201);
+        }
+    }
+
+    @Test
+    void stalledReadersMakeRoomForALargeValue() {
+        SERVER.put("/v1/kv/large", "x".repeat(MIB), as(OPERATOR)).is(201);
+        try (StalledClients readers = new StalledClients(SERVER, 25)) {
+            readers.send(HttpTestServer.request("GET", "/v1/kv/large", new byte[0], as(OPERATOR)));
+            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 20 * MIB);
+
+            // The node first gives the readers a few seconds.
             awaitThat(() -> {
                 try (RawHttpClient newcomer = SERVER.connect()) {
                     return newcomer.send("PUT /v1/kv/new HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"

@@ -44,7 +44,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             SettingType.integer(1, 1_000_000),
             "4096",
             "The maximum number of requests for keys that run at a time; further ones wait."
-                    + " The actual limit starts at 256."
+                    + " The actual limit starts at 64 on each event loop."
                     + " It rises while requests are fast, and falls as low as 32 while the load makes them slow.");
     private static final Setting<Long> MAX_REQUEST_BYTES = Setting.of(
             "MAX_REQUEST_BYTES",
@@ -56,7 +56,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             "MAX_CONNECTIONS",
             SettingType.integer(1, 1_000_000),
             "4096",
-            "The maximum number of HTTP connections. A further one replaces a silent stranger, or is closed."
+            "The maximum number of HTTP connections. A further one replaces a stranger's, or is closed."
                     + " With HTTPS it is capped at 16 for each MiB of heap.");
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",

@@ -96,8 +96,13 @@ public final class ClientConnection {
     }
 
     /** Call this when a request has proven that the client is a user, and not a stranger. */
-    public void trust() {
-        account.trust();
+    public void trust(String user) {
+        account.trust(user);
+    }
+
+    /** Returns false if these bytes would give the connections of this user more than their share of the memory. */
+    public boolean userMayHold(long moreBytes) {
+        return budget.userMayHold(account, moreBytes);
     }
 
     public boolean isTrusted() {

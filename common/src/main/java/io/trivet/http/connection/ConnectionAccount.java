@@ -9,12 +9,21 @@ import java.util.concurrent.TimeUnit;
  * connection's event loop updates them, but any thread may read them.
  */
 final class ConnectionAccount {
+    private static final String STRANGER = "";
+
     /** A client that transfers 64 KiB per second never falls behind. */
     private static final long NANOS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / (64 << 10);
 
+    /** The delay of a client that waits for the node. It is above zero, so that newcomers still weigh less. */
+    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    final long openedNanos = System.nanoTime();
+
     private final Channel channel;
-    private volatile boolean trusted;
-    private volatile long caughtUpNanos = System.nanoTime();
+    private volatile String user = STRANGER;
+    private volatile long caughtUpNanos = openedNanos;
+    private volatile boolean awaitsResponse;
+    private volatile boolean hasUnreadOutput;
 
     /** The bytes that are counted in the {@link ConnectionBudget}. Only the budget changes them. */
     volatile long bytes;
@@ -26,16 +35,26 @@ final class ConnectionAccount {
         this.channel = channel;
     }
 
-    void trust() {
-        trusted = true;
+    void trust(String name) {
+        user = name;
+    }
+
+    String user() {
+        return user;
     }
 
     boolean isTrusted() {
-        return trusted;
+        return !user.equals(STRANGER);
     }
 
-    /** Call this when it becomes the client's turn to send or to read. */
-    void resetDelay() {
+    /** True from the end of a request to the end of its response. False while it is the client's turn to send. */
+    void setAwaitsResponse(boolean awaits) {
+        awaitsResponse = awaits;
+        caughtUpNanos = System.nanoTime();
+    }
+
+    void setHasUnreadOutput(boolean unread) {
+        hasUnreadOutput = unread;
         caughtUpNanos = System.nanoTime();
     }
 
@@ -46,7 +65,8 @@ final class ConnectionAccount {
 
     /** Returns for how long the client has kept the node waiting. A trickle of bytes hardly shortens that time. */
     long delayNanos(long nowNanos) {
-        return Math.max(0, nowNanos - caughtUpNanos);
+        long delay = Math.max(0, nowNanos - caughtUpNanos);
+        return awaitsResponse && !hasUnreadOutput ? Math.min(delay, WAITING_NANOS) : delay;
     }
 
     /** Closes the socket directly, because the handlers would first try to send what is left. */

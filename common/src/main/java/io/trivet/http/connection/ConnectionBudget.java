@@ -61,6 +61,20 @@ public final class ConnectionBudget {
         return evict(choose(memory.used() - memory.limit(), holder -> true));
     }
 
+    /**
+     * One user gets half of the memory, or one body. Otherwise it could keep all others out by replacing its uploads
+     * before they count as stalled.
+     */
+    synchronized boolean userMayHold(ConnectionAccount account, long moreBytes) {
+        long now = System.nanoTime();
+        long onOtherConnections = holders.stream()
+                .filter(other -> other != account && other.user().equals(account.user()))
+                .filter(other -> other.delayNanos(now) <= STALLED_NANOS)
+                .mapToLong(other -> other.bytes)
+                .sum();
+        return onOtherConnections == 0 || onOtherConnections + account.bytes + moreBytes <= memory.limit() / 2;
+    }
+
     /** Frees memory by closing strangers and stalled clients. If that is not enough, it closes nothing. */
     public boolean tryFree(long bytes) {
         List<ConnectionAccount> evicted = evictStalled(bytes);

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Limits the HTTP connections of a node, in total and per address. At a limit, a new connection replaces a silent
+ * Limits the HTTP connections of a node, in total and per address. At a limit, a new connection replaces the oldest
  * stranger. A connection from loopback may replace any other, so that health checks always get through. Any thread may
  * use this class.
  */
@@ -36,12 +36,8 @@ final class ConnectionLimiter {
                 && openByAddress.getOrDefault(address, 0) >= limits.connectionsPerAddress();
         Optional<ConnectionAccount> replaced = Optional.empty();
         if (addressIsFull || open.size() >= limits.connections()) {
-            replaced = longestSilent(
-                            nowNanos,
-                            other -> !other.isTrusted()
-                                    && other.delayNanos(nowNanos) > GRACE_NANOS
-                                    && (!addressIsFull || open.get(other).equals(address)))
-                    .or(() -> longestSilent(nowNanos, other -> address.isLoopbackAddress()));
+            replaced = oldestStranger(nowNanos, other -> !addressIsFull || other.equals(address))
+                    .or(() -> address.isLoopbackAddress() ? longestSilent(nowNanos) : Optional.empty());
             if (replaced.isEmpty()) {
                 return Optional.of(account);
             }
@@ -52,10 +48,16 @@ final class ConnectionLimiter {
         return replaced;
     }
 
-    private Optional<ConnectionAccount> longestSilent(long nowNanos, Predicate<ConnectionAccount> eligible) {
+    /** Goes by age and not by silence, because a stranger can send any number of requests. */
+    private Optional<ConnectionAccount> oldestStranger(long nowNanos, Predicate<InetAddress> from) {
         return open.keySet().stream()
-                .filter(eligible)
-                .max(Comparator.comparingLong(account -> account.delayNanos(nowNanos)));
+                .filter(account -> !account.isTrusted() && nowNanos - account.openedNanos > GRACE_NANOS)
+                .filter(account -> from.test(open.get(account)))
+                .max(Comparator.comparingLong(account -> nowNanos - account.openedNanos));
+    }
+
+    private Optional<ConnectionAccount> longestSilent(long nowNanos) {
+        return open.keySet().stream().max(Comparator.comparingLong(account -> account.delayNanos(nowNanos)));
     }
 
     synchronized void release(ConnectionAccount account) {

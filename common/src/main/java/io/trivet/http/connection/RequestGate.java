@@ -115,7 +115,7 @@ final class RequestGate extends ChannelDuplexHandler {
             input.release();
         } else if (!receiving && keepsConnections.getAsBoolean() && shortcut.test(input)) {
             input.release();
-            account.resetDelay();
+            account.setAwaitsResponse(true);
             unanswered = true;
             servingDirectly = true;
         } else {
@@ -171,7 +171,7 @@ final class RequestGate extends ChannelDuplexHandler {
     /** The decoder is about to read bytes of a request. */
     void onReceiving() {
         if (!receiving) {
-            account.resetDelay();
+            account.setAwaitsResponse(false);
             receiving = true;
             unanswered = true;
         }
@@ -185,6 +185,7 @@ final class RequestGate extends ChannelDuplexHandler {
     void onReceived(boolean broken) {
         receiving = false;
         lastRequest |= broken;
+        account.setAwaitsResponse(unanswered);
         if (lastRequest && !unanswered) {
             context.executor().execute(context::close);
         }
@@ -193,6 +194,7 @@ final class RequestGate extends ChannelDuplexHandler {
     private void onAnswered() {
         unanswered = false;
         servingDirectly = false;
+        account.setAwaitsResponse(false);
         // A close with unread input would reset the connection, and could destroy the response.
         if (lastRequest && !receiving) {
             context.close();

@@ -114,7 +114,7 @@ final class ResponseQueue extends ChannelOutboundHandlerAdapter {
 
     private void awaitClient(ChannelFuture sent) {
         if (timeout.isEmpty() && context.channel().isOpen()) {
-            account.resetDelay();
+            account.setHasUnreadOutput(true);
             timeout = Optional.of(context.executor().schedule(account::close, timeoutMillis, TimeUnit.MILLISECONDS));
         }
         boolean isLast = writes.isEmpty();
@@ -135,7 +135,10 @@ final class ResponseQueue extends ChannelOutboundHandlerAdapter {
     }
 
     private void cancelTimeout() {
-        timeout.ifPresent(timer -> timer.cancel(false));
+        timeout.ifPresent(timer -> {
+ timer.cancel(false);
+ account.setHasUnreadOutput(false);
+});
         timeout = Optional.empty();
     }
 

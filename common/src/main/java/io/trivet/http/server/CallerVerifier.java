@@ -19,9 +19,10 @@ final class CallerVerifier {
     /** The field of a refusal that names the owner of a valid token without a user. */
     static final String SUBJECT = "subject";
 
+    static final long RECHECK_MILLIS = 1_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(CallerVerifier.class);
     private static final long TIMEOUT_SECONDS = 10;
-    private static final long RECHECK_MILLIS = 1_000;
 
     private final Vertx vertx;
     private final Authenticator authenticator;

@@ -76,7 +76,7 @@ final class FastExchange {
     }
 
     private Future<ApiResponse> callEndpoint(Caller caller) {
-        connection.trust();
+        connection.trust(caller.user().name());
         caller.requireRole();
         ApiRequest checked = new ApiRequest(
                 request.headers(),

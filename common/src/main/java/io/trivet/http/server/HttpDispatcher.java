@@ -62,9 +62,16 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     /** Calls the endpoint for a request that has passed all checks. A request for keys waits for its turn first. */
     Future<ApiResponse> serve(Route route, ApiRequest request, ClientConnection connection) {
         Future<ApiResponse> response = route.kind() == Route.Kind.DATA && !route.isLongPoll(request.query())
-                ? queue.run(route.endpoint(), request, connection::isOpen)
+                ? queue.run(queued -> serveAfterQueue(route, queued), request, connection::isOpen)
                 : route.endpoint().serve(request);
         return response.map(served -> requireKeyCheck(route, request, served));
+    }
+
+    /** The caller may have lost its access during a long wait. */
+    private Future<ApiResponse> serveAfterQueue(Route route, ApiRequest request) {
+        return request.waiting().queuedMillis() < CallerVerifier.RECHECK_MILLIS
+                ? route.endpoint().serve(request)
+                : callers.recheck(request.caller()).compose(allowed -> route.endpoint().serve(request));
     }
 
     /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */

@@ -66,10 +66,11 @@ final class HttpExchange {
         }
         identified.onComplete(result -> {
             connection.resume();
+            connection.onClose(() -> {});
             if (result.failed()) {
                 fail(result.cause());
             } else if (connection.isOpen()) {
-                connection.trust();
+                connection.trust(result.result().user().name());
                 caller = Optional.of(result.result());
                 audit.ifPresent(entry -> entry.setCaller(result.result()));
                 next.run();

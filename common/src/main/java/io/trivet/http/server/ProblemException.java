@@ -17,6 +17,9 @@ public final class ProblemException extends RuntimeException {
     private final List<ApiResponse.Header> headers;
     private final JsonObject fields;
 
+    /** Kept for an exception that is sent many times. Threads that race here compute the same bytes. */
+    private volatile byte[] body;
+
     private ProblemException(ProblemType type, String detail, List<ApiResponse.Header> headers, JsonObject fields) {
         super(detail, null, false, false);
         this.type = type;
@@ -66,8 +69,10 @@ public final class ProblemException extends RuntimeException {
     }
 
     public ApiResponse toResponse() {
-        ApiResponse response = ApiResponse.of(type.status())
-                .body("application/problem+json", toJson().toBuffer().getBytes());
+        if (body == null) {
+            body = toJson().toBuffer().getBytes();
+        }
+        ApiResponse response = ApiResponse.of(type.status()).body("application/problem+json", body);
         headers.forEach(header -> response.withHeader(header.name(), header.value()));
         return type.status() == 503 ? response.withHeader(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS) : response;
     }

@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import io.trivet.core.data.KeyState;
 import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -98,6 +99,9 @@ final class RequestBodyReader {
             int room = chunked || size + more <= MIN_BUFFER_BYTES
                     ? Math.min(maxLength, Math.max(Math.max(MIN_BUFFER_BYTES, size + more), 2 * size))
                     : maxLength;
+            if (room > KeyState.Content.LARGE_BYTES && !connection.userMayHold(room - bytes.length)) {
+                throw memory.overloaded();
+            }
             memory.checkRoom(bytes.length, room - bytes.length);
             bytes = Arrays.copyOf(bytes, room);
         }

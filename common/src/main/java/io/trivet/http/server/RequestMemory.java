@@ -20,6 +20,11 @@ public final class RequestMemory {
     /** Requests above this size are bulk work, which has a lower priority than single values. */
     private static final int BULK_BYTES = 3 << 20;
 
+    /** One instance, because an overloaded node has no time to encode the same text again. */
+    private static final ProblemException OVERLOADED = new ProblemException(
+            ProblemType.OVERLOADED,
+            "This node is overloaded. Nothing was changed. Retry in a second, or use another node.");
+
     private final MemoryBudget memory;
     private final ConnectionBudget connections;
     private final AtomicLong refused = new AtomicLong();
@@ -43,9 +48,7 @@ public final class RequestMemory {
 
     public ProblemException overloaded() {
         refused.incrementAndGet();
-        return new ProblemException(
-                ProblemType.OVERLOADED,
-                "This node is overloaded. Nothing was changed. Retry in a second, or use another node.");
+        return OVERLOADED;
     }
 
     /** Throws if a request that holds {@code held} bytes may not grow by {@code more}. */

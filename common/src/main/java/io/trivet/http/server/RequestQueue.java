@@ -1,13 +1,12 @@
 package io.trivet.http.server;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeyState;
 import io.trivet.http.server.Route.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -32,14 +31,14 @@ public final class RequestQueue {
      */
     static final long PERIOD_MILLIS = 1_000;
 
-    private static final long SWEEP_MILLIS = 50;
+    private static final long WAKE_MILLIS = 100;
 
     private final Scheduler scheduler;
     private final AdaptiveRequestLimit limit;
     private final Size maxSize;
     private final ToLongFunction<ApiRequest> timeoutMillis;
     private final Supplier<ProblemException> overloaded;
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final Set<Waiting> waiting = new LinkedHashSet<>();
     private Period current = new Period();
     private Period previous = new Period();
     private long periodStart;
@@ -47,10 +46,10 @@ public final class RequestQueue {
     private int running;
     private int renewals;
     private boolean starting;
-    private boolean sweeping;
+    private boolean wakeScheduled;
 
-    /** The limits for the requests that wait. */
-    public record Size(int requests, long bytes) {}
+    /** The most requests that may run, the most that may wait, and the memory of those that wait. */
+    public record Size(int running, int waiting, long bytes) {}
 
     /**
      * @param isWanted false once the client has left
@@ -65,12 +64,11 @@ public final class RequestQueue {
 
     public RequestQueue(
             Scheduler scheduler,
-            AdaptiveRequestLimit limit,
             Size maxSize,
             ToLongFunction<ApiRequest> timeoutMillis,
             Supplier<ProblemException> overloaded) {
         this.scheduler = scheduler;
-        this.limit = limit;
+        this.limit = new AdaptiveRequestLimit(maxSize.running);
         this.maxSize = maxSize;
         this.timeoutMillis = timeoutMillis;
         this.overloaded = overloaded;
@@ -101,15 +99,24 @@ public final class RequestQueue {
         }
         // RequestMemory limits the large bodies.
         int bytes = BYTES_PER_REQUEST + Math.min(request.body().length, KeyState.Content.LARGE_BYTES);
-        if (waiting.size() >= maxSize.requests || waitingBytes + bytes > maxSize.bytes) {
+        if (waiting.size() >= maxSize.waiting || waitingBytes + bytes > maxSize.bytes) {
             return Future.failedFuture(overloaded.get());
         }
-        long since = scheduler.nowMillis();
-        Promise<Void> turn = Promise.promise();
-        waiting.add(new Waiting(since, timeoutMillis.applyAsLong(request), bytes, isWanted, turn));
+        long timeout = timeoutMillis.applyAsLong(request);
+        Waiting entry = new Waiting(scheduler.nowMillis(), timeout, bytes, isWanted, Promise.promise());
+        waiting.add(entry);
         waitingBytes += bytes;
-        sweepSoon();
-        return turn.future().compose(now -> start(endpoint, request.afterQueue(scheduler.nowMillis() - since)));
+        wakeLater();
+        Scheduler.Cancellable expiry = scheduler.schedule(maxWaitMillis(timeout), () -> dequeue(entry, false));
+        return entry.turn
+                .future()
+                .andThen(dequeued -> expiry.cancel())
+                .compose(turn -> start(endpoint, request.afterQueue(scheduler.nowMillis() - entry.since)));
+    }
+
+    /** A write that started just before its deadline would end with an unknown outcome, which is worse than a 503. */
+    private long maxWaitMillis(long timeout) {
+        return timeout - Math.max(timeout / 5, Math.min(timeout / 2, 3 * limit.averageMillis()));
     }
 
     /** Turns an exception into a failed future. */
@@ -117,15 +124,23 @@ public final class RequestQueue {
         return Future.succeededFuture(request).compose(endpoint::serve);
     }
 
+    /** Record only served operations. Timeouts on a partition without a quorum must not throttle the others. */
+    public void recordLatency(int leader, long millis) {
+        limit.record(leader, millis, recentlyStarted());
+    }
+
     private boolean hasFreeSlot() {
+        return recentlyStarted() < limit.current() && running < maxSize.running;
+    }
+
+    private int recentlyStarted() {
         long now = scheduler.nowMillis();
         if (now - periodStart >= PERIOD_MILLIS) {
             periodStart = now;
             previous = current;
             current = new Period();
         }
-        int recent = current.running + previous.running;
-        return recent < limit.update(now, recent) && running < limit.max();
+        return current.running + previous.running;
     }
 
     private Future<ApiResponse> start(Endpoint endpoint, ApiRequest request) {
@@ -147,43 +162,34 @@ public final class RequestQueue {
         starting = true;
         try {
             while (!waiting.isEmpty() && hasFreeSlot()) {
-                Waiting next = waiting.remove();
-                dequeue(next, isHopeless(next));
+                Waiting next = waiting.iterator().next();
+                boolean inTime = scheduler.nowMillis() - next.since <= maxWaitMillis(next.timeoutMillis);
+                dequeue(next, inTime && next.isWanted.getAsBoolean());
             }
         } finally {
             starting = false;
         }
     }
 
-    private void dequeue(Waiting next, boolean refuse) {
-        waitingBytes -= next.bytes;
-        if (refuse) {
-            next.turn.fail(overloaded.get());
+    private void dequeue(Waiting entry, boolean mayStart) {
+        waiting.remove(entry);
+        waitingBytes -= entry.bytes;
+        if (mayStart) {
+            entry.turn.complete();
         } else {
-            next.turn.complete();
+            entry.turn.fail(overloaded.get());
         }
     }
 
-    /** A write that started just before its deadline would end with an unknown outcome, which is worse than a 503. */
-    private boolean isHopeless(Waiting entry) {
-        long timeout = entry.timeoutMillis;
-        long needed = Math.max(timeout / 5, Math.min(timeout / 2, 3 * limit.averageMillis()));
-        return scheduler.nowMillis() - entry.since > timeout - needed || !entry.isWanted.getAsBoolean();
-    }
-
-    /** One timer serves the whole queue. It also starts requests while none finishes. */
-    private void sweepSoon() {
-        if (sweeping || waiting.isEmpty()) {
-            return;
+    /** Starts requests also while none finishes. */
+    private void wakeLater() {
+        if (!wakeScheduled && !waiting.isEmpty()) {
+            wakeScheduled = true;
+            scheduler.schedule(WAKE_MILLIS, () -> {
+                wakeScheduled = false;
+                startWaiting();
+                wakeLater();
+            });
         }
-        sweeping = true;
-        scheduler.schedule(SWEEP_MILLIS, () -> {
-            sweeping = false;
-            List<Waiting> hopeless = new ArrayList<>();
-            waiting.removeIf(entry -> isHopeless(entry) && hopeless.add(entry));
-            hopeless.forEach(entry -> dequeue(entry, true));
-            startWaiting();
-            sweepSoon();
-        });
     }
 }

@@ -56,12 +56,12 @@ class ConnectionLimiterTest {
     }
 
     @Test
-    void aNewcomerReplacesASilentStrangerButOnlyLoopbackReplacesAUser() {
+    void aNewcomerReplacesAnOldStrangerButOnlyLoopbackReplacesAUser() {
         List<ConnectionAccount> open = admitUpToTen("192.0.2.1");
         open.addAll(admitUpToTen("192.0.2.2"));
-        open.subList(0, 5).forEach(ConnectionAccount::trust);
+        open.subList(0, 5).forEach(account -> account.trust("ann"));
         ConnectionAccount user = newAccount();
-        user.trust();
+        user.trust("bob");
         ConnectionAccount late = newAccount();
         long later = System.nanoTime() + AFTER_GRACE;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests when a request starts, waits or is refused. */
 class RequestQueueTest {
-    private static final int LIMIT = AdaptiveRequestLimit.INITIAL_LIMIT;
+    private static final int LIMIT = AdaptiveRequestLimit.IDLE_LIMIT;
     private static final int PLACES = 10;
     private static final ProblemException OVERLOADED = new ProblemException(ProblemType.OVERLOADED, "overloaded");
 
@@ -29,8 +29,7 @@ class RequestQueueTest {
     private RequestQueue newQueue(int maxRequests) {
         return new RequestQueue(
                 scheduler,
-                new AdaptiveRequestLimit(maxRequests, 1, scheduler.nowMillis()),
-                new RequestQueue.Size(PLACES - 1, PLACES * RequestQueue.BYTES_PER_REQUEST),
+                new RequestQueue.Size(maxRequests, PLACES - 1, PLACES * RequestQueue.BYTES_PER_REQUEST),
                 request -> Long.parseLong(request.query().get("timeout").orElse("5000")),
                 () -> OVERLOADED);
     }
