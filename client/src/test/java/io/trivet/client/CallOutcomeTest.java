@@ -5,6 +5,7 @@ import static io.trivet.client.ScriptedNode.SILENCE;
 import static io.trivet.client.ScriptedNode.problem;
 import static io.trivet.client.ScriptedNode.status;
 import static io.trivet.client.ScriptedNode.sum;
+import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,12 +15,15 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallOutcomeTest extends ScriptedClientFixture {
     private static final String KEY = "Idempotency-Key";
@@ -70,11 +74,40 @@ class CallOutcomeTest extends ScriptedClientFixture {
     void adoptsTheClockOfTheCluster() {
         ScriptedNode node = node(request -> {
             request.response().putHeader("Date", "Sat, 01 Jan 2000 00:00:00 GMT");
-            long millis = UUID.fromString(request.getHeader(KEY)).getMostSignificantBits() >>> 16;
-            boolean ahead = millis > Instant.parse("2000-01-01T00:01:00Z").toEpochMilli();
+            boolean ahead =
+                    timeOfKey(request) > Instant.parse("2000-01-01T00:01:00Z").toEpochMilli();
             (ahead ? problem(400, "idempotency-key-from-the-future") : sum(1, "w1")).handle(request);
         });
         assertEquals(1, clientOf(node).increment("a", 1).await());
+    }
+
+    private static long timeOfKey(HttpServerRequest request) {
+        return UUID.fromString(request.getHeader(KEY)).getMostSignificantBits() >>> 16;
+    }
+
+    /** The second case is a client with a slow clock. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void followsAKeyThatIsAheadOnlyForOneCall(int nodeAheadSeconds) {
+        options.setLoadBalancer(true);
+        Instant date = Instant.now().plusSeconds(nodeAheadSeconds).truncatedTo(ChronoUnit.SECONDS);
+        long newest = date.toEpochMilli() + 300_000;
+        String tooOld = ScriptedNode.problemJson(400, "idempotency-key-too-old")
+                .put("newest_time_ms", newest)
+                .encode();
+        ScriptedNode node = node(
+                request -> {
+                    request.response().putHeader("Date", RFC_1123_DATE_TIME.format(date.atOffset(ZoneOffset.UTC)));
+                    status(400, tooOld).handle(request);
+                },
+                sum(1, "w1"));
+        TrivetClient client = clientOf(node);
+        client.increment("ahead", 1).await();
+        client.increment("other", 1).await();
+
+        assertTrue(timeOfKey(node.calls.get(1)) > newest);
+        long other = timeOfKey(node.calls.get(2));
+        assertTrue(date.toEpochMilli() <= other && other < newest, "Other keys get the node's time.");
     }
 
     @Test

@@ -72,8 +72,7 @@ final class BatchOperation<T> {
         // A read gets 413 if the response is full.
         boolean retry = lastAnswer.isRetryable() || lastAnswer.status() == 413;
         if (lastAnswer.rejectsIdempotencyKeyTime()) {
-            keys.onRejected(response, lastAnswer);
-            retry = certainty.renewKey();
+            retry = certainty.renewKey(keys.onRejected(response, lastAnswer));
         }
         if (!retry) {
             fail(lastAnswer);

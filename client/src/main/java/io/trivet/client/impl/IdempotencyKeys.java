@@ -2,6 +2,8 @@ package io.trivet.client.impl;
 
 import io.vertx.core.http.HttpHeaders;
 import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
@@ -21,7 +23,8 @@ final class IdempotencyKeys {
     private long high;
     private long low;
 
-    UUID next() {
+    /** @param leadMillis how far this one UUID is ahead of the cluster's time */
+    UUID next(long leadMillis) {
         if (random == null) {
             // Seeding is slow, and a client that only reads does not need it.
             random = new SplittableRandom(new SecureRandom().nextLong());
@@ -32,25 +35,35 @@ final class IdempotencyKeys {
             high = millis << 16 | 0x7000 | random.nextInt(0x1000);
             low = Long.MIN_VALUE | random.nextLong() & RANDOM_BITS;
         }
-        return new UUID(high, ++low);
+        return new UUID(high + (leadMillis << 16), ++low);
     }
 
     /** Adopts the node's time if it clearly differs. */
     void synchronize(NodeResponse response) {
-        NodeResponse.parseDate(response.headers().get(HttpHeaders.DATE)).ifPresent(date -> {
-            long offset = date.toEpochMilli() - System.currentTimeMillis();
+        dateOf(response).ifPresent(date -> {
+            long offset = date - System.currentTimeMillis();
             if (Math.abs(offset - offsetMillis) > TOLERANCE_MILLIS) {
                 offsetMillis = offset;
             }
         });
     }
 
-    /** Corrects the time after a rejection. On a hot key, the client must keep up with the fastest writer's clock. */
-    void onRejected(NodeResponse response, Problem problem) {
-        if (problem.fields().getValue("newest_time_ms") instanceof Long newest) {
-            offsetMillis = Math.max(offsetMillis, newest - System.currentTimeMillis());
-        } else {
+    /**
+     * Corrects the time after a rejection, and returns the lead that the rejected write needs. Other writes never get
+     * ahead of the node's time. Otherwise one key's writer could make all keys of this client reject correct UUIDs.
+     */
+    long onRejected(NodeResponse response, Problem problem) {
+        if (!(problem.fields().getValue("newest_time_ms") instanceof Long newest)) {
             synchronize(response);
+            return 0;
         }
+        long now = System.currentTimeMillis();
+        // On a hot key, even a delay within the tolerance is too much.
+        dateOf(response).ifPresent(date -> offsetMillis = Math.max(offsetMillis, Math.min(newest, date) - now));
+        return Math.max(0, newest + 1 - (now + offsetMillis));
+    }
+
+    private static Optional<Long> dateOf(NodeResponse response) {
+        return NodeResponse.parseDate(response.headers().get(HttpHeaders.DATE)).map(Instant::toEpochMilli);
     }
 }

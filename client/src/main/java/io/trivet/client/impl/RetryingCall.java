@@ -203,8 +203,8 @@ final class RetryingCall<T> {
             request.certainty.addDoubt();
         }
         if (problem.rejectsIdempotencyKeyTime()) {
-            client.keys().onRejected(response, problem);
-            if (open.isEmpty() && request.certainty.renewKey()) {
+            long leadMillis = client.keys().onRejected(response, problem);
+            if (open.isEmpty() && request.certainty.renewKey(leadMillis)) {
                 rejection = null;
                 deadline = callersDeadline;
                 failed.setProblem(problem);

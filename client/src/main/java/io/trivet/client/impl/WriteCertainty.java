@@ -12,6 +12,7 @@ final class WriteCertainty {
     private final boolean write;
     private final boolean keyed;
     private UUID key;
+    private long leadMillis;
     private boolean inDoubt;
 
     private WriteCertainty(boolean write, boolean keyed, UUID key) {
@@ -38,7 +39,7 @@ final class WriteCertainty {
     /** Returns the idempotency key, or null if the operation needs none. */
     String key(IdempotencyKeys keys) {
         if (keyed && key == null) {
-            key = keys.next();
+            key = keys.next(leadMillis);
         }
         return keyed ? key.toString() : null;
     }
@@ -51,10 +52,15 @@ final class WriteCertainty {
         return inDoubt;
     }
 
-    /** Discards the key if that is safe, and returns whether it did. No attempt may be in progress. */
-    boolean renewKey() {
+    /**
+     * Discards the key if that is safe, and returns whether it did. No attempt may be in progress.
+     *
+     * @param nextLeadMillis how far the next key must be ahead of the cluster's time
+     */
+    boolean renewKey(long nextLeadMillis) {
         if (!inDoubt) {
             key = null;
+            leadMillis = nextLeadMillis;
         }
         return !inDoubt;
     }
