@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class BehaviourDigestTest {
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("b42a68c685218cfd", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
+        assertEquals("18902e4504eb6456", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
     }
 
     @Test

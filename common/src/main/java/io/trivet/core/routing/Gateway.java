@@ -64,7 +64,7 @@ public final class Gateway {
 
     /** Runs an operation. The future completes by the deadline and never fails. */
     public Future<GatewayResult> submit(GatewayRequest operation) {
-        Optional<Reason> refusal = operation.id().flatMap(this::checkClientId);
+        Optional<Reason> refusal = operation.id().flatMap(clientId -> checkClientId(clientId, operation.key()));
         OperationId id = operation.id().orElseGet(() -> idClock.next(operation.key()));
         if (refusal.isPresent()) {
             return refused(id, refusal.get());
@@ -123,8 +123,8 @@ public final class Gateway {
         return map.isPresent() && workers.isUnavailable(map.get(), router.partition(key));
     }
 
-    private Optional<Reason> checkClientId(OperationId clientId) {
-        return RetrySafety.checkClientId(clientId, scheduler.wallClockMillis(), settings.ids());
+    private Optional<Reason> checkClientId(OperationId clientId, Bytes key) {
+        return RetrySafety.checkClientId(clientId, idClock.time(key), scheduler.wallClockMillis(), settings.ids());
     }
 
     private static Future<GatewayResult> refused(OperationId id, Reason reason) {

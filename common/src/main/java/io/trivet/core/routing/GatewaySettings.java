@@ -75,7 +75,7 @@ public record GatewaySettings(
      * The time limits for idempotency keys.
      *
      * @param retryHorizonMillis how long rows remember an id. Attempts are sent only during the first half.
-     * @param maxClientLeadMillis how far a client's id may be ahead of the gateway's wall clock
+     * @param maxClientLeadMillis how far a client's id may be ahead of the wall clock, or of its key's newest id
      */
     public record Ids(long retryHorizonMillis, long maxClientLeadMillis) {
         public static final Ids DEFAULTS = new Ids(60_000, 60_000);

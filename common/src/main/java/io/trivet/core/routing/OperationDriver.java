@@ -237,6 +237,8 @@ final class OperationDriver {
             retrySafety.takeNewId(newest);
             schedule(backoff.nextRetryDelayMillis(), () -> send(new Route(attempt.worker(), false)));
         } else {
+            // The gateway must accept the id with which the client follows this answer.
+            gateway.idClock.observe(operation.key(), newest.timeMillis());
             giveUp(Reason.ID_TOO_OLD, newest);
         }
     }

@@ -50,6 +50,13 @@ final class OperationIdClock {
         }
     }
 
+    /** Returns the wall clock's time, or that of the key's newest known id if it is later. */
+    long time(Bytes key) {
+        long now = scheduler.wallClockMillis();
+        long newest = keysAhead.getOrDefault(key, OperationId.NONE).timeMillis();
+        return Math.max(now, Math.min(newest, now + MAX_AHEAD_MILLIS));
+    }
+
     /** Returns an id that is not older than the key's newest known id. */
     OperationId next(Bytes key) {
         OperationId current = nextByWallClock();

@@ -32,16 +32,17 @@ final class RetrySafety {
     }
 
     /**
-     * Returns why a client's id must be rejected before anything is sent. Only the wall clock counts. If the lead
-     * were measured from earlier ids, a client could push a key's ids ever further ahead. Once that key was purged, all
-     * new keys of its partition would reject correct ids.
+     * Returns why a client's id must be rejected before anything is sent. The lead counts from the key's time.
+     * Otherwise no id would be both new enough for a key that a fast clock has written, and old enough for this check.
+     *
+     * @param keyMillis see {@link OperationIdClock#time}
      */
     static Optional<GatewayResult.Reason> checkClientId(
-            OperationId id, long wallClockMillis, GatewaySettings.Ids limits) {
+            OperationId id, long keyMillis, long wallClockMillis, GatewaySettings.Ids limits) {
         if (!id.isVersion7()) {
             return Optional.of(GatewayResult.Reason.ID_NOT_VERSION_7);
         }
-        if (id.timeMillis() > wallClockMillis + limits.maxClientLeadMillis()) {
+        if (id.timeMillis() > keyMillis + limits.maxClientLeadMillis()) {
             return Optional.of(GatewayResult.Reason.ID_FROM_THE_FUTURE);
         }
         boolean tooOld = wallClockMillis - id.timeMillis() > limits.retryWindowMillis();

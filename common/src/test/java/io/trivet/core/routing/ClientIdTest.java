@@ -62,10 +62,25 @@ class ClientIdTest {
     }
 
     @Test
-    void anIdThatIsAheadDoesNotAllowOneFurtherAhead() {
-        submitMadeAt(59_000);
-        answerWithNewestIdAt(59_000);
-        assertNotApplied(Reason.ID_FROM_THE_FUTURE, submitMadeAt(2 * 59_000));
+    void aClientMayFollowAFastClockForTheKeyThatRejectedIt() {
+        long now = fixture.scheduler.wallClockMillis();
+        Future<GatewayResult> rejected = submitMadeAt(0);
+        fixture.last().tooOld(OperationId.of(now + 300_000, 3, 4));
+        assertEquals(Reason.ID_TOO_OLD, ((GatewayResult.NotApplied) rejected.result()).reason());
+
+        GatewayRequest other = GatewayRequest.of(OTHER_KEY, PUT.action()).withId(OperationId.of(now + 300_001, 3, 4));
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, fixture.gateway.submit(other));
+        submitMadeAt(300_001);
+        fixture.assertSends(2);
+    }
+
+    @Test
+    void aClientCannotPushAKeyAheadWithoutLimit() {
+        for (long lead = 60_000; lead <= 21 * 60_000; lead += 60_000) {
+            submitMadeAt(lead);
+            answerWithNewestIdAt(lead);
+        }
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, submitMadeAt(21 * 60_000 + 1));
     }
 
     @Test

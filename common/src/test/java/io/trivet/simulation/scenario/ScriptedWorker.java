@@ -105,6 +105,10 @@ final class ScriptedWorker {
         return execute(0, key, new Operation.Action.Put(Bytes.EMPTY, "", Operation.Action.NO_TTL), idMillis);
     }
 
+    Future<OperationResponse> deleteWithIdAt(long idMillis, String key) {
+        return execute(0, key, new Operation.Action.Delete(), idMillis);
+    }
+
     Future<OperationResponse> get(String key) {
         return execute(0, key, new Operation.Action.Get());
     }

@@ -48,8 +48,8 @@ final class TombstonePurge {
 
     Future<Void> run() {
         return queue.enqueue(() -> queue.ensureKnown()
-                .compose(
-                        known -> isStillPurgeable() ? readAllReplicas(true) : postpone("the key or ballot has changed"))
+                .compose(known ->
+                        isStillPurgeable() ? readAllReplicas(true) : postpone("the row or ballot does not allow it"))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
                 .compose(raised -> purge()));
     }
@@ -57,9 +57,14 @@ final class TombstonePurge {
     private boolean isStillPurgeable() {
         boolean same = chosenRow
                 .row()
-                .filter(row -> row.isTombstone() && row.stamp().equals(stamp))
+                .filter(row -> row.isTombstone() && row.stamp().equals(stamp) && !hasIdFromTheFuture(row))
                 .isPresent();
         return same && !proposer.hasEnded() && isAllowed(leader, queue.key(), stamp);
+    }
+
+    /** All new keys of the partition would inherit such an id, and reject correct ids as too old. */
+    private boolean hasIdFromTheFuture(Row tombstone) {
+        return tombstone.state().recent().newestId().timeMillis() > leader.wallClockMillis();
     }
 
     private static Future<Void> postpone(String reason) {
