@@ -114,12 +114,24 @@ class NodeChoiceTest extends ScriptedClientFixture {
                 },
                 ScriptedNode.status(200, "{\"keys\":[]}"));
         clientOf(node).list("").await();
-        assertEquals(
-                connections,
-                node.calls.stream()
-                        .map(HttpServerRequest::connection)
-                        .distinct()
-                        .count());
+        assertEquals(connections, connectionsOf(node));
+    }
+
+    private static long connectionsOf(ScriptedNode node) {
+        return node.calls.stream().map(HttpServerRequest::connection).distinct().count();
+    }
+
+    @Test
+    void replacesAtMostTenConnectionsASecond() {
+        options.setLoadBalancer(true).setMaxConnections(1);
+        ScriptedNode node = node(ScriptedNode.problem(503, "unavailable"));
+        TrivetClient client = clientOf(node);
+        long start = System.nanoTime();
+        IntStream.range(0, 100).forEach(i -> client.get("a"));
+        awaitThat(() -> node.calls.size() >= 100);
+        long connections = connectionsOf(node);
+        long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+        assertTrue(connections <= 3 + millis / 100, connections + " connections in " + millis + " ms");
     }
 
     @Test

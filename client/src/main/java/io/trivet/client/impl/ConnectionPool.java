@@ -18,6 +18,9 @@ final class ConnectionPool {
     /** Nodes close idle connections after more than 30 s. A write that meets such a close would be in doubt. */
     private static final long MAX_IDLE_MILLIS = 25_000;
 
+    /** All nodes fail the calls for a partition without a quorum. A new connection for each call would flood them. */
+    private static final long MIN_CLOSE_INTERVAL_MILLIS = 100;
+
     private final NodeConnector connector;
     private final NodeAddress address;
     private final boolean loadBalancer;
@@ -26,6 +29,7 @@ final class ConnectionPool {
     private final ArrayDeque<Idle> idle = new ArrayDeque<>();
     private final Set<NodeExchange> waiting = new LinkedHashSet<>();
     private int connecting;
+    private long mayCloseAt;
     private boolean retired;
 
     private record Idle(HttpClientConnection connection, long since) {}
@@ -52,8 +56,10 @@ final class ConnectionPool {
 
     /** Behind a load balancer, only a new connection can get past a failing node. */
     void release(HttpClientConnection connection, NodeResponse response) {
-        if (response.headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)
-                || loadBalancer && response.isNodeFailure()) {
+        if (response.headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)) {
+            connection.close();
+        } else if (loadBalancer && response.isNodeFailure() && ResponseTimes.now() >= mayCloseAt) {
+            mayCloseAt = ResponseTimes.now() + MIN_CLOSE_INTERVAL_MILLIS;
             connection.close();
         } else {
             offer(connection);
