@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ class ScriptedLockTest extends ScriptedClientFixture {
     private volatile Handler<HttpServerRequest> onTicketRead = request -> succeed(request, 404);
     private volatile Handler<HttpServerRequest> onClaim = request -> succeed(request, 201);
     private volatile Handler<HttpServerRequest> onRenewal = request -> succeed(request, 200);
+    private volatile Handler<HttpServerRequest> onList = SILENCE;
     private final ScriptedNode node = node(this::answer);
 
     private void answer(HttpServerRequest request) {
@@ -33,8 +35,10 @@ class ScriptedLockTest extends ScriptedClientFixture {
             onRenewal.handle(request);
         } else if (line.matches("GET .*tickets")) {
             onTicketRead.handle(request);
-        } else if (line.matches("PUT .*holder.0")) {
+        } else if (line.matches("PUT .*holder%2E0")) {
             onClaim.handle(request);
+        } else if (line.equals("GET /v1/kv")) {
+            onList.handle(request);
         } else if (line.contains("/v1/kv/locks")) {
             succeed(request, 200);
         } else {
@@ -92,5 +96,23 @@ class ScriptedLockTest extends ScriptedClientFixture {
         };
         LockRequest request = clientOf(node).lock("a").request();
         assertTrue(request.lease().timeout(25, TimeUnit.SECONDS).await().isHeld());
+        assertEquals(3, claims.get());
+    }
+
+    @Test
+    void aWaiterBacksOffWhileListsHang() {
+        options.setTimeout(Duration.ofSeconds(3));
+        onTicketRead = request -> succeed(request, 200);
+        AtomicLong pauseNanos = new AtomicLong();
+        onClaim = request -> {
+            long claimedAt = System.nanoTime();
+            onList = first -> {
+                pauseNanos.accumulateAndGet(System.nanoTime() - claimedAt, Math::max);
+                onList = SILENCE;
+            };
+            problem(412, "precondition-failed").handle(request);
+        };
+        clientOf(node).lock("a").request();
+        awaitThat(() -> pauseNanos.get() > TimeUnit.MILLISECONDS.toNanos(300));
     }
 }

@@ -110,8 +110,10 @@ final class LockAcquisition implements LockRequest {
     }
 
     private void keepWaiting(String blocker) {
-        wakeAfter(queue.pauseMillis());
-        if (!queueing || woken) {
+        boolean atOnce = !queueing || woken;
+        // A pause that ended during the next attempt would start yet another attempt at once.
+        wakeAfter(atOnce ? WaiterQueue.REFRESH_MILLIS : queue.pauseMillis());
+        if (atOnce) {
             queueing = true;
             wake();
         } else if (!finished) {

@@ -15,7 +15,7 @@ final class WaiterQueue {
     /** A waiter must call {@link #predecessor} this often, which keeps the ticket key alive. */
     static final long REFRESH_MILLIS = 30_000;
 
-    private static final long RELIST_MILLIS = 100;
+    private static final long MAX_RELIST_MILLIS = 4_000;
     private static final Duration TICKET_TTL = Duration.ofMillis(4 * REFRESH_MILLIS);
 
     private final LockStore store;
@@ -23,7 +23,7 @@ final class WaiterQueue {
     private final Consumer<KeyLease> onJoined;
     private KeyLease place;
     private boolean first;
-    private boolean listFailed;
+    private int failedLists;
     private long refreshedAt;
 
     WaiterQueue(LockStore store, LockSpec spec, Consumer<KeyLease> onJoined) {
@@ -46,22 +46,25 @@ final class WaiterQueue {
                 .compose(queued -> first
                         ? Future.succeededFuture(Optional.empty())
                         : waiterAfter(place.key()).map(ahead -> {
-                            first = ahead.isEmpty() && !listFailed;
+                            first = ahead.isEmpty() && failedLists == 0;
                             return ahead;
                         }));
     }
 
     private Future<Optional<String>> waiterAfter(String key) {
         return store.firstKey(spec.waiterPrefix(), key)
-                .andThen(listed -> listFailed = listed.failed())
+                .andThen(listed -> failedLists = listed.failed() ? failedLists + 1 : 0)
                 .recover(cause -> LockStore.isTemporary(cause)
                         ? Future.succeededFuture(Optional.empty())
                         : Future.failedFuture(cause));
     }
 
-    /** Returns how long the waiter may rely on its watch. While lists fail, watches are likely to fail too. */
+    /**
+     * Returns how long the waiter may rely on its watch. While lists fail, watches are likely to fail too. The pause
+     * grows, because an overload may be the reason.
+     */
     long pauseMillis() {
-        return listFailed ? RELIST_MILLIS : REFRESH_MILLIS;
+        return failedLists == 0 ? REFRESH_MILLIS : ResponseTimes.backoffMillis(failedLists + 2, MAX_RELIST_MILLIS);
     }
 
     private Future<?> keepPlace() {
