@@ -59,7 +59,7 @@ final class LockCommand extends ClientCommand {
             names = "--kill-after",
             paramLabel = "TIME",
             converter = DurationArgument.class,
-            description = "The time between TERM and KILL, up to a fifth of the lease. Default: a tenth.")
+            description = "The time between TERM and KILL, up to a tenth of the lease. Default: a tenth.")
     private Duration killAfter;
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the lock's keys. Default: locks/.")
@@ -72,9 +72,12 @@ final class LockCommand extends ClientCommand {
         if (separator < 0 || separator >= arguments.size() - command.size()) {
             throw CliFailure.usage("Put -- before the command, so that trivet does not take the command's options.");
         }
-        // The client reports a loss a fifth of the lease before the next holder can start.
-        if (killAfter != null && killAfter.compareTo(leaseLength.dividedBy(5)) > 0) {
-            throw CliFailure.usage("--kill-after must be at most a fifth of --lease. Otherwise the next holder could"
+        // The client reports a loss a fifth of the lease before the next holder can start. Half of that time is
+        // left for stopping the processes, and for differences between the workers' clocks.
+        Duration maxKillAfter = leaseLength.dividedBy(10);
+        killAfter = killAfter == null ? maxKillAfter : killAfter;
+        if (killAfter.compareTo(maxKillAfter) > 0) {
+            throw CliFailure.usage("--kill-after must be at most a tenth of --lease. Otherwise the next holder could"
                     + " start while the command still runs. Use a longer lease.");
         }
         String owner = System.getProperty("user.name") + ", process "
@@ -123,7 +126,7 @@ final class LockCommand extends ClientCommand {
         CompletableFuture<Integer> exit = child.exitCode();
         CompletableFuture.anyOf(exit, lost).join();
         boolean held = lease.isHeld();
-        List<ProcessHandle> survivors = child.stop(killAfter == null ? leaseLength.dividedBy(10) : killAfter);
+        List<ProcessHandle> survivors = child.stop(killAfter);
         if (!held) {
             String outcome = survivors.isEmpty()
                     ? "The command has ended, and its work may be incomplete."

@@ -119,7 +119,7 @@ class CliKeysTest {
                 "list --limit 0",
                 "lock a true",
                 "lock a ls -- b",
-                "lock a --lease 3s --kill-after 601ms -- true",
+                "lock a --lease 3s --kill-after 301ms -- true",
                 "completion fish",
                 "certs",
                 "-o json"
