@@ -3,8 +3,6 @@ package io.trivet.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.PartitionHealth;
-import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.AddressLookup;
@@ -32,14 +30,14 @@ final class ClusterKeyListing implements KeyListing {
 
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
-    private final ClusterInfo cluster;
+    private final ClusterStateView cluster;
     private final AddressLookup directory;
     private final ListingLeaderSearch search;
 
     ClusterKeyListing(
             RpcEndpoint endpoint,
             Scheduler scheduler,
-            ClusterInfo cluster,
+            ClusterStateView cluster,
             AddressLookup directory,
             ListingLeaderSearch search) {
         this.endpoint = endpoint;
@@ -91,11 +89,9 @@ final class ClusterKeyListing implements KeyListing {
          * @param confirmedLeaders the results of a leader search by partition, which override the presumed leaders
          */
         void fetch(List<Integer> partitions, Map<Integer, Integer> confirmedLeaders) {
-            PartitionHealth health = cluster.partitionHealth(newestMap());
-            long unavailable = partitions.stream().filter(health::isUnavailable).count();
-            if (unavailable > 0) {
-                done.fail(new UnavailableException(
-                        "Cannot list keys: most replicas are down for " + unavailable + " of the partitions."));
+            ClusterMap map = newestMap();
+            if (partitions.stream().anyMatch(partition -> cluster.isUnavailable(map, partition))) {
+                done.fail(new UnavailableException("Cannot list keys: most replicas of a partition are down."));
                 return;
             }
             Map<String, List<Integer>> byAddress = new TreeMap<>();

@@ -15,6 +15,8 @@ import io.trivet.http.backend.UnavailableException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class ClusterKeyListingTest {
@@ -94,13 +96,23 @@ final class ClusterKeyListingTest {
     }
 
     @Test
+    void takesNoLockInAHealthyCluster() throws Exception {
+        fixture.leadAll();
+        synchronized (fixture.availability) {
+            assertFalse(CompletableFuture.supplyAsync(this::list)
+                    .get(10, TimeUnit.SECONDS)
+                    .failed());
+        }
+    }
+
+    @Test
     void failsAtOnceWithoutAQuorum() {
         fixture.availability.start(fixture.maps);
         fixture.workers.get(0).freeze(60_000);
         fixture.workers.get(1).freeze(60_000);
         fixture.network.advance(7_000);
         assertEquals(
-                "Cannot list keys: most replicas are down for 6 of the partitions.",
+                "Cannot list keys: most replicas of a partition are down.",
                 assertInstanceOf(UnavailableException.class, list().cause()).getMessage());
     }
 
