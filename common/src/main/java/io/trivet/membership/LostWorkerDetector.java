@@ -22,6 +22,9 @@ import java.util.function.Predicate;
 public final class LostWorkerDetector {
     private static final long TICK_MILLIS = 500;
 
+    /** A node that has started alone looks for a cluster to merge with every 5 s. This allows for two tries. */
+    private static final long MERGE_MILLIS = 12_000;
+
     private final NodeList nodeList;
     private final Scheduler scheduler;
     private final FailureDetector detector;
@@ -43,10 +46,17 @@ public final class LostWorkerDetector {
     public synchronized void start(ClusterMapTracker maps) {
         scheduler.schedule(TICK_MILLIS, () -> start(maps));
         detector.tick(scheduler.nowMillis());
-        if (nodeList.snapshot().nodes().isEmpty()) {
+        if (isJoining()) {
             detector.onNotJoined(scheduler.nowMillis());
         }
         maps.newest().ifPresent(this::update);
+    }
+
+    /** A node that is alone hears only its own heartbeat. */
+    private boolean isJoining() {
+        List<NodeInfo> nodes = nodeList.snapshot().nodes();
+        return nodes.isEmpty()
+                || nodes.size() == 1 && scheduler.nowMillis() - nodes.get(0).firstSeenMillis() < MERGE_MILLIS;
     }
 
     private void update(ClusterMap map) {

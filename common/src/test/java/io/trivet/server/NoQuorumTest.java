@@ -206,10 +206,10 @@ final class NoQuorumTest {
     }
 
     @Test
-    void aSlowStartDoesNotCountAsSilenceOfTheOthers() {
+    void aSlowStartOrAStartAloneDoesNotCountAsSilenceOfTheOthers() {
         network.advance(2 * DOWN_AFTER);
         localNode.nodeList().onHeartbeat(MembershipSamples.controller(localNode, "c1", 0));
-        network.advance(2 * HEARTBEAT_INTERVAL);
+        network.advance(2 * DOWN_AFTER);
         assertAvailable();
         network.advance(DOWN_AFTER);
         assertUnavailable();
