@@ -1,6 +1,5 @@
 package io.trivet.http;
 
-import io.trivet.http.server.RequestQueue;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.AdminClient;
@@ -13,6 +12,7 @@ import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
+import io.trivet.http.server.RequestQueue;
 import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueClassifier;
@@ -68,13 +68,13 @@ public final class HttpApi {
     }
 
     /** Reports the latency of each served operation to the queue. */
-    private static Backend.Operations timed(
-            Backend.Operations operations, Scheduler scheduler, RequestQueue queue) {
+    private static Backend.Operations timed(Backend.Operations operations, Scheduler scheduler, RequestQueue queue) {
         return operation -> {
             long start = scheduler.nowMillis();
             return operations.submit(operation).onSuccess(result -> {
                 // Large values are slow even without overload, and they have their own queue.
-                if (result instanceof GatewayResult.Served served && operation.action().largeBytes() == 0) {
+                if (result instanceof GatewayResult.Served served
+                        && operation.action().largeBytes() == 0) {
                     queue.recordLatency(served.worker(), scheduler.nowMillis() - start);
                 }
             });

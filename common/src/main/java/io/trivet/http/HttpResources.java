@@ -108,8 +108,12 @@ public final class HttpResources {
         int maxWaiting = settings.capacity().connections() * 3 / 4;
         RequestQueue queue = new RequestQueue(
                 scheduler,
-                new RequestQueue.Size(Math.max(1, settings.capacity().requests() / loops), maxWaiting / loops, clients.limit() / QUEUE_DIVISOR / loops),
-                request -> RequestFieldParser.timeoutMillis(request.query(), settings.timeouts().requestMillis()),
+                new RequestQueue.Size(
+                        Math.max(1, settings.capacity().requests() / loops),
+                        maxWaiting / loops,
+                        clients.limit() / QUEUE_DIVISOR / loops),
+                request -> RequestFieldParser.timeoutMillis(
+                        request.query(), settings.timeouts().requestMillis()),
                 requestMemory::overloaded);
         queues.add(queue);
         return queue;

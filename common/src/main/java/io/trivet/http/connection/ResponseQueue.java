@@ -136,9 +136,9 @@ final class ResponseQueue extends ChannelOutboundHandlerAdapter {
 
     private void cancelTimeout() {
         timeout.ifPresent(timer -> {
- timer.cancel(false);
- account.setHasUnreadOutput(false);
-});
+            timer.cancel(false);
+            account.setHasUnreadOutput(false);
+        });
         timeout = Optional.empty();
     }
 

@@ -1,8 +1,8 @@
 package io.trivet.http.server;
 
+import io.trivet.core.routing.GatewaySettings;
 import java.util.HashMap;
 import java.util.Map;
-import io.trivet.core.routing.GatewaySettings;
 
 /**
  * Decides how many requests of one event loop the cluster works on at a time. More would only wait inside the cluster,

@@ -71,7 +71,8 @@ public final class HttpDispatcher implements Handler<HttpServerRequest> {
     private Future<ApiResponse> serveAfterQueue(Route route, ApiRequest request) {
         return request.waiting().queuedMillis() < CallerVerifier.RECHECK_MILLIS
                 ? route.endpoint().serve(request)
-                : callers.recheck(request.caller()).compose(allowed -> route.endpoint().serve(request));
+                : callers.recheck(request.caller())
+                        .compose(allowed -> route.endpoint().serve(request));
     }
 
     /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */

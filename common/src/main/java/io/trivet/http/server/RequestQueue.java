@@ -1,12 +1,12 @@
 package io.trivet.http.server;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeyState;
 import io.trivet.http.server.Route.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -31,6 +31,13 @@ public final class RequestQueue {
      */
     static final long PERIOD_MILLIS = 1_000;
 
+    /**
+     * A full queue shows that waiting does not slow the clients down. The same number of requests must then be refused
+     * with any queue, and a long one only adds delay and garbage collections. So the queue stays this short until it
+     * has refused nothing for a period.
+     */
+    static final int MAX_WAITING_IN_FLOOD = 128;
+
     private static final long WAKE_MILLIS = 100;
 
     private final Scheduler scheduler;
@@ -42,6 +49,7 @@ public final class RequestQueue {
     private Period current = new Period();
     private Period previous = new Period();
     private long periodStart;
+    private long floodEnd;
     private long waitingBytes;
     private int running;
     private int renewals;
@@ -73,6 +81,7 @@ public final class RequestQueue {
         this.timeoutMillis = timeoutMillis;
         this.overloaded = overloaded;
         this.periodStart = scheduler.nowMillis();
+        this.floodEnd = periodStart;
     }
 
     /** Another thread may see an older value, as with {@link #waiting} and {@link #limit}. */
@@ -99,11 +108,14 @@ public final class RequestQueue {
         }
         // RequestMemory limits the large bodies.
         int bytes = BYTES_PER_REQUEST + Math.min(request.body().length, KeyState.Content.LARGE_BYTES);
-        if (waiting.size() >= maxSize.waiting || waitingBytes + bytes > maxSize.bytes) {
+        long now = scheduler.nowMillis();
+        int places = now < floodEnd ? Math.min(MAX_WAITING_IN_FLOOD, maxSize.waiting) : maxSize.waiting;
+        if (waiting.size() >= places || waitingBytes + bytes > maxSize.bytes) {
+            floodEnd = now + PERIOD_MILLIS;
             return Future.failedFuture(overloaded.get());
         }
         long timeout = timeoutMillis.applyAsLong(request);
-        Waiting entry = new Waiting(scheduler.nowMillis(), timeout, bytes, isWanted, Promise.promise());
+        Waiting entry = new Waiting(now, timeout, bytes, isWanted, Promise.promise());
         waiting.add(entry);
         waitingBytes += bytes;
         wakeLater();

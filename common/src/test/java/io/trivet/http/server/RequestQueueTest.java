@@ -24,12 +24,12 @@ class RequestQueueTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private final List<ApiRequest> started = new ArrayList<>();
     private final List<Promise<ApiResponse>> results = new ArrayList<>();
-    private RequestQueue queue = newQueue(LIMIT);
+    private RequestQueue queue = newQueue(LIMIT, PLACES);
 
-    private RequestQueue newQueue(int maxRequests) {
+    private RequestQueue newQueue(int maxRequests, int places) {
         return new RequestQueue(
                 scheduler,
-                new RequestQueue.Size(maxRequests, PLACES - 1, PLACES * RequestQueue.BYTES_PER_REQUEST),
+                new RequestQueue.Size(maxRequests, places - 1, (long) places * RequestQueue.BYTES_PER_REQUEST),
                 request -> Long.parseLong(request.query().get("timeout").orElse("5000")),
                 () -> OVERLOADED);
     }
@@ -112,6 +112,18 @@ class RequestQueueTest {
     }
 
     @Test
+    void aFloodKeepsTheQueueShortUntilItEnds() {
+        queue = newQueue(LIMIT, 2 * RequestQueue.MAX_WAITING_IN_FLOOD);
+        takeAllSlots();
+        IntStream.range(0, 2 * RequestQueue.MAX_WAITING_IN_FLOOD).forEach(i -> submit(""));
+        IntStream.range(0, LIMIT).forEach(i -> results.get(i).complete());
+
+        assertSame(OVERLOADED, submit("").cause());
+        scheduler.advance(RequestQueue.PERIOD_MILLIS);
+        assertFalse(submit("").isComplete());
+    }
+
+    @Test
     void aRequestWhoseClientHasLeftNeverStarts() {
         takeAllSlots();
         queue.run(this::serve, request("", 0), () -> false);
@@ -131,7 +143,7 @@ class RequestQueueTest {
 
     @Test
     void stuckRequestsGiveUpTheirSlots() {
-        queue = newQueue(2 * LIMIT);
+        queue = newQueue(2 * LIMIT, PLACES);
         takeAllSlots();
         submit("");
 
