@@ -56,12 +56,13 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             "MAX_CONNECTIONS",
             SettingType.integer(1, 1_000_000),
             "4096",
-            "The maximum number of HTTP connections. A further one replaces a stranger's, or is closed."
+            "The maximum number of HTTP connections."
+                    + " A further one replaces an unauthenticated one, or is closed."
                     + " With HTTPS it is capped at 16 for each MiB of heap.");
     private static final Setting<Optional<Integer>> MAX_CONNECTIONS_PER_ADDRESS = Setting.optional(
             "MAX_CONNECTIONS_PER_ADDRESS",
             SettingType.integer(1, 1_000_000),
-            "How many connections one IP address may hold; further ones are closed."
+            "How many connections one IP address may hold, with the same rule for further ones."
                     + " The default is half of `MAX_CONNECTIONS`. Loopback addresses are exempt."
                     + " Raise it if all clients come through one proxy.");
     private static final Setting<Duration> REQUEST_TIMEOUT =
