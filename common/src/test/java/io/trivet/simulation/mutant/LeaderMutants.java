@@ -79,7 +79,7 @@ final class LeaderMutants {
                     in("BallotRenewal").remove("!wiped &&")),
             Mutant.of(
                     "R15: packed rows survive a cache invalidation",
-                    4_000,
+                    Scenario.PACKED_ROW,
                     in("KeyCache").remove("packed.clear();")),
             Mutant.of(
                     "S1: a sync continues under the next ballot",

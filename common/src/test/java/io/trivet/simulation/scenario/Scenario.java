@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 public enum Scenario {
     STALE_CONFIRMATION(Scenario::staleConfirmation),
     LATE_PROMISES(Scenario::latePromises),
+    PACKED_ROW(Scenario::packedRow),
     PAUSED_SYNC(Scenario::pausedSync),
     REPLACED_PROCESS(Scenario::replacedProcess),
     ACCEPT_BEFORE_PREPARE(Scenario::acceptBeforePrepare),
@@ -87,6 +88,30 @@ public enum Scenario {
         cluster.hold(message -> message.isResponse(ReplicaResponse.Promised.class));
         Future<OperationResponse> read = cluster.worker(A).get("k");
         cluster.change(cluster.config().withNextEpoch(), A, A);
+        return checkStaleRead(written, read, "old");
+    }
+
+    /**
+     * A has evicted a key into its packed rows. Unnoticed by A, B becomes leader with C and writes that key. A then
+     * renews its ballot and learns of B's ballot. It must forget the packed row too.
+     */
+    private static Optional<String> packedRow() {
+        ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
+        cluster.lead(A);
+        cluster.worker(A).put("k", "old");
+        cluster.run(50);
+        for (int i = 0; i <= cluster.settings().limits().cachedKeys(); i++) {
+            cluster.worker(A).get("other" + i);
+        }
+        cluster.run(50);
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.lead(B);
+        Future<OperationResponse> written = cluster.worker(B).put("k", "new");
+        cluster.run(50);
+        cluster.drop(message -> false);
+        cluster.change(cluster.config().withNextEpoch(), A, A);
+        Future<OperationResponse> read = cluster.worker(A).get("k");
+        cluster.run(50);
         return checkStaleRead(written, read, "old");
     }
 
