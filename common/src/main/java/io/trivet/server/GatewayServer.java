@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.HttpResources;
 import io.trivet.http.NodeTelemetry;
+import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.secure.Https;
 import io.trivet.membership.ClusterMembership;
@@ -203,7 +204,11 @@ public final class GatewayServer {
                         .orElse(0),
                 (reads, millis) -> search.find(
                         newestMap(), partitions().limit(reads).boxed().toList(), millis));
-        health.addReadinessCheck("cluster", () -> membership.notReadyReason().or(warmUp::notReadyReason));
+        health.addReadinessCheck("cluster", membership::notReadyReason);
+        health.addReadinessCheck(
+                ReadinessMonitor.WARM_UP_CHECK,
+                () -> warmUp.notReadyReason()
+                        .filter(reason -> membership.notReadyReason().isEmpty()));
         warmUp.start();
     }
 

@@ -30,6 +30,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
+    volatile String readinessCheck = "map";
     volatile boolean listable = true;
     volatile Optional<RuntimeException> failure = Optional.empty();
     private final InMemoryWorkers workers;
@@ -99,7 +100,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Report ready() {
-        return new Report(List.of(new Check("map", ready, ready ? "" : "No map has been seen yet.")));
+        return new Report(List.of(new Check(readinessCheck, ready, ready ? "" : "No map has been seen yet.")));
     }
 
     @Override

@@ -9,6 +9,9 @@ import java.util.Optional;
  * learn of no changes, and a load balancer redirects only new connections.
  */
 public final class ReadinessMonitor {
+    /** A node that fails only this check is slow, but it serves all requests. So it keeps its clients. */
+    public static final String WARM_UP_CHECK = "warm-up";
+
     private static final long CHECK_INTERVAL_MILLIS = 250;
 
     /**
@@ -36,7 +39,7 @@ public final class ReadinessMonitor {
 
     private void check() {
         scheduler.schedule(CHECK_INTERVAL_MILLIS, this::check);
-        failedChecks = telemetry.ready().isHealthy() ? 0 : failedChecks + 1;
+        failedChecks = failedCheck().isEmpty() ? 0 : failedChecks + 1;
         refusal().ifPresent(hub::endAll);
     }
 
@@ -45,10 +48,14 @@ public final class ReadinessMonitor {
         if (failedChecks <= MAX_FAILED_CHECKS) {
             return Optional.empty();
         }
-        return telemetry.ready().checks().stream()
-                .filter(check -> !check.healthy())
-                .findFirst()
+        return failedCheck()
                 .map(check -> "This node reports no changes, because it is not ready (" + check.text()
                         + "). Retry later, or use another node.");
+    }
+
+    private Optional<TelemetrySource.Check> failedCheck() {
+        return telemetry.ready().checks().stream()
+                .filter(check -> !check.healthy() && !check.name().equals(WARM_UP_CHECK))
+                .findFirst();
     }
 }
