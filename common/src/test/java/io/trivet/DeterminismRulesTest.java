@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.trivet.fixture.core.AllowedCalls;
+import io.trivet.samples.core.AllowedCalls;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the product against {@link DeterminismRules}, and shows that each rule can fail. */
 final class DeterminismRulesTest {
-    private static final String FIXTURE = "io.trivet.fixture";
+    private static final String FIXTURE = "io.trivet.samples";
 
     private static final JavaClasses PRODUCT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -1,5 +1,7 @@
 package io.trivet.membership;
 
+import io.trivet.core.topology.NodeHealth;
+
 /**
  * Classifies a node as up, suspect or down by the time since its last heartbeat.
  *

@@ -1,5 +1,6 @@
 package io.trivet.membership;
 
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.ClusterHealth;

@@ -14,7 +14,7 @@ import io.trivet.membership.ActiveControllerElection;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetector;
 import io.trivet.membership.LostWorkerDetector;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.Heartbeat;

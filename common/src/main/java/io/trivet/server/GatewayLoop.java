@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;

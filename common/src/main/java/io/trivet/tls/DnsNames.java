@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 
 /** Reads the DNS names of a certificate. Case does not matter, and a wildcard matches only itself. */
 public final class DnsNames {
+    /** Marks a certificate as a node's, unless the settings choose another name. */
+    public static final String DEFAULT_NODE_NAME = "node.trivet.internal";
+
     private static final Integer DNS_NAME_TYPE = 2;
 
     private DnsNames() {}

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.Vertx;
@@ -41,7 +40,7 @@ final class NodeAuthenticationTest {
     private static boolean isOpen(String host, JsonObject json, Map<String, String> environment)
             throws TimeoutException {
         AuthSettings settings =
-                AuthSettings.read(Configuration.read(json.put("NAME", "w1"), environment, ServerSettings.groupsWith()));
+                AuthSettings.read(Configuration.read(json, environment, List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
         NodeAuthentication node = new NodeAuthentication(VERTX, settings, Optional.empty());
         node.start(host, false).await(20, TimeUnit.SECONDS);
         return node.authenticator().authenticate(new Credentials.None()).succeeded();

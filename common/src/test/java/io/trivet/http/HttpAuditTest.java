@@ -15,7 +15,7 @@ import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.oidc.OidcVerifier;
 import io.trivet.oidc.TestOidcProvider;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.memory.MemoryBudget;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

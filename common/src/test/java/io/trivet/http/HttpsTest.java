@@ -11,21 +11,17 @@ import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;
 import io.trivet.http.secure.Https;
-import io.trivet.server.ServerSettings;
-import io.trivet.settings.Configuration;
 import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.HttpsSettings.ClientCertificates;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -175,24 +171,6 @@ class HttpsTest extends HttpsFixture {
         assertThrows(
                 InvalidSettingsException.class,
                 () -> new Https(new HttpsSettings(files, ClientCertificates.OPTIONAL), 1, handshakeTimeout, 1));
-    }
-
-    @Test
-    void settingsReachTheUrlsTheAccessRulesAndTheLimits() {
-        JsonObject json = new JsonObject()
-                .put("NAME", "w1")
-                .put("HTTP_CLIENT_CERTS", "required")
-                .put("MAX_CONNECTIONS", 1_000_000);
-        assertThrows(
-                InvalidSettingsException.class, () -> Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
-
-        ServerSettings settings = ServerSettings.read(
-                Configuration.read(json.put("HTTP_CERTS", "certs"), Map.of(), ServerSettings.groupsWith()));
-
-        assertEquals("https://127.0.0.1:1", settings.http().url(1));
-        assertTrue(settings.api().access().certificateRequired());
-        assertTrue(
-                settings.api().capacity().connections() <= Runtime.getRuntime().maxMemory() >> 16);
     }
 
     @Test

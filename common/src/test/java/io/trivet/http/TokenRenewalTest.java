@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.auth.OidcSettings;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.NodeAuthentication;
 import io.trivet.auth.OidcNames;
@@ -10,7 +11,6 @@ import io.trivet.auth.UserEntry;
 import io.trivet.auth.UsersJson;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
-import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -40,8 +40,8 @@ final class TokenRenewalTest {
     void noRequestFails(@TempDir Path directory) throws IOException, TimeoutException {
         Path file = directory.resolve("users.json");
         write(file, "old");
-        JsonObject json = JsonObject.of("NAME", "w1", "USERS_FILE", file.toString());
-        AuthSettings settings = AuthSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
+        JsonObject json = JsonObject.of("USERS_FILE", file.toString());
+        AuthSettings settings = AuthSettings.read(Configuration.read(json, Map.of(), List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
         NodeAuthentication node = new NodeAuthentication(vertx, settings, Optional.empty());
         node.start("127.0.0.1", false).await(20, TimeUnit.SECONDS);
         try (HttpTestServer server =

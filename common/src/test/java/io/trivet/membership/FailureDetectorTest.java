@@ -2,6 +2,7 @@ package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.core.topology.NodeHealth;
 import org.junit.jupiter.api.Test;
 
 final class FailureDetectorTest {

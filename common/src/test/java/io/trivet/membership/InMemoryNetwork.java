@@ -1,6 +1,6 @@
 package io.trivet.membership;
 
-import io.trivet.simulation.world.VirtualTime;
+import io.trivet.fixture.VirtualTime;
 import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

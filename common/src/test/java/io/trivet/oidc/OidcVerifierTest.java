@@ -20,7 +20,7 @@ import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
-import io.trivet.simulation.world.VirtualTime;
+import io.trivet.fixture.VirtualTime;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -13,7 +13,7 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.Status;

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -74,5 +75,20 @@ final class ServerSettingsTest {
                 read(Map.of("TRIVET_NAME", "w1", "TRIVET_PUBLIC_URL", "https://kv.example/w1"))
                         .http()
                         .url(8001));
+    }
+
+    @Test
+    void httpsSettingsReachTheUrlsTheAccessRulesAndTheLimits() {
+        JsonObject json = JsonObject.of("NAME", "w1", "HTTP_CLIENT_CERTS", "required", "MAX_CONNECTIONS", 1_000_000);
+        assertThrows(
+                InvalidSettingsException.class, () -> Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
+
+        ServerSettings settings = ServerSettings.read(
+                Configuration.read(json.put("HTTP_CERTS", "certs"), Map.of(), ServerSettings.groupsWith()));
+
+        assertEquals("https://127.0.0.1:1", settings.http().url(1));
+        assertTrue(settings.api().access().certificateRequired());
+        assertTrue(
+                settings.api().capacity().connections() <= Runtime.getRuntime().maxMemory() >> 16);
     }
 }

@@ -3,7 +3,7 @@ package io.trivet.console;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -10,7 +10,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.Caller;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.json.JsonArray;

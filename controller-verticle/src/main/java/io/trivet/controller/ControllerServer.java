@@ -9,7 +9,7 @@ import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.StoreReport;

@@ -12,7 +12,7 @@ import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;

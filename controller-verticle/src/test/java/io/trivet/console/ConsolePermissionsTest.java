@@ -13,7 +13,7 @@ import io.trivet.membership.ProcessExit;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.NoLineages;
 import io.trivet.server.ServerSettings;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.settings.Configuration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -7,7 +7,7 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

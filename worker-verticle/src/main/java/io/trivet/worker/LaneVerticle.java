@@ -6,7 +6,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.GatewayLoop;
 import io.trivet.server.ServerMetrics;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.rpc.MessageBatch;

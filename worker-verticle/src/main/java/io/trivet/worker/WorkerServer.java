@@ -10,7 +10,7 @@ import io.trivet.server.AdminCommandHandler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
 import io.trivet.server.ServerStartup;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresLogin;

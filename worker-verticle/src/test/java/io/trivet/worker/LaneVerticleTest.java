@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.membership.ClusterMembership;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.settings.Configuration;
 import io.trivet.telemetry.Metrics;
 import io.trivet.worker.store.PostgresLogin;

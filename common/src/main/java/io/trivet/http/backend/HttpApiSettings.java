@@ -1,5 +1,6 @@
 package io.trivet.http.backend;
 
+import io.trivet.tls.DnsNames;
 import io.trivet.auth.AuthSettings;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
@@ -9,7 +10,6 @@ import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
-import io.trivet.transport.cluster.ClusterTlsSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,7 +172,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
     public record Access(
             AuthSettings auth, String nodeCertificateName, List<String> hosts, boolean certificateRequired) {
         public static final Access DEFAULTS =
-                new Access(AuthSettings.DEFAULTS, ClusterTlsSettings.DEFAULT.certificateName(), List.of());
+                new Access(AuthSettings.DEFAULTS, DnsNames.DEFAULT_NODE_NAME, List.of());
 
         public static final String ANY_HOST = "*";
 

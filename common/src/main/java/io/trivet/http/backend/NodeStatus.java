@@ -1,6 +1,6 @@
 package io.trivet.http.backend;
 
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import java.util.OptionalInt;
 
 /**

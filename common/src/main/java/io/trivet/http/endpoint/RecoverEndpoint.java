@@ -12,7 +12,7 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.JsonReader;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;

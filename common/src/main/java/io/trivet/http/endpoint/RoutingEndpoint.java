@@ -8,7 +8,7 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.membership.NodeHealth;
+import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;

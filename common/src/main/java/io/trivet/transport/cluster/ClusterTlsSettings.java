@@ -1,5 +1,6 @@
 package io.trivet.transport.cluster;
 
+import io.trivet.tls.DnsNames;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.settings.Setting;
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 public record ClusterTlsSettings(Optional<Path> certificates, String certificateName, boolean turnedOff) {
     public static final ClusterTlsSettings DEFAULT =
-            new ClusterTlsSettings(Optional.empty(), "node.trivet.internal", false);
+            new ClusterTlsSettings(Optional.empty(), DnsNames.DEFAULT_NODE_NAME, false);
 
     static final Setting<Optional<Path>> CLUSTER_CERTS = Setting.optional(
             "CLUSTER_CERTS",

@@ -3,7 +3,7 @@ package io.trivet.core.data;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.Allocation;
+import io.trivet.fixture.Allocation;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;

@@ -3,7 +3,7 @@ package io.trivet.core.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.Allocation;
+import io.trivet.fixture.Allocation;
 import io.trivet.core.data.Ballot;
 import java.util.Map;
 import java.util.Optional;

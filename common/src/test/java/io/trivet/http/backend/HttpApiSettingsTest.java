@@ -4,21 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.server.ServerSettings;
+import io.trivet.tls.DnsNames;
+import io.trivet.auth.AuthSettings;
+import io.trivet.settings.HttpListenerSettings;
+import java.util.List;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.json.JsonObject;
-import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests reading and validating the settings of the HTTP API. */
 class HttpApiSettingsTest {
     private static HttpApiSettings read(Map<String, String> environment) {
-        Map<String, String> named = new HashMap<>(environment);
-        named.put("TRIVET_NAME", "w1");
-        return ServerSettings.read(Configuration.read(new JsonObject(), named, ServerSettings.groupsWith()))
-                .api();
+        Configuration configuration = Configuration.read(
+                new JsonObject(),
+                environment,
+                List.of(HttpApiSettings.GROUP, HttpListenerSettings.GROUP, AuthSettings.GROUP));
+        return HttpApiSettings.read(
+                configuration, HttpListenerSettings.read(configuration, "127.0.0.1"), DnsNames.DEFAULT_NODE_NAME);
     }
 
     @Test

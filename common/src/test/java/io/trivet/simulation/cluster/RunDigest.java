@@ -12,7 +12,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
-import io.trivet.simulation.world.VirtualTime;
+import io.trivet.fixture.VirtualTime;
 import io.trivet.transport.message.OperationCodec;
 import io.trivet.transport.message.ReplicaMessageCodec;
 import io.trivet.transport.message.WatchCodec;

@@ -1,8 +1,8 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.simulation.world.SimScheduler;
-import io.trivet.simulation.world.SimWallClock;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -12,7 +12,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.simulation.world.SimScheduler;
+import io.trivet.fixture.SimScheduler;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

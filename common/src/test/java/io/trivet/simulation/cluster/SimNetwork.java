@@ -1,6 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.simulation.world.VirtualTime;
+import io.trivet.fixture.VirtualTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
-import io.trivet.simulation.world.SimScheduler;
+import io.trivet.fixture.SimScheduler;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.simulation.world.SimWallClock;
+import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 

@@ -18,9 +18,9 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
-import io.trivet.simulation.world.SimScheduler;
+import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.world.SimStoreOptions;
-import io.trivet.simulation.world.SimWallClock;
+import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package io.trivet.simulation.world;
 
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import io.trivet.fixture.SimScheduler;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

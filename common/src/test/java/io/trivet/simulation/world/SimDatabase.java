@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import io.trivet.fixture.VirtualTime;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.DatabaseLineage;

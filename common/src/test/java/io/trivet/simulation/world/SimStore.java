@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import io.trivet.fixture.SimScheduler;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;

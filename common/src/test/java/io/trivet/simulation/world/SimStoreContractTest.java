@@ -1,5 +1,8 @@
 package io.trivet.simulation.world;
 
+import io.trivet.fixture.SimWallClock;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.VirtualTime;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.StorageScanContract;
 import io.vertx.core.Future;

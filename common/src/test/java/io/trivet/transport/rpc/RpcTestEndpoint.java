@@ -1,6 +1,6 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.simulation.world.SimScheduler;
+import io.trivet.fixture.SimScheduler;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcMetrics.Count;

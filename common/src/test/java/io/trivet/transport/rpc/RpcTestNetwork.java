@@ -1,6 +1,6 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.simulation.world.VirtualTime;
+import io.trivet.fixture.VirtualTime;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.Scheduler;
-import io.trivet.server.VertxScheduler;
+import io.trivet.scheduler.VertxScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

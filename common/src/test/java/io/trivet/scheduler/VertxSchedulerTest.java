@@ -1,4 +1,4 @@
-package io.trivet.server;
+package io.trivet.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

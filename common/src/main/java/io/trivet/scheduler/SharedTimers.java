@@ -1,4 +1,4 @@
-package io.trivet.server;
+package io.trivet.scheduler;
 
 import io.trivet.core.Scheduler.Cancellable;
 import io.vertx.core.Vertx;
