@@ -31,7 +31,7 @@
     <module>integrations/shared-data</module>
     <module>integrations/shedlock</module>
     <module>deploy/client-test</module>
-    <module>deploy/benchmark</module>
+    <module>testing/benchmark</module>
     <module>deploy/k8s-test</module>
   </modules>
 
@@ -379,7 +379,7 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- deploy/simulate uses this plugin to get the class path. -->
+          <!-- testing/simulate uses this plugin to get the class path. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>${maven-dependency-plugin.version}</version>
@@ -485,7 +485,7 @@
     <profile>
       <id>browser</id>
       <modules>
-        <module>deploy/browser</module>
+        <module>testing/browser-tests</module>
       </modules>
     </profile>
 

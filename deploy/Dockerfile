@@ -17,7 +17,7 @@ COPY integrations/junit5/pom.xml integrations/junit5/
 COPY integrations/shared-data/pom.xml integrations/shared-data/
 COPY integrations/shedlock/pom.xml integrations/shedlock/
 COPY deploy/client-test/pom.xml deploy/client-test/
-COPY deploy/benchmark/pom.xml deploy/benchmark/
+COPY testing/benchmark/pom.xml testing/benchmark/
 COPY deploy/k8s-test/pom.xml deploy/k8s-test/
 RUN mvn -B -q -pl deploy -am package -DskipTests
 COPY common/src common/src

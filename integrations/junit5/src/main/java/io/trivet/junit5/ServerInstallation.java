@@ -98,7 +98,7 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
             options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Dtrivet.archive=" + archive));
         }
         ProcessBuilder builder = java(
-                options, "io.trivet.deploy.local.TestKitServer", cache.home().toString());
+                options, "io.trivet.local.TestKitServer", cache.home().toString());
         if (!realistic) {
             // The nodes inherit this option. Most tests are too short for the optimizing compiler to pay off.
             builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
@@ -110,8 +110,8 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
     private void createClassArchive(Path directory) throws IOException {
         Process process = java(
                         List.of("-XX:ArchiveClassesAtExit=" + directory.resolve(ARCHIVE)),
-                        "io.trivet.deploy.local.NodeLauncher",
-                        "io.trivet.deploy.local.ClassArchiveVerticle")
+                        "io.trivet.server.NodeMain",
+                        "io.trivet.local.ClassArchiveVerticle")
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
         process.onExit()

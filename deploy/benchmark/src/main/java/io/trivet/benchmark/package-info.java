@@ -1,2 +1,0 @@
-/** The command {@code deploy/bench}. Start with {@link io.trivet.benchmark.Benchmark}. */
-package io.trivet.benchmark;

@@ -1,0 +1,30 @@
+package io.trivet.distribution;
+
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Launcher;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+
+/**
+ * The {@code vertx} command, with a failing exit code if the verticle does not start. The standard command exits with
+ * 0, which a supervisor would take for success.
+ */
+public final class VertxCli extends Launcher {
+    /** The same code that {@code VertxApplication} uses. */
+    static final int EXIT_DEPLOYMENT_FAILED = 15;
+
+    public static void main(String[] arguments) {
+        new VertxCli().dispatch(arguments);
+    }
+
+    /** Vert.x falls back to NIO on platforms without a native transport. */
+    @Override
+    public void beforeStartingVertx(VertxOptions options) {
+        options.setPreferNativeTransport(true);
+    }
+
+    @Override
+    public void handleDeployFailed(Vertx vertx, String verticle, DeploymentOptions options, Throwable cause) {
+        vertx.close().onComplete(closed -> System.exit(EXIT_DEPLOYMENT_FAILED));
+    }
+}

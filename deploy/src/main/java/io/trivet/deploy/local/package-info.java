@@ -1,5 +1,0 @@
-/**
- * The {@code deploy/local} command, which runs a whole cluster on one machine. Each command finds the cluster's
- * processes through files in its data directory. Start with {@link io.trivet.deploy.local.LocalCli}.
- */
-package io.trivet.deploy.local;

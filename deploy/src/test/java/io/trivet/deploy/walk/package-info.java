@@ -1,5 +1,0 @@
-/**
- * Fault tests on clusters of real processes. Start reading at {@code WalkTest} for scripted faults (deploy/walk), or at
- * {@code ChaosRun} for random faults (deploy/chaos).
- */
-package io.trivet.deploy.walk;

@@ -1,0 +1,204 @@
+package io.trivet.local;
+
+import io.trivet.certs.AtomicFiles;
+import io.trivet.local.tools.UserError;
+import io.trivet.postgres.FileTrees;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The directory of a local cluster. It holds the spec, a lock file and one subdirectory for each process. */
+public record ClusterDirectory(Path path) {
+    /** The disk space for an empty database, its write-ahead log and the log files. */
+    static final long NEW_WORKER_MEGABYTES = 100;
+
+    static final long RESTART_MEGABYTES = 20;
+    static final String BUSY_MESSAGE = "Another command is running";
+
+    private static final String SPEC_FILE = "cluster.json";
+    private static final String LOCK_FILE = "lock";
+    private static final String SETTINGS_FILE = "settings.json";
+    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w/.,:=@%+-]+");
+
+    public static Path defaultPath() {
+        if (System.getProperty("user.name").equals("root")) {
+            // PostgreSQL runs as another user, who cannot enter root's home directory.
+            return Path.of("/var/lib/trivet");
+        }
+        return Optional.ofNullable(System.getenv("XDG_DATA_HOME"))
+                .filter(value -> !value.isBlank())
+                .map(Path::of)
+                .orElse(Path.of(System.getProperty("user.home"), ".local", "share"))
+                .resolve("trivet");
+    }
+
+    /** Resolves symbolic links, even before the directory exists, because processes are recognized by this path. */
+    static ClusterDirectory at(Path path) {
+        return new ClusterDirectory(canonical(path.toAbsolutePath().normalize()));
+    }
+
+    private static Path canonical(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException missing) {
+            return canonical(path.getParent()).resolve(path.getFileName());
+        }
+    }
+
+    /** Returns the {@code --data} option that selects this directory, or an empty string for the default directory. */
+    String dataOption() {
+        return equals(at(defaultPath())) ? "" : dataOption(path);
+    }
+
+    static String dataOption(Path path) {
+        return " --data " + quoteForShell(path);
+    }
+
+    static String quoteForShell(Path path) {
+        String text = path.toString();
+        return SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    Path resolve(String processName) {
+        return path.resolve(processName);
+    }
+
+    Optional<ClusterSpec> findSpec() {
+        Path file = path.resolve(SPEC_FILE);
+        try {
+            return Files.exists(file)
+                    ? Optional.of(ClusterSpec.fromJson(new JsonObject(Files.readString(file))))
+                    : Optional.empty();
+        } catch (IOException | DecodeException | NullPointerException | ClassCastException e) {
+            throw new UserError("Cannot read " + file + " (" + e + ").");
+        }
+    }
+
+    ClusterSpec readSpec() {
+        return findSpec()
+                .orElseThrow(() -> new UserError("There is no cluster in " + path
+                        + ". Start one with 'up', or select another directory with --data."));
+    }
+
+    /** Returns the settings that the user adds. An object under a node's name applies only to that node. */
+    JsonObject extraSettings(NodeSpec node) {
+        Path file = settingsFile();
+        try {
+            JsonObject all = Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
+            JsonObject shared = new JsonObject();
+            all.stream()
+                    .filter(entry -> !(entry.getValue() instanceof JsonObject))
+                    .forEach(entry -> shared.put(entry.getKey(), entry.getValue()));
+            return all.getValue(node.name()) instanceof JsonObject own ? shared.mergeIn(own) : shared;
+        } catch (IOException | DecodeException e) {
+            throw new UserError("Cannot read a JSON object from " + file + " (" + e.getMessage() + ").");
+        }
+    }
+
+    Path settingsFile() {
+        return path.resolve(SETTINGS_FILE);
+    }
+
+    void writeSpec(ClusterSpec spec) {
+        writeAtomically(path.resolve(SPEC_FILE), spec.toJson());
+    }
+
+    static void writeAtomically(Path file, JsonObject json) {
+        writeAtomically(file, json.encodePrettily());
+    }
+
+    /** Writes a file that only its owner can read. Even a power failure cannot leave it half written. */
+    static void writeAtomically(Path file, String text) {
+        try {
+            AtomicFiles.replace(file, text + "\n", "rw-------");
+        } catch (IOException e) {
+            throw new UserError("Cannot write " + file + " (" + e + ").");
+        }
+    }
+
+    /** Deletes all files of a worker and of its PostgreSQL server. Both must be stopped. */
+    void deleteWorker(NodeSpec worker) {
+        for (Path directory : List.of(resolve(worker.name()), resolve(worker.postgresName()))) {
+            try {
+                FileTrees.delete(directory);
+            } catch (IOException e) {
+                throw new UserError("Cannot delete all files in " + directory + " (" + e + ").");
+            }
+        }
+    }
+
+    /** Creates the directory, or verifies that it is empty or holds a cluster. */
+    void createOrVerify() {
+        try {
+            boolean isNew = !Files.exists(path);
+            Files.createDirectories(path);
+            if (isNew) {
+                // PostgreSQL may run as another user and must reach its subdirectory.
+                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+            try (Stream<Path> files = Files.list(path)) {
+                if (findSpec().isEmpty()
+                        && files.anyMatch(file -> !file.endsWith(LOCK_FILE) && !file.endsWith(SETTINGS_FILE))) {
+                    throw new UserError(path
+                            + " is not empty and does not contain a cluster. Choose another directory with --data.");
+                }
+            }
+        } catch (FileAlreadyExistsException e) {
+            throw new UserError(e.getFile() + " is not a directory. Choose another path with --data.");
+        } catch (IOException e) {
+            throw new UserError("Cannot use " + path + " (" + e + "). Choose another directory with --data.");
+        }
+    }
+
+    /** Runs the action while no other command can change the cluster. Fails if the lock is taken. */
+    void withLock(Runnable action) {
+        if (!tryWithLock(action)) {
+            throw new UserError(BUSY_MESSAGE + " on the cluster in " + path + ". Try again when it has finished.");
+        }
+    }
+
+    /** Returns false without running the action if the lock is taken. A command that crashes releases the lock. */
+    boolean tryWithLock(Runnable action) {
+        try (FileChannel file =
+                FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            boolean acquired = tryLock(file);
+            if (acquired) {
+                action.run();
+            }
+            return acquired;
+        } catch (IOException e) {
+            throw new UserError("Cannot write to " + path + " (" + e + ").");
+        }
+    }
+
+    private static boolean tryLock(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    void checkFreeSpace(long megabytes) {
+        try {
+            long free = Files.getFileStore(path).getUsableSpace() >> 20;
+            if (free < megabytes) {
+                throw new UserError("Not enough disk space in " + path + ": " + free + " MB free, " + megabytes
+                        + " MB needed. Free some space, or choose another directory with --data.");
+            }
+        } catch (IOException e) {
+            throw new UserError("Cannot check the disk space in " + path + " (" + e + ").");
+        }
+    }
+}

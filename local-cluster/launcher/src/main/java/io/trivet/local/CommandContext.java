@@ -1,0 +1,65 @@
+package io.trivet.local;
+
+import io.trivet.local.tools.Cancellation;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.local.tools.Terminal;
+import io.trivet.local.tools.UserError;
+import java.util.List;
+
+/** Gives a running command access to its options, the terminal and the cluster. */
+record CommandContext(
+        LocalOptions options,
+        String program,
+        Terminal terminal,
+        Cancellation cancellation,
+        NodeCommandLine nodeCommandLine) {
+    ClusterDirectory directory() {
+        return ClusterDirectory.at(options.data().orElseGet(ClusterDirectory::defaultPath));
+    }
+
+    /** Reads the spec on every call, because another command may have added or removed workers. */
+    LocalCluster cluster() {
+        return cluster(directory().readSpec());
+    }
+
+    LocalCluster cluster(ClusterSpec spec) {
+        return new LocalCluster(directory(), spec, nodeCommandLine);
+    }
+
+    ClusterApiClient apiClient() {
+        return new ClusterApiClient(cluster());
+    }
+
+    ClusterStarter starter(LocalCluster cluster) {
+        return new ClusterStarter(cluster, terminal, cancellation);
+    }
+
+    /** Returns a complete command line for this cluster, which the user can copy. */
+    String commandLine(String arguments) {
+        return options.commandPrefix(program) + " " + arguments;
+    }
+
+    /** Returns the {@link #commandLine} in quotes, for use within a sentence. */
+    String hint(String arguments) {
+        return "'" + commandLine(arguments) + "'";
+    }
+
+    List<NodeSpec> namedWorkers() {
+        return options.names().stream().distinct().map(this::worker).toList();
+    }
+
+    NodeSpec worker(String name) {
+        List<NodeSpec> workers = directory().readSpec().workerNodes();
+        return workers.stream()
+                .filter(worker -> worker.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> UserError.usage(
+                        "Unknown worker '" + name + "'. This cluster has " + NodeSpec.joinNames(workers, ", ") + "."));
+    }
+
+    void checkPortsFree(List<NodeSpec> nodes, String advice) {
+        for (NodeSpec node : nodes) {
+            node.ports().forEach(port -> LocalPorts.checkFree(port, node.name(), advice, cancellation));
+        }
+    }
+}

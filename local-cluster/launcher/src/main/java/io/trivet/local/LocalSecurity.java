@@ -1,0 +1,151 @@
+package io.trivet.local;
+
+import io.trivet.auth.StoredToken;
+import io.trivet.auth.UserEntry;
+import io.trivet.auth.UserRole;
+import io.trivet.certs.CertsCommand;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.local.tools.UserError;
+import io.trivet.local.users.UsersCommand;
+import io.trivet.local.users.UsersFileEditor;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/** Creates the certificates, the users file and the operator's token of a local cluster, and gives access to it. */
+final class LocalSecurity {
+    private static final String OPERATOR = "local";
+    private static final Duration TOKEN_LIFETIME = Duration.ofDays(365);
+    private static final Duration RENEW_WITHIN = Duration.ofDays(30);
+
+    private final TlsMode mode;
+    private final Path certificates;
+    private final Path authorities;
+    private final Path usersFile;
+    private final Path tokenFile;
+    private HttpAccess access;
+
+    LocalSecurity(ClusterDirectory directory, TlsMode mode) {
+        this.mode = mode;
+        this.certificates = directory.path().resolve("certs");
+        this.authorities = certificates.resolve("ca.crt");
+        this.usersFile = directory.path().resolve("users.json");
+        this.tokenFile = directory.path().resolve("token");
+    }
+
+    /** Creates the certificates that are missing, and renews those that expire soon. */
+    void prepareCertificates(List<NodeSpec> nodes) {
+        if (mode != TlsMode.OFF) {
+            List<String> arguments = new ArrayList<>(
+                    List.of("create", "--out=" + certificates, "--renew-within=" + RENEW_WITHIN.toDays()));
+            nodes.forEach(node -> arguments.add(node.name()));
+            run(new CommandLine(new CertsCommand()), arguments);
+        }
+    }
+
+    /** Issues a token, unless the saved token belongs to an operator and does not expire soon. Other users are kept. */
+    void prepareToken() {
+        if (!mode.usesHttps()) {
+            return;
+        }
+        List<UserEntry> users = Files.exists(usersFile) ? new UsersFileEditor(usersFile).read() : List.of();
+        if (Files.exists(tokenFile) && isLastingOperatorToken(readToken(), users)) {
+            return;
+        }
+        boolean exists = users.stream().anyMatch(entry -> entry.user().name().equals(OPERATOR));
+        List<String> arguments = new ArrayList<>(exists ? List.of("token") : List.of("add", "--role=operator"));
+        arguments.addAll(List.of(OPERATOR, "--file=" + usersFile, "--expires=" + TOKEN_LIFETIME.toDays() + "d"));
+        ClusterDirectory.writeAtomically(tokenFile, run(UsersCommand.commandLine(), arguments));
+    }
+
+    private static boolean isLastingOperatorToken(String token, List<UserEntry> users) {
+        StoredToken wanted = StoredToken.of(token, Instant.now().plus(RENEW_WITHIN));
+        return users.stream()
+                .filter(entry -> entry.user().role() == UserRole.OPERATOR)
+                .flatMap(entry -> entry.tokens().stream())
+                .anyMatch(stored -> stored.sha256().equals(wanted.sha256())
+                        && stored.expires().isAfter(wanted.expires()));
+    }
+
+    /** Runs a command in this JVM, and returns its standard output. */
+    private static String run(CommandLine command, List<String> arguments) {
+        StringWriter output = new StringWriter();
+        StringWriter errors = new StringWriter();
+        command.setOut(new PrintWriter(output)).setErr(new PrintWriter(errors));
+        if (command.execute(arguments.toArray(String[]::new)) != 0) {
+            throw new UserError("deploy/" + command.getCommandName() + " failed: "
+                    + errors.toString().strip());
+        }
+        return output.toString().strip();
+    }
+
+    JsonObject settings(NodeSpec node) {
+        String own = certificates.resolve(node.name()).toString();
+        return switch (mode) {
+            case OFF -> new JsonObject();
+            case CLUSTER -> JsonObject.of("CLUSTER_CERTS", own);
+            case ALL -> JsonObject.of("CLUSTER_CERTS", own, "HTTP_CERTS", own, "USERS_FILE", usersFile.toString());
+        };
+    }
+
+    /** Reads the files at the first call, so that you can stop a cluster whose files are missing. */
+    synchronized HttpAccess access() {
+        if (access == null) {
+            access = mode.usesHttps()
+                    ? HttpAccess.of(Optional.of(authorities), Optional.of(readToken()))
+                    : HttpAccess.PLAIN;
+        }
+        return access;
+    }
+
+    private String readToken() {
+        try {
+            return Files.readString(tokenFile).lines().findFirst().orElse("").strip();
+        } catch (IOException e) {
+            throw unusableToken("Cannot read the token (" + e + ").");
+        }
+    }
+
+    /** Returns the authority's file and the token, if clients need them. */
+    JsonObject clientCredentials() {
+        return mode.usesHttps() ? JsonObject.of("ca", authorities.toString(), "token", readToken()) : new JsonObject();
+    }
+
+    UserError unusableToken(String reason) {
+        return new UserError(reason + " Put an operator's token into " + tokenFile
+                + ", or get a new token with 'down' and then 'up --secure'.");
+    }
+
+    /** Returns the start of a command that the user can copy. It does not show the token. */
+    String curlCommand() {
+        return mode.usesHttps()
+                ? "curl --cacert %s --oauth2-bearer \"$(cat %s)\""
+                        .formatted(
+                                ClusterDirectory.quoteForShell(authorities), ClusterDirectory.quoteForShell(tokenFile))
+                : "curl";
+    }
+
+    /** Returns a paragraph for the welcome text. */
+    String describe() {
+        return switch (mode) {
+            case OFF -> "";
+            case CLUSTER -> "\nThe nodes use TLS with each other. Clients use plain HTTP, without a token.\n";
+            case ALL -> """
+
+                    The nodes use TLS with each other. Clients need HTTPS and a token.
+                      Authority:        %s (browsers do not know it, and warn)
+                      Operator's token: %s
+                      Users:            %s (change them with deploy/users)
+                    """.formatted(authorities, tokenFile, usersFile);
+        };
+    }
+}

@@ -1,0 +1,48 @@
+package io.trivet.local;
+
+import io.trivet.local.tools.LocalPorts;
+import java.util.List;
+
+/** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
+record NodeSpec(Role role, int number, int httpPort, boolean https) {
+    enum Role {
+        CONTROLLER,
+        WORKER
+    }
+
+    // With the default HTTP ports, both offsets stay below the operating system's ephemeral port range.
+    private static final int CLUSTER_PORT_OFFSET = 10_000;
+    static final int POSTGRES_PORT_OFFSET = 20_000;
+
+    static String joinNames(List<NodeSpec> nodes, String separator) {
+        return String.join(separator, nodes.stream().map(NodeSpec::name).toList());
+    }
+
+    String name() {
+        return (isWorker() ? "w" : "c") + number;
+    }
+
+    String postgresName() {
+        return "pg" + number;
+    }
+
+    boolean isWorker() {
+        return role == Role.WORKER;
+    }
+
+    int clusterPort() {
+        return httpPort + CLUSTER_PORT_OFFSET;
+    }
+
+    int postgresPort() {
+        return httpPort + POSTGRES_PORT_OFFSET;
+    }
+
+    List<Integer> ports() {
+        return isWorker() ? List.of(httpPort, clusterPort(), postgresPort()) : List.of(httpPort, clusterPort());
+    }
+
+    String url() {
+        return LocalPorts.url(https, httpPort);
+    }
+}

@@ -1,0 +1,85 @@
+package io.trivet.local;
+
+import io.trivet.controller.ControllerVerticle;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.settings.SettingGroup;
+import io.trivet.worker.WorkerVerticle;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The cluster that a test has asked for.
+ *
+ * @param controllers zero for a single worker, which then needs a database that is already bootstrapped
+ * @param realistic whether to keep the settings that only make a test slower
+ */
+record TestKitSpec(int workers, int controllers, boolean realistic, boolean secure, JsonObject settings) {
+    private static final int FEW_PARTITIONS = 16;
+
+    static TestKitSpec fromJson(JsonObject json) {
+        return new TestKitSpec(
+                json.getInteger("workers"),
+                json.getInteger("controllers"),
+                json.getBoolean("realistic"),
+                json.getBoolean("secure", false),
+                json.getJsonObject("settings"));
+    }
+
+    ClusterSpec onPort(int port) {
+        return new ClusterSpec(
+                ClusterSpec.Workers.first(workers), Math.max(1, controllers), port, secure ? TlsMode.ALL : TlsMode.OFF);
+    }
+
+    TestKitSpec withController() {
+        return new TestKitSpec(workers, 1, realistic, secure, settings);
+    }
+
+    Optional<String> token() {
+        return Optional.ofNullable(settings.getString("TOKEN"));
+    }
+
+    /** Differs between two single workers if the controller would bootstrap their databases differently. */
+    String bootstrapId() {
+        Map<String, Object> relevant = new TreeMap<>(settings.getMap());
+        relevant.keySet().removeIf(name -> !isOnlyForOtherRole(name, true));
+        return Integer.toHexString(Objects.hash(realistic, relevant.toString()));
+    }
+
+    Map<String, String> postgresSettings() {
+        return realistic ? Map.of() : Map.of("fsync", "off", "shared_buffers", "32MB");
+    }
+
+    /** Returns the settings that differ from those of {@code deploy/local}. */
+    JsonObject nodeSettings(NodeSpec node) {
+        // A worker keeps its replicas during a fault, so that the cluster heals quickly.
+        JsonObject json = new JsonObject().put("REPLACE_AFTER", "5m");
+        if (controllers == 0) {
+            json.put("SEED_NODES", LocalPorts.HOST + ":" + node.clusterPort());
+        }
+        if (!realistic && node.isWorker()) {
+            json.put("POSTGRES_ALLOW_DATA_LOSS", true);
+        } else if (!realistic) {
+            json.put("PARTITIONS", FEW_PARTITIONS);
+        }
+        settings.stream()
+                .filter(setting -> !isOnlyForOtherRole(setting.getKey(), node.isWorker()))
+                .forEach(setting -> json.put(setting.getKey(), setting.getValue()));
+        return json;
+    }
+
+    /** Returns false for an unknown name, so that the node reports it. */
+    private static boolean isOnlyForOtherRole(String name, boolean isWorker) {
+        return isKnown(name, !isWorker) && !isKnown(name, isWorker);
+    }
+
+    private static boolean isKnown(String name, boolean byWorker) {
+        List<SettingGroup> groups = byWorker ? WorkerVerticle.settings() : ControllerVerticle.settings();
+        return groups.stream()
+                .flatMap(group -> group.settings().stream())
+                .anyMatch(setting -> setting.name().equals(name));
+    }
+}

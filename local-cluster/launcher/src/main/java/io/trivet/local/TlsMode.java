@@ -1,0 +1,37 @@
+package io.trivet.local;
+
+import io.trivet.local.tools.UserError;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The value of {@code --tls}: the ports of a local cluster that use TLS. */
+public enum TlsMode {
+    OFF("off"),
+    CLUSTER("cluster ports"),
+    ALL("cluster ports, and HTTPS with a token");
+
+    private final String description;
+
+    TlsMode(String description) {
+        this.description = description;
+    }
+
+    public static TlsMode parse(String text) {
+        return Stream.of(values())
+                .filter(mode -> mode.text().equals(text))
+                .findFirst()
+                .orElseThrow(() -> UserError.usage("--tls needs off, cluster or all, not '" + text + "'."));
+    }
+
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public String description() {
+        return description;
+    }
+
+    boolean usesHttps() {
+        return this == ALL;
+    }
+}

@@ -1,0 +1,86 @@
+package io.trivet.local.faults;
+
+import io.trivet.local.LocalCli;
+import io.trivet.local.LocalCluster;
+import io.trivet.local.tools.Cancellation;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Runs the {@code deploy/local} commands that the console may request, and keeps a short history. Thread-safe. */
+final class FaultActions {
+    private static final int HISTORY_SIZE = 50;
+    private static final int MAX_ATTEMPTS = 120;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+
+    private final Path dataDirectory;
+    private final Deque<JsonObject> history = new ArrayDeque<>();
+
+    /** An allowed command with the name of its process. No allowed command deletes data. */
+    record Action(String command, Optional<String> name) {
+        private static final Set<String> PROCESS_COMMANDS = Set.of("pause", "unpause", "kill", "start");
+        /** Keeps a caller from passing an option as a name. */
+        private static final Pattern NAME = Pattern.compile("(?:c|w|pg)[1-9][0-9]?");
+
+        static Optional<Action> parse(JsonObject json) {
+            String command = String.valueOf(json.getValue("action"));
+            Optional<String> name = Optional.ofNullable(json.getValue("name")).map(Object::toString);
+            boolean allowed = name.isEmpty()
+                    ? command.equals("add")
+                    : PROCESS_COMMANDS.contains(command)
+                            && NAME.matcher(name.get()).matches();
+            return allowed ? Optional.of(new Action(command, name)) : Optional.empty();
+        }
+    }
+
+    FaultActions(Path dataDirectory) {
+        this.dataDirectory = dataDirectory;
+    }
+
+    LocalCli.Result run(Action action) {
+        List<String> arguments = new ArrayList<>(List.of("--data", dataDirectory.toString(), action.command()));
+        action.name().ifPresent(arguments::add);
+        record(action, "begun");
+        LocalCli.Result result = LocalCli.runCaptured(LocalCli.programName(), arguments);
+        // Adding a worker holds the cluster's lock for a while. Other buttons wait instead of failing.
+        for (int attempt = 1; attempt < MAX_ATTEMPTS && result.isBusy(); attempt++) {
+            Cancellation.sleepUncancellably(RETRY_INTERVAL);
+            result = LocalCli.runCaptured(LocalCli.programName(), arguments);
+        }
+        record(action, result.succeeded() ? "done" : "refused");
+        return result;
+    }
+
+    private synchronized void record(Action action, String event) {
+        history.addLast(new JsonObject()
+                .put("at", System.currentTimeMillis())
+                .put("action", action.command())
+                .put("name", action.name().orElse(""))
+                .put("what", event));
+        if (history.size() > HISTORY_SIZE) {
+            history.removeFirst();
+        }
+    }
+
+    /** Returns the state of every process and the recent actions, in the format that the console reads. */
+    JsonObject state() {
+        JsonArray processes = new JsonArray();
+        for (LocalCluster.ProcessState process : LocalCluster.processStates(dataDirectory)) {
+            String state = process.paused() ? "paused" : process.running() ? "running" : "ended";
+            processes.add(new JsonObject().put("name", process.name()).put("state", state));
+        }
+        return new JsonObject().put("parts", processes).put("history", copyHistory());
+    }
+
+    private synchronized JsonArray copyHistory() {
+        return new JsonArray(new ArrayList<>(history));
+    }
+}

@@ -1,0 +1,253 @@
+package io.trivet.local.users;
+
+import io.trivet.auth.KeyPrefixes;
+import io.trivet.auth.OidcNames;
+import io.trivet.auth.StoredToken;
+import io.trivet.auth.User;
+import io.trivet.auth.UserEntry;
+import io.trivet.auth.UserRole;
+import io.trivet.core.data.Bytes;
+import io.trivet.local.tools.UserError;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** The command {@code deploy/users}. A new token is alone on standard output, so that scripts can capture it. */
+@Command(
+        name = "users",
+        description = "Manages the users and tokens in the file that USERS_FILE names.",
+        synopsisSubcommandLabel = "COMMAND",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ${COMMAND-FULL-NAME} add ada --role operator",
+            "  ${COMMAND-FULL-NAME} add shop --role client --read shop/ --write shop/",
+            "  ${COMMAND-FULL-NAME} add --help"
+        })
+public final class UsersCommand {
+    /** Lets secret scanners recognize a leaked token. */
+    private static final String TOKEN_PREFIX = "trivet_";
+
+    private static final int TOKEN_BYTES = 32;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "The users file. Default: users.json.")
+    private Path file = Path.of("users.json");
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Shows this help.")
+    private boolean help;
+
+    public static void main(String[] arguments) {
+        System.exit(commandLine()
+                .setCommandName(System.getProperty("trivet.command", "users"))
+                .execute(arguments));
+    }
+
+    public static CommandLine commandLine() {
+        return new CommandLine(new UsersCommand())
+                .setExpandAtFiles(false)
+                .setExecutionExceptionHandler((failure, command, parsed) -> {
+                    if (failure instanceof UserError error) {
+                        command.getErr().println(error.getMessage());
+                        return error.exitCode();
+                    } else if (failure instanceof IllegalArgumentException) {
+                        command.getErr().println("Nothing was changed: " + failure.getMessage() + ".");
+                        return UserError.EXIT_USAGE;
+                    }
+                    throw failure;
+                });
+    }
+
+    @Command(description = "Adds a user, and prints the user's first token.")
+    void add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
+        UserEntry entry = options.toEntry();
+        if (options.noToken || !entry.oidc().equals(OidcNames.NONE)) {
+            editor().add(entry);
+        } else {
+            issue(expiry, token -> editor().add(entry.withTokens(List.of(token))));
+        }
+        note("Added " + describe(entry.user()) + ".");
+    }
+
+    @Command(description = "Prints a new token for a user. Earlier tokens stay valid.")
+    void token(@Parameters(paramLabel = "NAME") String name, @Mixin TokenExpiry expiry) {
+        issue(
+                expiry,
+                token -> editor().update(
+                                name,
+                                entry -> entry.withTokens(Stream.concat(entry.tokens().stream(), Stream.of(token))
+                                        .toList())));
+    }
+
+    @Command(description = "Revokes one token of a user.")
+    void revoke(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "TOKEN_ID", description = "The id that 'list' shows.") String id) {
+        editor().update(name, entry -> {
+            List<StoredToken> kept = new ArrayList<>(entry.tokens());
+            if (!kept.removeIf(token -> token.id().equals(id))) {
+                throw new UserError("The user '" + name + "' has no token with this id. Use 'list' to see the ids.");
+            }
+            return entry.withTokens(kept);
+        });
+        note("Revoked the token " + id + ". Give the new " + file + " to every node.");
+    }
+
+    @Command(description = "Removes a user with all tokens.")
+    void remove(@Parameters(paramLabel = "NAME") String name) {
+        editor().remove(name);
+        note("Removed " + name + ". Give the new " + file + " to every node.");
+    }
+
+    @Command(description = "Shows the users, their permissions and the ids of their tokens.")
+    void list() {
+        for (UserEntry entry : editor().read()) {
+            print(describe(entry.user()));
+            entry.commonName().ifPresent(name -> print("  certificate " + name));
+            entry.oidc().subjects().forEach(name -> print("  OIDC subject " + name));
+            entry.oidc().groups().forEach(name -> print("  OIDC group " + name));
+            entry.tokens().forEach(token -> print("  " + describe(token)));
+        }
+    }
+
+    private void issue(TokenExpiry expiry, Consumer<StoredToken> store) {
+        byte[] random = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(random);
+        String token = TOKEN_PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        StoredToken stored = StoredToken.of(token, expiry.toInstant());
+        store.accept(stored);
+        note("The " + describe(stored) + ". Save it now, because " + file + " has only its hash.");
+        print(token);
+    }
+
+    private static String describe(StoredToken token) {
+        return "token " + token.id() + (token.expires().isAfter(Instant.now()) ? " expires at " : " EXPIRED at ")
+                + token.expires();
+    }
+
+    private static String describe(User user) {
+        return "%s: %s, reads %s, writes %s"
+                .formatted(user.name(), user.role().text(), describe(user.read()), describe(user.write()));
+    }
+
+    private static String describe(KeyPrefixes keys) {
+        if (keys.covers(Bytes.EMPTY)) {
+            return "all keys";
+        }
+        return keys.equals(KeyPrefixes.NONE) ? "no keys" : "'" + String.join("' and '", keys.texts()) + "'";
+    }
+
+    private UsersFileEditor editor() {
+        return new UsersFileEditor(file);
+    }
+
+    private void print(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+
+    private void note(String line) {
+        spec.commandLine().getErr().println(line);
+    }
+
+    static final class NewUser {
+        @Parameters(paramLabel = "NAME")
+        private String name;
+
+        @Option(names = "--role", paramLabel = "ROLE", required = true, description = "client, viewer or operator.")
+        private String role;
+
+        @Option(names = "--read", paramLabel = "PREFIX", description = "Allows reading these keys; '' means all.")
+        private List<String> read;
+
+        @Option(names = "--write", paramLabel = "PREFIX", description = "Allows writing these keys, but not reading.")
+        private List<String> write;
+
+        @Option(names = "--common-name", paramLabel = "CN", description = "Accepts client certificates with this name.")
+        private Optional<String> commonName = Optional.empty();
+
+        @Option(
+                names = "--oidc-subject",
+                paramLabel = "SUBJECT",
+                description = "Accepts this subject of OIDC_ISSUER. Creates no token.")
+        private List<String> subjects = new ArrayList<>();
+
+        @Option(
+                names = "--oidc-group",
+                paramLabel = "GROUP",
+                description = "Accepts this group of OIDC_ISSUER. Creates no token.")
+        private List<String> groups = new ArrayList<>();
+
+        @Option(names = "--no-token", description = "Creates no token.")
+        private boolean noToken;
+
+        UserEntry toEntry() {
+            return new UserEntry(
+                    User.of(name, UserRole.parse(role), prefixes(read), prefixes(write)),
+                    List.of(),
+                    commonName,
+                    new OidcNames(subjects, groups));
+        }
+
+        private static Optional<List<String>> prefixes(List<String> given) {
+            if (given != null && given.stream().anyMatch(prefix -> prefix.endsWith("*"))) {
+                throw new IllegalArgumentException("prefixes have no wildcards; omit the *, and use '' for all keys");
+            }
+            return Optional.ofNullable(given);
+        }
+    }
+
+    static final class TokenExpiry {
+        private static final String RULE =
+                "--expires must be a number of days, such as 90d, or a future date as YYYY-MM-DD";
+
+        @Option(
+                names = "--expires",
+                paramLabel = "WHEN",
+                defaultValue = "90d",
+                description = "Days, or a date as YYYY-MM-DD. Default: ${DEFAULT-VALUE}.")
+        private String text;
+
+        Instant toInstant() {
+            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            try {
+                Instant expiry = text.matches("[0-9]{1,5}d")
+                        ? now.plus(Duration.parse("P" + text))
+                        : LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
+                if (!expiry.isAfter(now)) {
+                    throw new IllegalArgumentException(RULE);
+                }
+                return expiry;
+            } catch (DateTimeParseException invalid) {
+                throw new IllegalArgumentException(RULE, invalid);
+            }
+        }
+    }
+}

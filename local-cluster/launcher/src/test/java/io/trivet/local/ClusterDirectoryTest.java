@@ -1,0 +1,48 @@
+package io.trivet.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the path, lock and PID files of a cluster directory. */
+class ClusterDirectoryTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void resolvesLinksBeforeTheDirectoryExists() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
+        ClusterDirectory before = ClusterDirectory.at(link.resolve("new/data"));
+        assertEquals(ClusterDirectory.at(directory.resolve("new/data")), before);
+        Files.createDirectories(directory.resolve("new/data"));
+        assertEquals(before, ClusterDirectory.at(link.resolve("new/data")));
+    }
+
+    /** A power failure can leave the file empty. */
+    @Test
+    void ignoresAnEmptyPidFile() throws IOException {
+        Files.createFile(BackgroundLauncher.pidFile(directory));
+        assertEquals(Optional.empty(), BackgroundLauncher.find(directory, "mark"));
+    }
+
+    @Test
+    void isChangedByOneCommandAtATime() {
+        ClusterDirectory clusterDirectory = ClusterDirectory.at(directory);
+        clusterDirectory.withLock(() -> assertFalse(clusterDirectory.tryWithLock(() -> fail("two at a time"))));
+        assertTrue(clusterDirectory.tryWithLock(() -> {}));
+    }
+
+    @Test
+    void appearsVerbatimInTheHelp() {
+        String help = LocalOptions.help("deploy/local", Path.of("/home/me@work/trivet"));
+        assertTrue(help.contains("(default: /home/me@work/trivet)"), help);
+    }
+}

@@ -1,0 +1,128 @@
+package io.trivet.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.local.tools.UserError;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the spec of a local cluster is changed and saved. */
+class ClusterSpecTest {
+    private static final ClusterSpec SPEC = new ClusterSpec(4, 1, 8000);
+
+    private static List<String> names(ClusterSpec spec) {
+        return spec.nodes().stream().map(NodeSpec::name).toList();
+    }
+
+    private static ClusterSpec with(ClusterSpec.Workers workers) {
+        return SPEC.with(workers);
+    }
+
+    @Test
+    void survivesAJsonRoundTrip() {
+        ClusterSpec changed = with(SPEC.workers().without(2).plus(2)).markRemoved(List.of("w3"));
+        assertEquals(List.of("c1", "w1", "w3", "w4", "w5", "w6"), names(changed));
+        assertEquals(
+                changed, ClusterSpec.fromJson(new JsonObject(changed.toJson().encode())));
+    }
+
+    @Test
+    void keepsItsWorkersIfTheirCountIsRepeated() {
+        ClusterSpec changed = with(SPEC.workers().without(2).plus(1));
+        ClusterSpec.Overrides overrides =
+                new ClusterSpec.Overrides(Optional.of(4), Optional.empty(), Optional.of(9000), Optional.empty());
+        assertEquals(List.of("c1", "w1", "w3", "w4", "w5"), names(changed.with(overrides)));
+        assertEquals(9000, changed.with(overrides).port());
+    }
+
+    @Test
+    void excludesRemovedWorkersUntilReplaced() {
+        ClusterSpec changed = SPEC.markRemoved(List.of("w1", "w3"));
+        assertEquals(List.of("c1", "w2", "w4"), names(changed.withoutRemoved()));
+        assertEquals("w1 w3", NodeSpec.joinNames(changed.removedWorkers(), " "));
+        assertEquals(
+                List.of("c1", "w1", "w2", "w4"),
+                names(with(changed.workers().markReplaced(1)).withoutRemoved()));
+        assertEquals("w1", NodeSpec.joinNames(with(changed.workers().without(3)).removedWorkers(), " "));
+    }
+
+    @Test
+    void neverLowersTheReplicaCount() {
+        ClusterSpec three = new ClusterSpec(3, 1, 8000);
+        ClusterSpec two = three.with(three.workers().without(3));
+        assertEquals(3, two.withRaisedReplicas().replicas());
+        JsonObject settings = two.settings(two.nodes().get(0));
+        assertEquals(3, settings.getInteger("REPLICAS"));
+        assertEquals(new JsonArray().add("w1"), settings.getJsonArray("MAP_VOTERS"), "an odd number of them");
+    }
+
+    @Test
+    void hasMoreReplicasOnlyWhenControllersAreStartedWithThem() {
+        ClusterSpec two = new ClusterSpec(2, 1, 8000);
+        ClusterSpec three = two.with(two.workers().plus(1));
+        assertEquals(1, three.replicas());
+        assertEquals(3, three.withRaisedReplicas().replicas());
+        ClusterSpec again = three.with(three.workers().without(3));
+        assertEquals(1, again.withRaisedReplicas().replicas(), "the third worker was removed before the restart");
+    }
+
+    @Test
+    void derivesAMissingReplicaCount() {
+        ClusterSpec two = new ClusterSpec(2, 1, 8000);
+        JsonObject old = two.with(two.workers().plus(1).without(3)).toJson();
+        old.remove("replicas");
+        assertEquals(1, ClusterSpec.fromJson(old).replicas());
+    }
+
+    @Test
+    void readsAnOlderFileWithAWorkerCount() {
+        JsonObject old = new JsonObject("{\"workers\":4,\"controllers\":1,\"port\":8000}");
+        assertEquals(SPEC, ClusterSpec.fromJson(old));
+    }
+
+    @Test
+    void neverReusesAWorkerNumber() {
+        ClusterSpec.Workers workers = SPEC.workers().without(4).plus(1);
+        assertEquals(List.of(1, 2, 3, 5), workers.numbers());
+        assertEquals(List.of(1, 2, 3, 6), workers.without(5).plus(1).numbers());
+    }
+
+    @Test
+    void keepsThePortsOfTheOthers() {
+        NodeSpec fourth = SPEC.nodes().get(4);
+        assertTrue(with(SPEC.workers().without(1).plus(1)).nodes().contains(fourth));
+    }
+
+    @Test
+    void rejectsWorkerNumbersAbove99() {
+        ClusterSpec.Workers all = SPEC.workers().plus(95);
+        assertEquals(99, with(all).workers().size());
+        UserError error =
+                assertThrows(UserError.class, () -> with(all.without(3).plus(1)));
+        assertTrue(error.getMessage().contains("never reused"), error.getMessage());
+    }
+
+    @Test
+    void choosesMapVotersAmongExistingWorkers() {
+        ClusterSpec.Workers workers = SPEC.workers().plus(2);
+        for (int gone : IntStream.rangeClosed(1, 3).toArray()) {
+            workers = workers.without(gone);
+        }
+        JsonObject settings = with(workers).settings(SPEC.nodes().get(0));
+        assertEquals(new JsonArray().add("w4").add("w5").add("w6"), settings.getJsonArray("MAP_VOTERS"));
+        assertEquals(3, settings.getInteger("REPLICAS"));
+    }
+
+    @Test
+    void progressBarIsFullOnlyAtTheEnd() {
+        assertEquals("[" + "-".repeat(30) + "] 0 of 128", ProgressDisplay.bar(0, 128));
+        assertEquals("[" + "#".repeat(29) + "-] 127 of 128", ProgressDisplay.bar(127, 128));
+        assertEquals("[" + "#".repeat(30) + "] 128 of 128", ProgressDisplay.bar(128, 128));
+    }
+}

@@ -1,0 +1,51 @@
+package io.trivet.local;
+
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpServerRequest;
+
+/** Stands in for a worker or controller. It only reports its readiness and its settings. */
+public class StubNodeVerticle extends VerticleBase {
+    @Override
+    public Future<?> start() {
+        return vertx.createHttpServer()
+                .requestHandler(this::answer)
+                .listen(config().getInteger("HTTP_PORT"), "127.0.0.1");
+    }
+
+    void answer(HttpServerRequest request) {
+        request.response()
+                .setStatusCode(status())
+                .end(request.path().equals("/settings") ? config().encode() : "stub response");
+    }
+
+    int status() {
+        return 200;
+    }
+
+    public static final class Unready extends StubNodeVerticle {
+        @Override
+        int status() {
+            return 503;
+        }
+    }
+
+    /** Makes w2 exit like a worker that the cluster has removed. */
+    public static final class Removed extends StubNodeVerticle {
+        @Override
+        public Future<?> start() {
+            if (config().getString("NAME").equals("w2")) {
+                System.err.println(ClusterStarter.REMOVED_MESSAGE);
+                Runtime.getRuntime().halt(3);
+            }
+            return super.start();
+        }
+    }
+
+    public static final class Broken extends StubNodeVerticle {
+        @Override
+        public Future<?> start() {
+            return Future.failedFuture("This stub is broken.");
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.trivet.benchmark.etcd;
+
+import io.trivet.local.tools.UserError;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.postgres.ProcessControl;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One node of a local etcd cluster, for comparisons with Trivet. It keeps its data across restarts. */
+public final class EtcdProcess implements AutoCloseable {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final int LOG_TAIL_CHARS = 2_000;
+
+    private final Path directory;
+    private final String name;
+    private final int port;
+    private final List<String> command;
+    private ProcessControl process;
+
+    private EtcdProcess(Path directory, String name, int port, List<String> command) {
+        this.directory = directory;
+        this.name = name;
+        this.port = port;
+        this.command = command;
+        this.process = launch();
+    }
+
+    /**
+     * Starts a node without waiting until it is ready.
+     *
+     * @param directory holds the data and logs of all nodes
+     * @param initialCluster the {@link #clusterEntry} of every node, separated by commas
+     */
+    public static EtcdProcess start(
+            Path directory, String name, int port, int peerPort, String initialCluster, String... extraOptions) {
+        String clientUrl = LocalPorts.url(port);
+        String peerUrl = LocalPorts.url(peerPort);
+        List<String> command = new ArrayList<>(List.of("etcd", "--logger", "zap", "--initial-cluster-state", "new"));
+        command.addAll(List.of("--name", name, "--initial-cluster", initialCluster));
+        command.addAll(List.of("--data-dir", directory.resolve(name).toString()));
+        command.addAll(List.of("--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl));
+        command.addAll(List.of("--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl));
+        command.addAll(List.of(extraOptions));
+        return new EtcdProcess(directory, name, port, command);
+    }
+
+    public static String clusterEntry(String name, int peerPort) {
+        return name + "=" + LocalPorts.url(peerPort);
+    }
+
+    /** Returns the installed version, for example {@code etcd 3.4.23}. */
+    public static String version() {
+        try {
+            Process process = new ProcessBuilder("etcd", "--version").start();
+            try (BufferedReader lines = process.inputReader()) {
+                return Optional.ofNullable(lines.readLine())
+                        .map(line -> line.replace(" Version:", ""))
+                        .orElse("etcd");
+            }
+        } catch (IOException e) {
+            throw UserError.usage("Cannot find etcd (" + e.getMessage()
+                    + "). On Debian or Ubuntu, install it with: apt-get install etcd-server");
+        }
+    }
+
+    private ProcessControl launch() {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        // The user's ETCD_ variables would conflict with the command line.
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD_"));
+        try {
+            return new ProcessControl(builder.start().pid(), directory.toString());
+        } catch (IOException e) {
+            throw UserError.usage("Cannot start etcd (" + e.getMessage() + ").");
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    public ProcessControl process() {
+        return process;
+    }
+
+    private Path log() {
+        return directory.resolve(name + ".log");
+    }
+
+    public String logTail() {
+        try {
+            String text = Files.readString(log());
+            return text.substring(Math.max(0, text.length() - LOG_TAIL_CHARS));
+        } catch (IOException e) {
+            return "Cannot read the log (" + e.getMessage() + ").";
+        }
+    }
+
+    public void kill() {
+        if (process.isAlive()) {
+            process.kill(STOP_TIMEOUT);
+        }
+    }
+
+    /** Starts the node again after {@link #kill}. */
+    public void restart() {
+        process = launch();
+    }
+
+    @Override
+    public void close() {
+        process.stop(STOP_TIMEOUT);
+    }
+}

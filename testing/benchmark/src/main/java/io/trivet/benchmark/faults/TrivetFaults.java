@@ -1,0 +1,90 @@
+package io.trivet.benchmark.faults;
+
+import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
+import io.trivet.benchmark.faults.FaultTarget.Fault;
+import io.trivet.local.LocalCli;
+import io.trivet.local.tools.UserError;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Creates faults for a Trivet cluster, from {@code deploy/local} commands or from the user's shell commands. */
+record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
+    private static final Map<String, String> REPAIR_COMMANDS = Map.of("pause", "unpause", "kill", "start");
+    private static final Map<String, String> ROLES = Map.of("w", "worker", "c", "controller", "pg", "PostgreSQL");
+    private static final Duration SHELL_TIMEOUT = Duration.ofMinutes(2);
+
+    Fault fault(String text) {
+        return options.breakCommand().map(this::shellFault).orElseGet(() -> localFault(text));
+    }
+
+    private Fault shellFault(String command) {
+        Set<EntryPoint> offline = select(entryPoint -> options.offlinePorts().contains(entryPoint.port()));
+        return new Fault(command, command, offline, () -> runShell(command), () -> runShell(options.repairCommand()));
+    }
+
+    private Fault localFault(String text) {
+        List<String> words = List.of(text.strip().split("\\s+"));
+        List<String> names = words.subList(1, words.size());
+        if (!REPAIR_COMMANDS.containsKey(words.get(0)) || names.isEmpty()) {
+            throw UserError.usage("Invalid fault '" + text
+                    + "'. Use 'pause' or 'kill' with one or more names, such as 'pause w2' or 'kill w2 pg2'.");
+        }
+        List<String> repair = new ArrayList<>(List.of(REPAIR_COMMANDS.get(words.get(0))));
+        repair.addAll(names);
+        Set<EntryPoint> offline = select(entryPoint -> names.contains(entryPoint.name()));
+        return new Fault(text, kind(words), offline, () -> runLocal(words), () -> runLocal(repair));
+    }
+
+    private Set<EntryPoint> select(Predicate<EntryPoint> filter) {
+        return entryPoints.stream().filter(filter).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Turns {@code kill w2 pg2} into {@code kill worker and PostgreSQL}. */
+    static String kind(List<String> words) {
+        List<String> roles = words.stream()
+                .skip(1)
+                .map(name -> name.replaceFirst("\\d+$", ""))
+                .map(prefix -> ROLES.getOrDefault(prefix, prefix))
+                .toList();
+        return words.get(0) + " " + String.join(" and ", roles);
+    }
+
+    /** Runs in this JVM. Starting another JVM would take CPU time from the cluster just when it handles the fault. */
+    private void runLocal(List<String> words) {
+        List<String> arguments = new ArrayList<>();
+        options.data().ifPresent(directory -> arguments.addAll(List.of("--data", directory)));
+        arguments.addAll(words);
+        LocalCli.Result result = LocalCli.runCaptured("deploy/local", arguments);
+        if (!result.succeeded()) {
+            throw UserError.usage("'deploy/local " + String.join(" ", words) + "' failed: " + result.output());
+        }
+    }
+
+    private static void runShell(String command) {
+        try {
+            Process process = new ProcessBuilder("sh", "-c", command)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (!process.waitFor(SHELL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                process.destroy();
+                throw UserError.usage("'" + command + "' did not finish within " + SHELL_TIMEOUT.toSeconds() + " s.");
+            }
+            if (process.exitValue() != 0) {
+                throw UserError.usage("'" + command + "' failed with exit code " + process.exitValue() + ".");
+            }
+        } catch (IOException e) {
+            throw UserError.usage("Cannot run '" + command + "' (" + e.getMessage() + ").");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw UserError.usage("Interrupted while running '" + command + "'.");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.trivet.benchmark.load;
+
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.KV;
+import io.trivet.benchmark.load.ClosedLoop.Client;
+import io.trivet.benchmark.load.ClosedLoop.Verdict;
+import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
+import io.trivet.local.tools.Cancellation;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/**
+ * Sends gets, puts and deletes through etcd's native gRPC API, over one connection to each node.
+ *
+ * @param connections the number of concurrent requests
+ * @param firstNode the node at which the round-robin assignment of clients starts
+ */
+public record EtcdGrpcLoad(
+        List<KV> nodes,
+        DataSet data,
+        int connections,
+        Measurement.Workload workload,
+        int firstNode,
+        Cancellation cancellation)
+        implements Load {
+    @Override
+    public LoadSample run(Duration duration) {
+        ByteSequence value = bytes(DataSet.randomText(data.valueBytes()));
+        return new ClosedLoop(
+                        IntStream.range(0, connections)
+                                .mapToObj(number -> client(nodes.get((firstNode + number) % nodes.size()), value))
+                                .toList(),
+                        cancellation)
+                .run(duration)
+                .sample();
+    }
+
+    private Client client(KV node, ByteSequence value) {
+        Random random = new Random();
+        return () -> {
+            ByteSequence key = bytes(data.key(random.nextInt(data.keys())));
+            int percent = random.nextInt(100);
+            CompletableFuture<?> operation;
+            if (percent < workload.readPercent()) {
+                operation = node.get(key);
+            } else if (percent < workload.readPercent() + workload.deletePercent()) {
+                operation = node.delete(key);
+            } else {
+                operation =
+                        node.put(key, value.substring(0, random.nextInt(data.minValueBytes(), data.valueBytes() + 1)));
+            }
+            return operation.handle((response, failure) -> failure == null ? Verdict.APPLIED : Verdict.UNKNOWN);
+        };
+    }
+
+    private static ByteSequence bytes(String text) {
+        return ByteSequence.from(text, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,2 @@
+/** The command {@code testing/bench}. Start with {@link io.trivet.benchmark.Benchmark}. */
+package io.trivet.benchmark;

@@ -1,0 +1,140 @@
+package io.trivet.benchmark.system;
+
+import io.trivet.benchmark.load.Load;
+import io.trivet.benchmark.load.WrkLoad;
+import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
+import io.trivet.local.tools.BlockingWait;
+import io.trivet.local.tools.Cancellation;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.local.tools.Terminal;
+import io.trivet.local.tools.UserError;
+import io.trivet.postgres.PostgresAccess;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The resources that all measured systems share: the work directory, HTTP and SQL clients, and the terminal. */
+public record BenchmarkContext(
+        WorkDirectory directory,
+        Path wrkScript,
+        Vertx vertx,
+        LocalHttpClient http,
+        Terminal terminal,
+        Cancellation cancellation)
+        implements AutoCloseable {
+    private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_CONNECTIONS_PER_NODE = 256;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final String ERASE_LINE = "\r\033[K";
+
+    public static BenchmarkContext open(WorkDirectory directory, Terminal terminal, Cancellation cancellation) {
+        Path wrkScript = directory.extractResource("load.lua");
+        Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        LocalHttpClient http = new LocalHttpClient(vertx, HTTP_TIMEOUT, MAX_CONNECTIONS_PER_NODE);
+        return new BenchmarkContext(directory, wrkScript, vertx, http, terminal, cancellation);
+    }
+
+    /** Returns a context for servers that need this access. It shares all resources, so do not close it. */
+    BenchmarkContext with(HttpAccess access) {
+        LocalHttpClient client = new LocalHttpClient(vertx, HTTP_TIMEOUT, MAX_CONNECTIONS_PER_NODE, access);
+        return new BenchmarkContext(directory, wrkScript, vertx, client, terminal, cancellation);
+    }
+
+    static List<Integer> freePorts(int lowest, int count) {
+        return IntStream.range(lowest, lowest + 1_000)
+                .filter(LocalPorts::isFree)
+                .limit(count)
+                .boxed()
+                .toList();
+    }
+
+    /** @param api the request format, {@code trivet} or {@code etcd} */
+    Load wrk(Measurement measurement, String api, List<Integer> ports, int round) {
+        DataSet data = measurement.data();
+        List<String> arguments = List.of(
+                api,
+                Integer.toString(measurement.workload().readPercent()),
+                Integer.toString(measurement.workload().deletePercent()),
+                data.prefix(),
+                Integer.toString(data.keys()),
+                Integer.toString(data.minValueBytes()),
+                Integer.toString(data.valueBytes()));
+        return new WrkLoad(wrkScript, http.access(), ports, measurement.connections(), arguments, round, cancellation);
+    }
+
+    /** Blocks for the result. Every failure becomes a {@link UserError} that names the activity. */
+    public <T> T await(String activity, Duration timeout, Future<T> future) {
+        Future<T> described = future.recover(
+                failure -> Future.failedFuture(new UserError(activity + " failed: " + failure.getMessage())));
+        return BlockingWait.result(activity, timeout, described);
+    }
+
+    /** Polls until a GET of the path succeeds on every port. Returns false after the timeout. */
+    boolean awaitReady(List<Integer> ports, String path, Duration timeout) {
+        long startNanos = System.nanoTime();
+        while (!ports.stream().allMatch(port -> await("Probing port " + port, timeout, http.isOk(port, path)))) {
+            cancellation.sleep(POLL_INTERVAL);
+            if (System.nanoTime() - startNanos > timeout.toNanos()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Runs a query that returns one number on every database, and adds up the results. */
+    public Future<Long> querySum(List<PostgresAccess> databases, String sql) {
+        List<Future<Long>> numbers = databases.stream()
+                .map(database ->
+                        query(database, sql).map(rows -> rows.iterator().next().getLong(0)))
+                .toList();
+        return Future.all(numbers)
+                .map(ignored -> numbers.stream().mapToLong(Future::result).sum());
+    }
+
+    /** Runs SQL on a temporary connection. */
+    Future<RowSet<Row>> query(PostgresAccess database, String sql) {
+        PgConnectOptions options = new PgConnectOptions()
+                .setHost(database.host())
+                .setPort(database.port())
+                .setDatabase(database.database())
+                .setUser(database.user())
+                .setPassword(database.password());
+        return PgConnection.connect(vertx, options)
+                .compose(connection -> connection.query(sql).execute().eventually(connection::close));
+    }
+
+    /** Shows a line that the next output replaces. Prints nothing if the output is redirected. */
+    public void showProgress(String activity) {
+        if (terminal.interactive()) {
+            terminal.showProgress(activity + " ... ");
+        }
+    }
+
+    public void println(String line) {
+        eraseProgress();
+        terminal.println(line);
+    }
+
+    private void eraseProgress() {
+        if (terminal.interactive()) {
+            terminal.print(ERASE_LINE);
+        }
+    }
+
+    @Override
+    public void close() {
+        eraseProgress();
+        vertx.close();
+    }
+}

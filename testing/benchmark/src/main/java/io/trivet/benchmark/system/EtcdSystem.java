@@ -1,0 +1,186 @@
+package io.trivet.benchmark.system;
+
+import io.etcd.jetcd.Client;
+import io.trivet.benchmark.load.BulkLoad;
+import io.trivet.benchmark.load.BulkLoad.BulkStore;
+import io.trivet.benchmark.load.BulkLoad.ListedKeys;
+import io.trivet.benchmark.load.EtcdGrpcLoad;
+import io.trivet.benchmark.load.HotKeyLoad;
+import io.trivet.benchmark.load.HotKeyLoad.EtcdCounter;
+import io.trivet.benchmark.load.Load;
+import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement;
+import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.plan.Measurement.Workload;
+import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import io.trivet.benchmark.etcd.EtcdProcess;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.local.tools.UserError;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A three-node etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
+public final class EtcdSystem implements SystemUnderTest, BulkStore {
+    private static final int NODES = 3;
+    private static final int LOWEST_PORT = 23_790;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** By default, etcd rejects writes beyond 2 GB, and transactions with more than 128 operations. */
+    private static final String[] OPTIONS = {
+        "--log-level=warn", "--quota-backend-bytes=" + (8L << 30), "--max-txn-ops=" + BulkLoad.KEYS_PER_REQUEST
+    };
+
+    private final BenchmarkContext context;
+    private final List<Integer> ports;
+    private final List<EtcdProcess> nodes;
+    private final List<Client> clients;
+
+    private EtcdSystem(BenchmarkContext context, List<Integer> ports, List<EtcdProcess> nodes) {
+        this.context = context;
+        this.ports = ports;
+        this.nodes = nodes;
+        this.clients = ports.stream()
+                .map(port -> Client.builder().endpoints(LocalPorts.url(port)).build())
+                .toList();
+    }
+
+    public static EtcdSystem start(BenchmarkContext context) {
+        List<Integer> free = BenchmarkContext.freePorts(LOWEST_PORT, 2 * NODES);
+        List<Integer> ports = free.subList(0, NODES);
+        List<Integer> peers = free.subList(NODES, 2 * NODES);
+        String cluster = IntStream.range(0, NODES)
+                .mapToObj(i -> EtcdProcess.clusterEntry(name(i), peers.get(i)))
+                .collect(Collectors.joining(","));
+        List<EtcdProcess> nodes = IntStream.range(0, NODES)
+                .mapToObj(i -> EtcdProcess.start(
+                        context.directory().path(), name(i), ports.get(i), peers.get(i), cluster, OPTIONS))
+                .toList();
+        EtcdSystem etcd = new EtcdSystem(context, ports, nodes);
+        try {
+            etcd.awaitHealth();
+            return etcd;
+        } catch (RuntimeException e) {
+            etcd.close();
+            throw e;
+        }
+    }
+
+    private static String name(int index) {
+        return "e" + (index + 1);
+    }
+
+    private void awaitHealth() {
+        if (!context.awaitReady(ports, "/health", TIMEOUT)) {
+            throw new UserError("etcd was not ready within " + TIMEOUT.toSeconds() + " s:\n"
+                    + nodes.get(0).logTail());
+        }
+    }
+
+    @Override
+    public Load createLoad(Measurement measurement, int round) {
+        if (measurement.workload().isBulk()) {
+            return new BulkLoad(this, measurement, round, context.cancellation());
+        }
+        if (measurement.workload() == Workload.HOT) {
+            return new HotKeyLoad(
+                    new EtcdCounter(context.http()), ports, measurement.connections(), context.cancellation());
+        }
+        return measurement.subject() == Subject.ETCD
+                ? context.wrk(measurement, "etcd", ports, round)
+                : new EtcdGrpcLoad(
+                        clients.stream().map(Client::getKVClient).toList(),
+                        measurement.data(),
+                        measurement.connections(),
+                        measurement.workload(),
+                        round,
+                        context.cancellation());
+    }
+
+    @Override
+    public void preload(DataSet data) {
+        new DataLoader(context, data, "etcd", BulkLoad.KEYS_PER_REQUEST, this).run();
+    }
+
+    @Override
+    public Future<?> write(int node, List<String> keys, String value) {
+        JsonArray puts = new JsonArray();
+        String content = encoded(value);
+        keys.forEach(key -> puts.add(new JsonObject()
+                .put("request_put", new JsonObject().put("key", encoded(key)).put("value", content))));
+        return call(node, "/v3/kv/txn", new JsonObject().put("success", puts))
+                .expecting(response -> response.getJsonArray("responses").size() == keys.size());
+    }
+
+    @Override
+    public Future<ListedKeys> list(int node, String prefix, Optional<String> after) {
+        // Only digits follow the prefix, and they sort before the tilde.
+        JsonObject range = new JsonObject()
+                .put("key", encoded(after.map(key -> key + '\0').orElse(prefix)))
+                .put("range_end", encoded(prefix + "~"))
+                .put("limit", BulkLoad.KEYS_PER_REQUEST);
+        return call(node, "/v3/kv/range", range).map(page -> {
+            List<String> keys = page.getJsonArray("kvs", new JsonArray()).stream()
+                    .map(entry -> decoded(((JsonObject) entry).getString("key")))
+                    .toList();
+            return new ListedKeys(
+                    keys, page.getBoolean("more", false) ? Optional.of(keys.get(keys.size() - 1)) : Optional.empty());
+        });
+    }
+
+    private static String decoded(String text) {
+        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
+    }
+
+    private static String encoded(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Future<JsonObject> call(int node, String path, JsonObject content) {
+        return context.http()
+                .post(ports.get(node % NODES), path, content.toBuffer())
+                .compose(response -> response.isOk()
+                        ? Future.succeededFuture(response.json())
+                        : Future.failedFuture("status " + response.status() + ": " + response.text()));
+    }
+
+    /**
+     * Compacts the history between measurements, so that they do not bear that cost. Without compaction, etcd keeps
+     * every old value.
+     */
+    @Override
+    public void beforeMeasurement() {
+        Future<JsonObject> compacted = call(0, "/v3/kv/range", new JsonObject().put("key", encoded("-")))
+                .compose(response -> call(
+                        0,
+                        "/v3/kv/compaction",
+                        new JsonObject()
+                                .put(
+                                        "revision",
+                                        response.getJsonObject("header").getString("revision"))
+                                .put("physical", true)));
+        // Ignore failures: etcd rejects a revision that is already compacted.
+        context.await("Compacting etcd", TIMEOUT, compacted.otherwise(new JsonObject()));
+    }
+
+    @Override
+    public Map<ProcessKind, List<Long>> processes() {
+        return Map.of(
+                ProcessKind.ETCD,
+                nodes.stream().map(node -> node.process().pid()).toList());
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(Client::close);
+        nodes.forEach(EtcdProcess::close);
+    }
+}

@@ -1,0 +1,83 @@
+package io.trivet.repository;
+
+import static io.trivet.repository.RepositoryFiles.ROOT;
+import static io.trivet.repository.RepositoryFiles.findAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Checks the structure of all modules. It reads the sources, because no class path contains every module. */
+final class ArchitectureTest {
+    private static final Path ARCHITECTURE = ROOT.resolve("docs/explanation/architecture.md");
+
+    /** Starts only at an import or at a qualified name in code, so that names in strings and comments do not count. */
+    private static final String USED_PACKAGE = "^(?!\\s*(?:\\*|/[*/]))[^\"\\n]*?\\bio\\.trivet\\.([a-z0-9.]+)\\.[A-Z]";
+
+    @Test
+    void theDocumentListsEveryPackage() throws IOException {
+        Set<String> packages = new TreeSet<>();
+        for (Path file : productFiles()) {
+            packages.add(packageOf(file));
+        }
+        assertEquals(packages, new TreeSet<>(packagesFromTopToBottom()), "Update the table in " + ARCHITECTURE);
+    }
+
+    @Test
+    void aPackageUsesOnlyThePackagesBelowIt() throws IOException {
+        assertEquals(List.of(), upwardDependencies(packagesFromTopToBottom()));
+    }
+
+    @Test
+    void aWrongOrderIsDetected() throws IOException {
+        List<String> order = new ArrayList<>(packagesFromTopToBottom());
+        Collections.reverse(order);
+        assertTrue(upwardDependencies(order).contains("Acceptor.java uses core.data"));
+    }
+
+    @Test
+    void noClassNameOccursTwice() throws IOException {
+        Set<Path> names = new HashSet<>();
+        List<Path> repeated = RepositoryFiles.endingWith(".java").stream()
+                .map(Path::getFileName)
+                .filter(name -> !name.endsWith("package-info.java") && !names.add(name))
+                .toList();
+        assertEquals(List.of(), repeated);
+    }
+
+    private static List<String> upwardDependencies(List<String> order) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path file : productFiles()) {
+            // A library's interface creates its implementation, so these two packages use each other.
+            int position = order.indexOf(packageOf(file).replaceFirst("\\.impl$", ""));
+            findAll(file, USED_PACKAGE).stream()
+                    .filter(used -> order.indexOf(used) < position)
+                    .distinct()
+                    .forEach(used -> found.add(file.getFileName() + " uses " + used));
+        }
+        return found;
+    }
+
+    private static List<String> packagesFromTopToBottom() throws IOException {
+        return findAll(ARCHITECTURE, "^\\| `([a-z0-9.]+)` \\|");
+    }
+
+    private static List<Path> productFiles() throws IOException {
+        String main = Path.of("src", "main", "java").toString();
+        return RepositoryFiles.endingWith(".java").stream()
+                .filter(file -> ROOT.relativize(file).toString().contains(main))
+                .toList();
+    }
+
+    private static String packageOf(Path file) throws IOException {
+        return findAll(file, "^package io\\.trivet\\.(.+);").get(0);
+    }
+}

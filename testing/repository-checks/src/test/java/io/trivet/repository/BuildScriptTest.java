@@ -1,0 +1,68 @@
+package io.trivet.repository;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that deploy/distribution/from-source.sh detects changed sources and allows only one build at a time. */
+class BuildScriptTest {
+    private static final int LIMIT_SECONDS = 30;
+
+    @TempDir
+    Path root;
+
+    private String output;
+
+    /** Runs shell code after sourcing program.sh, and returns its exit code. */
+    private int run(String lines) throws IOException, InterruptedException {
+        String script = "set -euo pipefail; root=$1; . ./program.sh; mkdir -p \"$target\"; " + lines;
+        Path log = root.resolve("output");
+        Process bash = new ProcessBuilder("bash", "-c", script, "deploy/local", root.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        boolean ended = bash.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
+        bash.destroy();
+        output = Files.readString(log);
+        assertTrue(ended, output);
+        return bash.exitValue();
+    }
+
+    @Test
+    void aSourceThatWasSavedDuringABuildIsBuiltTheNextTime() throws Exception {
+        String built = "mkdir -p \"$root/common/src/main\"; touch -t 202001010000 \"$root/common/src/main\" \"$stamp\";"
+                + " touch -t 202001010005 \"$jar\"; ";
+        assertEquals(0, run(built + "is_built"), output);
+        assertEquals(1, run(built + "touch -t 202001010003 \"$root/common/src/main\"; is_built"), output);
+    }
+
+    @Test
+    void breaksALockWhosePidWasReused() throws Exception {
+        assertEquals(0, run("ln -s \"$PPID deploy/local\" \"$lock\"; take_lock"), output);
+        assertEquals("", output);
+    }
+
+    /** Another user's process cannot be signalled. */
+    @Test
+    void respectsTheLockOfAnotherUser() throws Exception {
+        assertEquals(0, run("kill() { return 1; }; ps() { echo bash; }; [ -n \"$(identity $$)\" ]"), output);
+    }
+
+    @Test
+    void escapesSpecialCharactersInPaths() throws Exception {
+        assertEquals(0, run("name='/c++ (1)/[old]/a.b'; [[ $name =~ ^$(as_pattern \"$name\")$ ]]"), output);
+        assertEquals(1, run("[[ axb =~ ^$(as_pattern a.b)$ ]]"), output);
+    }
+
+    @Test
+    void failsIfTheLockCannotBeCreated() throws Exception {
+        assertEquals(2, run("touch \"$target/file\"; lock=$target/file/lock; take_lock"), output);
+        assertTrue(output.contains("Not a directory"), output);
+    }
+}

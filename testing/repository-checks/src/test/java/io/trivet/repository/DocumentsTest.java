@@ -1,0 +1,64 @@
+package io.trivet.repository;
+
+import static io.trivet.repository.RepositoryFiles.ROOT;
+import static io.trivet.repository.RepositoryFiles.findAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the links and class names in the documents still lead somewhere. */
+final class DocumentsTest {
+    private static final Set<String> HTTP_HEADERS = Set.of("Authorization", "Host", "Origin");
+
+    @Test
+    void everyLinkHasATarget() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path page : RepositoryFiles.endingWith(".md")) {
+            for (String link : findAll(page, "\\]\\((?!https?:)([^)]+)\\)")) {
+                if (!exists(page, link)) {
+                    broken.add(ROOT.relativize(page) + ": " + link);
+                }
+            }
+        }
+        assertEquals(List.of(), broken);
+    }
+
+    @Test
+    void everyNamedClassExists() throws IOException {
+        Set<String> known = new HashSet<>(HTTP_HEADERS);
+        for (Path source : RepositoryFiles.endingWith(".java")) {
+            known.addAll(findAll(source, "\\b(?:class|record|interface|enum) ([A-Z]\\w+)"));
+            known.addAll(findAll(source, "^import [a-z0-9.]+([A-Z]\\w+);"));
+        }
+        List<String> unknown = new ArrayList<>();
+        for (Path page : RepositoryFiles.endingWith(".md")) {
+            findAll(page, "`([A-Z][a-z]\\w+)`").stream()
+                    .filter(name -> !known.contains(name))
+                    .forEach(name -> unknown.add(ROOT.relativize(page) + ": " + name));
+        }
+        assertEquals(List.of(), unknown);
+    }
+
+    private static boolean exists(Path page, String link) throws IOException {
+        String[] fileAndAnchor = link.split("#");
+        Path target = link.startsWith("#") ? page : page.resolveSibling(fileAndAnchor[0]);
+        return Files.exists(target)
+                && (fileAndAnchor.length == 1 || anchors(target).contains(fileAndAnchor[1]));
+    }
+
+    private static List<String> anchors(Path page) throws IOException {
+        return findAll(page, "^#+ (.+)").stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+}

@@ -1,0 +1,95 @@
+package io.trivet.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the output and exit codes of testing/simulate. */
+final class SimulateCommandTest {
+    private static final String MUTANT = "an acceptor takes a lower ballot";
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    private int run(String... arguments) throws InterruptedException {
+        return SimulateCommand.run(new PrintStream(out, true, StandardCharsets.UTF_8), arguments);
+    }
+
+    private List<String> lines() {
+        return out.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    private String lastLine() {
+        return lines().get(lines().size() - 1);
+    }
+
+    @Test
+    void runsTheKeptSeedsAndTheRequestedRange() throws InterruptedException {
+        assertEquals(0, run("--seeds", "10", "--from", "77", "--threads", "2"));
+        assertTrue(lines().contains("kept seeds: " + KeptSeeds.all().size() + ", 0 violations"), lines()::toString);
+        assertTrue(lines().contains("seeds 77..86, on 2 threads"), lines()::toString);
+        assertTrue(
+                lastLine().matches("10 histories, \\d+ operations, 0 violations, .* histories/s, .* per core"),
+                lastLine());
+    }
+
+    @Test
+    void stopsWhenTheTimeIsUp() throws InterruptedException {
+        assertEquals(0, run("--minutes", "0.005", "--from", "1", "--threads", "1"));
+        assertTrue(lastLine().matches("\\d+ histories, .*"), lastLine());
+    }
+
+    @Test
+    void replaysOneSeed() throws InterruptedException {
+        assertEquals(0, run("--seed", "5"));
+        assertEquals("no violation", lastLine());
+    }
+
+    @Test
+    void replaysAViolationWithAFilteredTrace() throws InterruptedException {
+        run("--mutant", MUTANT);
+        String seed = lines().get(0).replaceAll("caught after +(\\d+) seeds.*", "$1");
+        out.reset();
+        assertEquals(1, run("--seed", seed, "--mutant", MUTANT));
+        assertTrue(lastLine().startsWith("violation: invariant "), lastLine());
+        List<String> filtered = lines();
+        out.reset();
+        assertEquals(1, run("--seed", seed, "--mutant", MUTANT, "--all"));
+        assertTrue(filtered.size() < lines().size() / 2, () -> filtered.size() + " of " + lines().size() + " lines");
+        assertTrue(filtered.stream().anyMatch(line -> line.contains(" leads p")), filtered::toString);
+    }
+
+    @Test
+    void checksOneMutant() throws InterruptedException {
+        assertEquals(0, run("--mutant", MUTANT, "--seeds", "20"));
+        assertTrue(lines().get(0).matches("caught after +\\d+ seeds: " + MUTANT + " -- .*"), lines()::toString);
+    }
+
+    @Test
+    void aMutantThatIsNotCaughtFails() throws InterruptedException {
+        assertEquals(1, run("--mutant", "a gateway returns the first decline", "--seeds", "1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--sedes 5",
+                "--seeds",
+                "--seeds x",
+                "--seeds 0",
+                "--minutes x",
+                "--seeds 1 --minutes 1",
+                "--mutant nonsense",
+                "--threads 0"
+            })
+    void rejectsInvalidOptions(String arguments) throws InterruptedException {
+        assertEquals(2, run(arguments.split(" ")));
+        assertTrue(lastLine().contains("testing/simulate --help"), lastLine());
+    }
+}

@@ -1,0 +1,99 @@
+package io.trivet.system;
+
+import io.trivet.simulation.mutant.SourcePatch;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks linearizability on a real cluster under random faults. Run it with {@code deploy/chaos}. */
+@Tag("walk")
+class ChaosIT {
+    private static final int CONTROLLERS = 2;
+    private static final int WORKERS = 4;
+    private static final Path LOGS = Path.of("target", "chaos-logs");
+    private static final Path JAR = Path.of("target/trivet.jar");
+    private static final Path PATCHED_CLASSES = Path.of("target/patches");
+
+    private final Duration time = Duration.ofSeconds(Long.getLong("chaos.seconds", 120));
+    private final long seed = Long.getLong("chaos.seed", System.currentTimeMillis());
+    private final Optional<ChaosMutant> mutant = Optional.ofNullable(System.getProperty("chaos.mutant"))
+            .filter(name -> !name.isEmpty())
+            .map(ChaosMutant::named);
+
+    @Test
+    void staysLinearizableUnderRandomFaults() throws IOException {
+        if (mutant.isEmpty()) {
+            run(Optional.empty());
+        } else {
+            assertCaught(mutant.get());
+        }
+    }
+
+    private void assertCaught(ChaosMutant bug) throws IOException {
+        try {
+            run(Optional.of(bug));
+        } catch (GuaranteeViolation caught) {
+            System.out.printf("CAUGHT: %s, by: %s%n", bug.text(), caught.getMessage());
+            return;
+        }
+        throw new AssertionError("The mutant was not caught: " + bug.text());
+    }
+
+    private void run(Optional<ChaosMutant> bug) throws IOException {
+        if (Boolean.getBoolean("chaos.compose")) {
+            run(new ComposeTestCluster(), Optional.empty());
+        } else {
+            List<SourcePatch> patches = new ArrayList<>();
+            bug.map(ChaosMutant::patch).ifPresent(patches::add);
+            boolean clocks = Boolean.getBoolean("chaos.clocks");
+            if (clocks) {
+                patches.add(ClockOffset.PATCH);
+            }
+            LocalTestCluster cluster = new LocalTestCluster(
+                    CONTROLLERS,
+                    WORKERS,
+                    patches.isEmpty() ? LocalTestCluster.PROGRAM : patchedCommand(patches),
+                    clocks);
+            run(cluster, Optional.of(cluster));
+        }
+    }
+
+    private void run(ClusterUnderTest cluster, Optional<LocalTestCluster> resizable) throws IOException {
+        try (ChaosRun chaos = new ChaosRun(cluster, resizable, seed, LOGS)) {
+            chaos.run(time);
+        }
+    }
+
+    /** Returns a replacement for deploy/local with the patched classes first on the class path, which nodes inherit. */
+    private static List<String> patchedCommand(List<SourcePatch> patches) throws IOException {
+        List<String> classPath = new ArrayList<>();
+        for (SourcePatch patch : patches) {
+            classPath.add(compile(patch).toAbsolutePath().toString());
+        }
+        classPath.add(JAR.toAbsolutePath().toString());
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                String.join(File.pathSeparator, classPath),
+                "io.trivet.local.LocalCli");
+    }
+
+    private static Path compile(SourcePatch patch) throws IOException {
+        Path directory = Files.createTempDirectory(Files.createDirectories(PATCHED_CLASSES), "classes");
+        for (Map.Entry<String, byte[]> compiled : patch.compile().entrySet()) {
+            Path file = directory.resolve(compiled.getKey().replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, compiled.getValue());
+        }
+        return directory;
+    }
+}

@@ -1,0 +1,228 @@
+package io.trivet.system;
+
+import io.trivet.local.tools.StallMonitor;
+import io.vertx.core.json.JsonArray;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Loses, replaces, adds and removes workers under load. Run it with {@code deploy/walk heal}. */
+@Tag("walk")
+class HealingIT {
+    /** Long enough to start PostgreSQL and a node on a busy machine. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private static final int REPLICAS = 3;
+    /** The fraction by which a worker's replica count may differ from the average. */
+    private static final double TOLERANCE = 0.1;
+
+    private final ExecutorService commands = Executors.newSingleThreadExecutor();
+    private ClusterFixture walk;
+    private SteadyLoad load;
+    private LocalTestCluster cluster;
+    private StallMonitor jvmStalls;
+    private final List<String> slowDisk = new CopyOnWriteArrayList<>();
+    private StallMonitor disk;
+    private long startNanos;
+
+    @BeforeEach
+    void open() throws IOException {
+        walk = new ClusterFixture(2, 4, Path.of("target", "heal-logs"));
+        load = walk.load();
+        cluster = walk.cluster();
+        jvmStalls = StallMonitor.ofJvm(load.seconds()::stalled);
+        disk = StallMonitor.ofDisk(this::slowDisk);
+    }
+
+    private void slowDisk(long from, long until) {
+        slowDisk.add("%d ms in second %d"
+                .formatted(
+                        TimeUnit.NANOSECONDS.toMillis(until - from),
+                        TimeUnit.NANOSECONDS.toSeconds(from - startNanos)));
+    }
+
+    @AfterEach
+    void close() {
+        commands.shutdownNow();
+        jvmStalls.close();
+        disk.close();
+        walk.close();
+    }
+
+    @Test
+    void healsGrowsAndShrinksWhileItServes() throws IOException {
+        walk.run(() -> {
+            walk.start("Starting a new cluster in " + cluster.location());
+            walk.writeThroughEveryNode();
+            startNanos = System.nanoTime();
+            slowDisk.clear();
+            load.start();
+            load.awaitEveryKeyServed();
+            loseWorker();
+            replaceWorker();
+            growByTwo();
+            shrinkByTwo();
+            load.awaitEveryKeyServed();
+            ClientSeconds.Summary seconds = load.seconds().summarize(startNanos, System.nanoTime());
+            walk.log("Total: %s.", seconds);
+            walk.log("Disk stalls: %s.", slowDisk);
+            load.stop();
+            walk.assertNothingLost();
+            walk.awaitEqualReplicas();
+            walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
+            walk.log("Every key is on exactly three workers, with the same stamp and value.");
+            walk.assertLinearizable();
+            seconds.assertAvailable();
+        });
+    }
+
+    private void loseWorker() {
+        change("w2 and its database lost permanently", List.of("w1", "w3", "w4"), () -> {
+            load.nodeDown(cluster.node("w2"));
+            cluster.lose("w2");
+        });
+    }
+
+    private void replaceWorker() {
+        int old = number("w2");
+        change("w2 replaced by an empty worker", List.of("w1", "w2", "w3", "w4"), () -> {
+            cluster.replace("w2");
+            load.nodeUp(cluster.node("w2"));
+        });
+        int now = number("w2");
+        boolean retired = walk.inspector().status().workers().stream()
+                .noneMatch(worker -> worker.number() == old && !worker.isRemoved());
+        if (now == old || !retired) {
+            throw new GuaranteeViolation(
+                    "Expected worker %d to be removed and w2 to have a new number, found %s.",
+                    old, walk.inspector().status().workers());
+        }
+        walk.log("w2 is now worker %d. Worker %d was removed.", now, old);
+    }
+
+    private int number(String worker) {
+        return walk.inspector()
+                .status()
+                .worker(worker)
+                .map(ReportedStatus.Worker::number)
+                .orElseThrow(() -> new GuaranteeViolation("Expected a worker %s, found none.", worker));
+    }
+
+    private void growByTwo() {
+        change("two workers added", List.of("w1", "w2", "w3", "w4", "w5", "w6"), () -> {
+            load.nodeUp(cluster.add());
+            load.nodeUp(cluster.add());
+        });
+    }
+
+    private void shrinkByTwo() {
+        // w1 is a map voter, and w6 is not.
+        List<String> leavers = List.of("w1", "w6");
+        change(
+                "w1 and w6 drained",
+                List.of("w2", "w3", "w4", "w5"),
+                () -> cluster.run("drain", "-d", leavers.get(0), leavers.get(1)));
+        for (String leaver : leavers) {
+            NodeUnderTest node = cluster.node(leaver);
+            load.nodeDown(node);
+            cluster.remove(leaver);
+            load.nodeRemoved(node);
+        }
+        walk.log("w1 and w6 removed.");
+        load.awaitEveryKeyServed();
+    }
+
+    /**
+     * Runs the command, kills the active controller while partitions are moving, and waits for rebalancing to finish.
+     *
+     * @param workers the workers that must share the replicas evenly afterwards
+     */
+    private void change(String what, List<String> workers, Runnable command) {
+        load.resetStatistics();
+        JsonArray before = walk.inspector().partitions();
+        String activeController = walk.inspector().status().activeController().orElseThrow();
+        long since = System.nanoTime();
+        CompletableFuture<Void> commandDone = CompletableFuture.runAsync(command, commands);
+        killWhileMoving(activeController);
+        awaitCommand(commandDone);
+        TimedWait.until("rebalancing with " + what, TIMEOUT, () -> {
+            load.check();
+            return walk.inspector().statuses().stream()
+                    .flatMap(status -> status.unsettled().or(() -> imbalance(status, workers)).stream())
+                    .findFirst();
+        });
+        double seconds = ProgressLog.secondsSince(since);
+        walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
+        walk.log(
+                "With %s: rebalanced after %.1f s, every key on exactly three workers after %.1f s; %s.",
+                what,
+                seconds,
+                ProgressLog.secondsSince(since),
+                ClusterInspector.describeMoves(before, walk.inspector().partitions()));
+        cluster.run("start", activeController);
+        load.nodeUp(cluster.node(activeController));
+        load.awaitEveryKeyServed();
+        walk.log("During the change: %s; %s.", load.summary(), load.seconds().summarize(since, System.nanoTime()));
+    }
+
+    private void killWhileMoving(String activeController) {
+        TimedWait.untilPromptly("waiting for rebalancing to start", TIMEOUT, () -> {
+            load.check();
+            return walk.inspector().statuses().stream().anyMatch(status -> status.moving() > 0)
+                    ? Optional.empty()
+                    : Optional.of("No partition is moving.");
+        });
+        load.nodeDown(cluster.node(activeController));
+        cluster.killDirectly(activeController);
+        long killed = System.nanoTime();
+        ReportedStatus status = walk.inspector().status();
+        walk.log(
+                "Killed the active controller %s with %d partitions moving and %d waiting.",
+                activeController, status.moving(), status.waiting());
+        TimedWait.until(
+                "waiting for another active controller",
+                TIMEOUT,
+                () -> walk.inspector()
+                        .status()
+                        .activeController()
+                        .filter(activeController::equals)
+                        .map(same -> "It is still " + same + "."));
+        walk.log(
+                "Active controller after %.1f s: %s.",
+                ProgressLog.secondsSince(killed),
+                walk.inspector().status().activeController().orElse("none yet"));
+    }
+
+    private static void awaitCommand(CompletableFuture<Void> commandDone) {
+        try {
+            commandDone.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof AssertionError error ? error : new AssertionError(e.getCause());
+        }
+    }
+
+    private static Optional<String> imbalance(ReportedStatus status, List<String> workers) {
+        double expected = (double) REPLICAS * status.partitions() / workers.size();
+        return status.workers().stream()
+                .filter(worker -> !worker.isRemoved())
+                .filter(worker -> workers.contains(worker.name())
+                        ? Math.abs(worker.replicas() - expected) > expected * TOLERANCE
+                        : worker.replicas() > 0)
+                .findFirst()
+                .map(worker -> "%s has %d replicas according to %s"
+                        .formatted(
+                                worker.name(), worker.replicas(), status.from().name()));
+    }
+}

@@ -1,0 +1,132 @@
+package io.trivet.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Sends a real cluster far more data than fits in its default memory. Run it with {@code deploy/walk crowd}. */
+@Tag("walk")
+class OverloadIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final int MIN_SERVED = 200;
+    private static final String USED_BYTES_METRIC = "trivet_memory_used_bytes";
+
+    /** Pending watch polls and background work always use some memory. */
+    private static final long IDLE_BYTES = 256 << 10;
+
+    private ClusterFixture walk;
+    private CrowdClients crowd;
+    private CrowdWatchers watchers;
+    private List<NodeUnderTest> nodes;
+
+    @BeforeEach
+    void open() throws IOException {
+        walk = new ClusterFixture(1, 4, Path.of("target", "crowd-logs"));
+        crowd = new CrowdClients(walk.loop().vertx());
+        watchers = new CrowdWatchers(walk.loop().vertx());
+        nodes = walk.cluster().nodes();
+    }
+
+    @AfterEach
+    void close() {
+        walk.close();
+    }
+
+    @Test
+    void noCrowdStopsANodeOrDamagesAValue() throws IOException {
+        walk.run(() -> {
+            walk.start("Starting a new cluster in " + walk.cluster().location());
+            importOnColdCluster();
+            await(() -> crowd.writeSharedKeys(nodes.get(0)).mapEmpty());
+            assertLiveDuring(nodes, this::readOneValue);
+            await(() -> crowd.sendUnfinishedHeaders(nodes.get(0)).mapEmpty());
+            await(() -> watchers.watch(nodes).mapEmpty());
+            assertLiveDuring(nodes, this::burstWithWatchers);
+            await(() -> watchers.stopWatching().mapEmpty());
+            burstWithPausedWorker();
+            walk.log("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
+            nodes.forEach(this::awaitBudgetReleased);
+        });
+    }
+
+    private void importOnColdCluster() {
+        MeasuredTimes results = await(() -> crowd.firstImport(nodes.get(0)));
+        walk.log("The 1,000 puts of the first batch: %s.", results);
+        // If the machine stalls, the operations in flight may time out. Their number grows with each success.
+        assertTrue(
+                results.count(200) > 0 && results.count(504) <= Math.max(64, results.count(200) / 2),
+                "the first import");
+    }
+
+    private void readOneValue() {
+        MeasuredTimes answers = await(() -> crowd.readOneValue(nodes));
+        walk.log("%d clients read the same value: %s.", CrowdClients.CLIENTS, answers);
+        answers.assertOnly(200, 503);
+    }
+
+    private void burstWithWatchers() {
+        CrowdClients.Burst burst = burst("With " + CrowdWatchers.COUNT + " watchers", nodes, 20, MIN_SERVED);
+        assertTrue(burst.served().size() >= MIN_SERVED, "clients served");
+        assertEquals(CrowdWatchers.COUNT * 9 / 10, watchers.notifiedWatchers(), "reading watchers that got events");
+    }
+
+    private void burstWithPausedWorker() {
+        List<NodeUnderTest> others = nodes.subList(0, nodes.size() - 1);
+        walk.cluster().pause(List.of("w4"));
+        assertLiveDuring(others, () -> burst("With w4 paused", others, 8, 0));
+        walk.cluster().unpause(List.of("w4"));
+    }
+
+    private CrowdClients.Burst burst(String when, List<NodeUnderTest> through, int seconds, int minServed) {
+        long start = System.nanoTime();
+        CrowdClients.Burst burst = await(() -> crowd.burst(through, Duration.ofSeconds(seconds), minServed));
+        walk.log(
+                "%s: %d of %d clients were served in %d s.",
+                when,
+                burst.served().size(),
+                CrowdClients.CLIENTS,
+                Duration.ofNanos(System.nanoTime() - start).toSeconds());
+        walk.log("  first requests: %s", burst.first());
+        walk.log("  all requests: %s", burst.all());
+        walk.log("  batches: %s", burst.batches());
+        burst.all().assertOnly(200, 503, 504);
+        burst.batches().assertOnly(200, 503);
+        return burst;
+    }
+
+    private void assertLiveDuring(List<NodeUnderTest> polled, Runnable load) {
+        try (LivenessPoller poller = new LivenessPoller(polled)) {
+            load.run();
+            walk.log("  %s", poller);
+            poller.assertAlwaysLive();
+        }
+    }
+
+    private void awaitBudgetReleased(NodeUnderTest node) {
+        TimedWait.until("waiting for an idle memory budget on " + node, TIMEOUT, () -> {
+            String metrics = await(() -> walk.http().send(node, TestHttpClient.Request.get("/metrics")))
+                    .content();
+            assertTrue(
+                    metrics.lines().anyMatch(line -> line.startsWith(USED_BYTES_METRIC)),
+                    node + " does not report " + USED_BYTES_METRIC);
+            return Optional.of(LivenessPoller.sum(metrics, USED_BYTES_METRIC))
+                    .filter(used -> Math.abs(used) > IDLE_BYTES)
+                    .map(used -> used + " bytes are still in use");
+        });
+    }
+
+    private <T> T await(Supplier<Future<T>> work) {
+        return TimedWait.result("the crowd", TIMEOUT, walk.loop().submit(work));
+    }
+}
