@@ -5,7 +5,7 @@
 
   <groupId>io.trivet</groupId>
   <artifactId>trivet</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Trivet</name>
   <description>A fault-tolerant distributed key-value store on Vert.x</description>
@@ -16,23 +16,24 @@
     </license>
   </licenses>
 
-  <!-- Module dependencies: benchmark -> deploy -> controller-verticle, worker-verticle -> common.
-       client-test -> cli, integrations -> client. The test kit contains deploy as a separate program. -->
+  <!-- docs/explanation/architecture.md says what each module is for. -->
   <modules>
-    <module>deploy/certificates</module>
     <module>common</module>
-    <module>deploy/embedded-postgres</module>
+    <module>local-cluster/postgres</module>
     <module>worker-verticle</module>
     <module>controller-verticle</module>
-    <module>deploy</module>
     <module>client</module>
     <module>cli</module>
+    <module>local-cluster/launcher</module>
+    <module>deploy/distribution</module>
     <module>integrations/junit5</module>
     <module>integrations/shared-data</module>
     <module>integrations/shedlock</module>
-    <module>deploy/client-test</module>
+    <module>testing/simulation</module>
     <module>testing/benchmark</module>
-    <module>deploy/k8s-test</module>
+    <module>testing/repository-checks</module>
+    <module>testing/client-tests</module>
+    <module>testing/system-tests</module>
   </modules>
 
   <!-- All versions are defined here. -->
@@ -55,7 +56,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
-    <jacoco.version>0.8.14</jacoco.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <shedlock.version>7.10.1</shedlock.version>
@@ -85,10 +86,14 @@
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
     <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
-         pay off. Long tests such as deploy/walk override these options. -->
+         pay off. The profile "long" overrides them. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
     <!-- Run tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
     <tests.forks>2</tests.forks>
+    <!-- Many tests log failures that they cause on purpose. Their output is in target/*-reports. -->
+    <tests.hideOutput>true</tests.hideOutput>
+    <tests.skipQuick>false</tests.skipQuick>
+    <excludedGroups>long</excludedGroups>
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -162,20 +167,14 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>common</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>common</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -209,59 +208,9 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>certificates</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>embedded-postgres</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>worker-verticle</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>controller-verticle</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>deploy</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>trivet-client</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>trivet-cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>trivet-junit5</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>trivet-shared-data</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.trivet</groupId>
-        <artifactId>trivet-shedlock</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
@@ -306,6 +255,24 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <pluginManagement>
       <plugins>
@@ -339,9 +306,31 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
+            <skip>${tests.skipQuick}</skip>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${tests.hideOutput}</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>
             <systemPropertyVariables>
+              <trivet.root>${maven.multiModuleProjectDirectory}</trivet.root>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <junit.jupiter.extensions.autodetection.include>io.trivet.*</junit.jupiter.extensions.autodetection.include>
+            </systemPropertyVariables>
+            <environmentVariables>
+              <JAVA_TOOL_OPTIONS>${tests.java}</JAVA_TOOL_OPTIONS>
+            </environmentVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${maven-surefire-plugin.version}</version>
+          <configuration>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${tests.hideOutput}</redirectTestOutputToFile>
+            <forkCount>${tests.forks}</forkCount>
+            <systemPropertyVariables>
+              <trivet.root>${maven.multiModuleProjectDirectory}</trivet.root>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.extensions.autodetection.include>io.trivet.*</junit.jupiter.extensions.autodetection.include>
             </systemPropertyVariables>
@@ -354,6 +343,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- Nodes and the command line read their version from here. -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -379,7 +376,6 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- testing/simulate uses this plugin to get the class path. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>${maven-dependency-plugin.version}</version>
@@ -465,28 +461,63 @@
               <includeTestSourceDirectory>true</includeTestSourceDirectory>
             </configuration>
           </execution>
-          <execution>
-            <id>style-of-main</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle-main.xml</configLocation>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- The browser tests need Chromium and a large download. Run them with deploy/console-test. -->
+    <!-- Adds the slow tests, whose names end in IT: ./mvnw verify -Pfull -->
     <profile>
-      <id>browser</id>
+      <id>full</id>
       <modules>
+        <!-- Needs Chromium and a large download. -->
         <module>testing/browser-tests</module>
       </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs only the named slow tests: ./mvnw verify -Pfull -Dit.test=PauseIT -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.skipQuick>true</tests.skipQuick>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <cyclonedx.skip>true</cyclonedx.skip>
+      </properties>
+    </profile>
+    <!-- Makes the slow tests longer and stricter, for an idle machine: ./mvnw verify -Pfull -Dlong -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.java>-XX:TieredStopAtLevel=4</tests.java>
+        <excludedGroups>none</excludedGroups>
+      </properties>
     </profile>
 
     <!-- Tests on another PostgreSQL: ./mvnw verify -Dpostgres=14 -->

@@ -36,6 +36,17 @@
     <property name="message" value="Do not suppress a check. Fix the violation."/>
   </module>
 
+  <module name="RegexpSingleline">
+    <property name="id" value="printing"/>
+    <property name="format" value="\bSystem\s*\.\s*(out|err)\b|\bprintStackTrace\s*\("/>
+    <property name="message" value="Use the logger instead of printing."/>
+  </module>
+  <!-- Tests may print. With AUDIT_FILE=stdout, so does the audit log, because a logger would hide a failed write. -->
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="printing"/>
+    <property name="files" value="src.test.java|AuditLog\.java$"/>
+  </module>
+
   <module name="TreeWalker">
     <module name="MethodLength">
       <property name="max" value="50"/>

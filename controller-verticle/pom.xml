@@ -6,33 +6,51 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>controller-verticle</artifactId>
+  <artifactId>trivet-controller-verticle</artifactId>
   <name>Trivet controller</name>
   <description>The controller, which manages the cluster map and serves the console</description>
 
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>trivet-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
-
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>trivet-core</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>certificates</artifactId>
+      <artifactId>trivet-security</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-cluster</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-certificates</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -6,42 +6,54 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>worker-verticle</artifactId>
+  <artifactId>trivet-worker-verticle</artifactId>
   <name>Trivet worker</name>
   <description>The worker, which stores its replicas in PostgreSQL</description>
 
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>trivet-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-pg-client</artifactId>
     </dependency>
-
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>trivet-core</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>embedded-postgres</artifactId>
+      <artifactId>trivet-cluster</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>certificates</artifactId>
+      <artifactId>trivet-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-postgres</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-certificates</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

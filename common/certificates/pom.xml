@@ -5,14 +5,13 @@
 
   <parent>
     <groupId>io.trivet</groupId>
-    <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <artifactId>trivet-common</artifactId>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>certificates</artifactId>
+  <artifactId>trivet-certificates</artifactId>
   <name>Trivet certificates</name>
-  <description>A certificate authority for one cluster, and the command deploy/certs</description>
+  <description>A certificate authority for one cluster, and the command "trivet certs"</description>
 
   <dependencies>
     <!-- The JDK has no public API that creates certificates. -->
@@ -23,11 +22,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -7,7 +7,7 @@ local_cluster() {
 
 # No cluster can be running without the jar, and calling deploy/local would start a build.
 detect_cluster() {
-  [ -f "$root/deploy/target/trivet.jar" ]
+  [ -f "$root/deploy/distribution/target/trivet/lib/trivet.jar" ]
 }
 
 list_services() {

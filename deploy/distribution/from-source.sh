@@ -1,17 +1,13 @@
-# Functions that the scripts in deploy/ share: find Java, and build trivet.jar if it is out of date.
-# Set $root to the top of the source tree before you source this file.
+# Builds a module if its sources have changed. The scripts in deploy/ and testing/ source this file, after they have set
+# $root to the top of the source tree.
 
-# Resolve symbolic links, because running processes are recognized by the path of the jar.
+# Resolve symbolic links, because running processes are recognized by the path of their jar.
 root=$(cd "$root" && pwd -P)
-target=$root/deploy/target
-jar=$target/trivet.jar
-stamp=$target/built
+target=$root/deploy/distribution/target
+installation=$target/trivet
 lock=$target/builder
 log=$target/build.log
 child=
-
-# A Maven option that gives JVMs started by tests full JIT compilation, as in production. pom.xml limits it by default.
-as_users_run="-Dtests.java=${JAVA_TOOL_OPTIONS:--XX:TieredStopAtLevel=4}"
 
 find_java() {
   local version major
@@ -28,23 +24,19 @@ find_java() {
       "Install a newer JDK, or point JAVA_HOME to it." >&2
     exit 2
   fi
-  archive=$target/java$major.jsa
 }
 
-# Succeeds if no source is newer than the last build. Deleting a source updates its directory's timestamp.
-is_built() {
-  local last=$stamp
-  [ -f "$jar" ] || return 1
+# is_built MODULE JAR FOLDER...: succeeds if no main source or pom in the folders is newer than the module's last build.
+# Deleting a source updates its directory's timestamp.
+is_built() (
+  cd "$root"
   # Prefer the stamp: the jar's timestamp would hide edits made during the build. A plain Maven run leaves no stamp.
-  [ -f "$stamp" ] || last=$jar
-  [ -z "$(cd "$root" && find pom.xml ./*/pom.xml deploy/*/pom.xml ./*/src/main deploy/*/src/main \
-    -newer "$last" 2>/dev/null | head -n 1)" ]
-}
-
-# Java ignores a class archive if any jar has changed since it was created.
-has_class_archive() {
-  [ "$archive" -nt "$jar" ] && [ -z "$(find "$target/lib" -name '*.jar' -newer "$archive" | head -n 1)" ]
-}
+  last=$1/target/built
+  [ -f "$last" ] || last=$2
+  # The file built.new exists while a build is running, or if it has failed.
+  [ -f "$2" ] && [ ! -f "$1/target/built.new" ] && [ -z "$(find pom.xml "${@:3}" -name target -prune -o \
+    \( -name pom.xml -o -path '*/src/main*' \) -newer "$last" -print -quit 2>/dev/null)" ]
+)
 
 # Prints the PID and command line of a live process. The command line guards against a reused PID.
 identity() {
@@ -101,7 +93,7 @@ quietly() {
 }
 
 maven() {
-  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package -DskipTests
+  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package "$2"
 }
 
 # Escapes a text for use in a regular expression.
@@ -109,55 +101,36 @@ as_pattern() {
   printf '%s\n' "$1" | sed 's/[][\.*^$+?(){}|]/\\&/g'
 }
 
-# build_module MODULE STAMP: the caller must hold the lock.
-build_module() {
-  local module=$1 stamp=$2
-  if ! "$java" --list-modules | grep -q '^jdk.compiler'; then
-    echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer," \
-      "or point JAVA_HOME to it." >&2
-    exit 2
-  fi
-  # Take the timestamp before the build, so that edits during the build trigger another one.
-  touch "$stamp.new"
-  : >"$log"
-  if ! quietly "Building Trivet (the first build needs a network and a few minutes)" maven "$module"; then
-    tail -n 30 "$log" >&2
-    echo "The build failed. The full output is in $log." >&2
-    exit 2
-  fi
-  mv "$stamp.new" "$stamp"
-}
-
+# build MODULE JAR MAVEN_OPTION FOLDER...: builds the module unless it is up to date, or a program runs from the jar.
 build() {
-  is_built && return
+  local module=$1 jar=$2 option=$3 stamp=$root/$1/target/built
+  shift 3
+  is_built "$module" "$jar" "$@" && return
+  find_java
   take_lock
-  if ! is_built; then
-    if pgrep -f -- "-cp $(as_pattern "$jar") " >/dev/null 2>&1; then
-      echo "Cannot rebuild the changed sources while Trivet is running from the previous build." \
-        "Stop it first, for example with 'deploy/local down'." >&2
+  if is_built "$module" "$jar" "$@"; then
+    :
+  elif pgrep -f -- "-cp $(as_pattern "${jar%.jar}")" >/dev/null 2>&1; then
+    echo "Using an outdated build, because Trivet is running from it. To rebuild, stop Trivet first," \
+      "for example with 'deploy/local down'." >&2
+  elif ! "$java" --list-modules | grep -q '^jdk.compiler'; then
+    echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer, or point JAVA_HOME to it." >&2
+    exit 2
+  else
+    # Take the timestamp before the build, so that edits during the build trigger another one.
+    mkdir -p "${stamp%/*}" && touch "$stamp.new"
+    : >"$log"
+    if ! quietly "Building Trivet (the first build needs a network and a few minutes)" maven "$module" "$option"; then
+      tail -n 30 "$log" >&2
+      echo "The build failed. The full output is in $log." >&2
       exit 2
     fi
-    build_module deploy "$stamp"
+    mv "$stamp.new" "$stamp"
   fi
   release_lock
 }
 
-warm_up() {
-  unset $(compgen -A export TRIVET_)
-  exec "$java" -XX:ArchiveClassesAtExit="$archive" -Xlog:cds*=off -XX:+UseSerialGC -cp "$jar" \
-    io.trivet.local.NodeMain io.trivet.local.ClassArchiveVerticle
-}
-
-# A node spends half of its startup loading classes. A class data sharing archive saves most of that time.
-build_class_archive() {
-  { has_class_archive || [ ! -w "$target" ]; } && return
-  take_lock
-  if ! has_class_archive; then
-    rm -f "$archive"
-    quietly "Optimizing startup time" warm_up ||
-      echo "Could not optimize the startup time. Trivet still works. See $log." >&2
-    # The archive is optional. An empty file prevents another attempt at every start.
-    [ -f "$archive" ] || : >"$archive"
-  fi
-  release_lock
+build_installation() {
+  build deploy/distribution "$installation/lib/trivet.jar" -Dmaven.test.skip \
+    common worker-verticle controller-verticle client cli local-cluster deploy/distribution
 }

@@ -6,86 +6,50 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>deploy</artifactId>
-  <name>Trivet deploy</name>
-  <description>The runnable jar, the local cluster, demos and end-to-end tests</description>
+  <artifactId>trivet-distribution</artifactId>
+  <name>Trivet distribution</name>
+  <description>The directory that you install: bin/trivet, conf/jvm.options and lib/</description>
 
   <properties>
-    <!-- The end-to-end tests take minutes. Run them with deploy/walk. -->
-    <excludedGroups>walk</excludedGroups>
+    <installation>${project.build.directory}/trivet</installation>
   </properties>
 
   <dependencies>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>worker-verticle</artifactId>
+      <artifactId>trivet-launcher</artifactId>
+      <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>controller-verticle</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>embedded-postgres</artifactId>
-    </dependency>
-
-    <!-- Two launchers: the Vert.x 5 launcher, and the legacy launcher that supports "vertx run". -->
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-launcher-application</artifactId>
-    </dependency>
+    <!-- Provides "vertx run". -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-launcher-legacy-cli</artifactId>
     </dependency>
-
-    <!-- Last on the class path, so that a node rarely searches the large jars of Bouncy Castle. -->
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>certificates</artifactId>
-    </dependency>
-
-    <!-- End-to-end tests check client histories with the simulation's checker. -->
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>trivet-core</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- For deploy/count-types. -->
-    <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.core</artifactId>
-      <version>${jacoco.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- trivet.jar needs lib/ in the same directory. Usage: java -jar trivet.jar VERTICLE -conf FILE -->
+      <!-- The manifest of trivet.jar puts all other jars on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <finalName>trivet</finalName>
+          <outputDirectory>${installation}/lib</outputDirectory>
           <archive>
             <manifest>
               <addClasspath>true</addClasspath>
-              <classpathPrefix>lib/</classpathPrefix>
-              <mainClass>io.vertx.launcher.application.VertxApplication</mainClass>
             </manifest>
           </archive>
         </configuration>
@@ -102,8 +66,92 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${installation}/lib</outputDirectory>
               <useBaseVersion>true</useBaseVersion>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>bin-and-conf</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${installation}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/main/bin</directory>
+                  <targetPath>bin</targetPath>
+                </resource>
+                <resource>
+                  <directory>../../common/node/src/main/resources/io/trivet/server</directory>
+                  <includes>
+                    <include>jvm.options</include>
+                  </includes>
+                  <targetPath>conf</targetPath>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Commands such as "trivet get" start faster from one jar than from twenty. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>${maven-shade-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>quick</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${installation}/lib/trivet-quick.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>io.trivet:trivet-cli</include>
+                  <include>io.trivet:trivet-client</include>
+                  <include>info.picocli</include>
+                  <include>io.vertx:vertx-core</include>
+                  <include>io.vertx:vertx-core-logging</include>
+                  <include>io.netty</include>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
+                  <include>tools.jackson.core:jackson-core</include>
+                </includes>
+                <excludes>
+                  <exclude>io.netty:*epoll*</exclude>
+                  <exclude>io.netty:*tcnative*</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <manifestEntries>
+                    <Implementation-Version>${project.version}</Implementation-Version>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
             </configuration>
           </execution>
         </executions>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -18,17 +18,20 @@
     <!-- Brings the PostgreSQL binaries for the user's platform. -->
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>embedded-postgres</artifactId>
+      <artifactId>trivet-postgres</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- Users do not inherit the server. It is copied into this jar, and runs on a class path of its own. -->
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>deploy</artifactId>
+      <artifactId>trivet-launcher</artifactId>
+      <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-client</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -50,8 +53,8 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
+              <includeScope>compile</includeScope>
               <excludeGroupIds>io.zonky,org.junit,org.opentest4j,org.apiguardian</excludeGroupIds>
-              <excludeArtifactIds>trivet-client,trivet-cli</excludeArtifactIds>
               <outputDirectory>${project.build.outputDirectory}/io/trivet/junit5/server</outputDirectory>
               <!-- A new version of a library replaces the old file. -->
               <stripVersion>true</stripVersion>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -23,6 +23,7 @@
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-client</artifactId>
+      <version>${project.version}</version>
       <optional>true</optional>
     </dependency>
   </dependencies>

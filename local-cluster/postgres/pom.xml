@@ -6,13 +6,13 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>embedded-postgres</artifactId>
+  <artifactId>trivet-postgres</artifactId>
   <name>Trivet embedded PostgreSQL</name>
-  <description>PostgreSQL servers from Maven artifacts, for the local cluster and for tests</description>
+  <description>PostgreSQL servers from Maven artifacts, for local clusters and for tests</description>
 
   <dependencies>
     <!-- The PostgreSQL archives use xz compression, which the JDK cannot read. -->
@@ -23,11 +23,6 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-pg-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

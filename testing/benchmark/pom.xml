@@ -6,43 +6,27 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>benchmark</artifactId>
+  <artifactId>trivet-benchmark</artifactId>
   <name>Trivet benchmark</name>
-  <description>Benchmarks that compare Trivet with etcd, PostgreSQL and an empty HTTP route</description>
+  <description>Compares the speed and the availability of Trivet with etcd</description>
+
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>deploy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>embedded-postgres</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>trivet-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-pg-client</artifactId>
+      <artifactId>trivet-distribution</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -58,7 +42,6 @@
             <manifest>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
-              <mainClass>io.trivet.benchmark.Benchmark</mainClass>
             </manifest>
           </archive>
         </configuration>
@@ -77,6 +60,7 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <useBaseVersion>true</useBaseVersion>
+              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

@@ -6,18 +6,32 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>browser</artifactId>
-  <name>Trivet browser</name>
-  <description>Browser tests of the console against a real cluster, run by deploy/console-test</description>
+  <artifactId>trivet-browser-tests</artifactId>
+  <name>Trivet browser tests</name>
+  <description>Tests of the console in Chromium, against a real cluster</description>
+
+  <properties>
+    <!-- One test at a time, because two clusters on one machine would starve each other. -->
+    <tests.forks>1</tests.forks>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>deploy</artifactId>
+      <artifactId>trivet-distribution</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <!-- Provides only the browser driver. The tests use the installed browser. -->
@@ -26,23 +40,5 @@
       <artifactId>playwright</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Run one test at a time, because each starts its own cluster and browser. -->
-          <forkCount>1</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -6,26 +6,45 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>k8s-test</artifactId>
-  <name>Trivet Kubernetes tests</name>
-  <description>Tests that the manifests in deploy/k8s are consistent and match the product</description>
+  <artifactId>trivet-repository-checks</artifactId>
+  <name>Trivet repository checks</name>
+  <description>Checks that the architecture, the documents and the manifests match the code</description>
+
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>worker-verticle</artifactId>
+      <artifactId>trivet-worker-verticle</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>controller-verticle</artifactId>
+      <artifactId>trivet-controller-verticle</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-runtime</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Java types for Kubernetes objects. -->
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -60,11 +79,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

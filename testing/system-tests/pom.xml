@@ -6,79 +6,57 @@
   <parent>
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>client-test</artifactId>
-  <name>Trivet client tests</name>
-  <description>Tests of the client, the command line and the integrations on real clusters</description>
+  <artifactId>trivet-system-tests</artifactId>
+  <name>Trivet system tests</name>
+  <description>Crashes, pauses, overload, attacks and chaos on real clusters</description>
 
   <properties>
-    <!-- The tests run in one JVM, so that they share their clusters. -->
+    <!-- One test at a time, because two clusters on one machine would starve each other. -->
     <tests.forks>1</tests.forks>
-    <!-- Run the long tests with deploy/walk. -->
-    <excludedGroups>walk</excludedGroups>
+    <reuseForks>false</reuseForks>
+    <!-- The clients share the CPU with the nodes, and a long collection would look like a pause of the cluster. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn32m</argLine>
+    <!-- These tests take minutes, so show their progress. -->
+    <tests.hideOutput>false</tests.hideOutput>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
-    <!-- "./mvnw test" does not package the test kit, which then takes the server from this class path. -->
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>deploy</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>trivet-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>trivet-cli</artifactId>
+      <artifactId>trivet-distribution</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-junit5</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Checks the histories of the clients. -->
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-simulation</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-shared-data</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>trivet-shedlock</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.trivet</groupId>
-      <artifactId>certificates</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The test suites of ShedLock and Vert.x. -->
-    <dependency>
-      <groupId>net.javacrumbs.shedlock</groupId>
-      <artifactId>shedlock-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
+      <artifactId>trivet-core</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>junit</groupId>
-      <artifactId>junit</artifactId>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-cluster</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

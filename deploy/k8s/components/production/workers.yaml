@@ -17,9 +17,6 @@ spec:
                 matchLabels: {app.kubernetes.io/name: trivet, app.kubernetes.io/component: worker}
       containers:
         - name: worker
-          env:
-            # The heap takes 40% of the memory limit. This option limits the network buffers outside the heap.
-            - {name: JAVA_OPTS, value: "-XX:MaxDirectMemorySize=256m"}
           lifecycle:
             preStop: {exec: {command: [/trivet/leave, "600"]}}
           resources:

@@ -2,10 +2,10 @@ package io.trivet.console;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.core.topology.NodeHealth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.trivet.console;
 
 import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.core.topology.NodeHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.trivet.console;
 
 import io.trivet.console.EventDetector.Kind;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;

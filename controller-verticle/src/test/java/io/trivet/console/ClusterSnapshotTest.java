@@ -2,11 +2,11 @@ package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
-import io.trivet.core.topology.NodeHealth;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
@@ -12,7 +13,6 @@ import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package io.trivet.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
-import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.trivet.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.core.topology.NodeHealth;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

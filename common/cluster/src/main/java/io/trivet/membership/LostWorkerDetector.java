@@ -1,10 +1,10 @@
 package io.trivet.membership;
 
-import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.Heartbeat.Role;

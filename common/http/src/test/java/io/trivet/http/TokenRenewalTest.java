@@ -1,9 +1,9 @@
 package io.trivet.http;
 
-import io.trivet.auth.OidcSettings;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.NodeAuthentication;
 import io.trivet.auth.OidcNames;
+import io.trivet.auth.OidcSettings;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.UserDirectory;
@@ -41,7 +41,8 @@ final class TokenRenewalTest {
         Path file = directory.resolve("users.json");
         write(file, "old");
         JsonObject json = JsonObject.of("USERS_FILE", file.toString());
-        AuthSettings settings = AuthSettings.read(Configuration.read(json, Map.of(), List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
+        AuthSettings settings =
+                AuthSettings.read(Configuration.read(json, Map.of(), List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
         NodeAuthentication node = new NodeAuthentication(vertx, settings, Optional.empty());
         node.start("127.0.0.1", false).await(20, TimeUnit.SECONDS);
         try (HttpTestServer server =

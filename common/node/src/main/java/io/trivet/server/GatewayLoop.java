@@ -1,6 +1,5 @@
 package io.trivet.server;
 
-import io.trivet.scheduler.VertxScheduler;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
@@ -21,6 +20,7 @@ import io.trivet.http.secure.Https;
 import io.trivet.http.server.RouteTable;
 import io.trivet.membership.AddressLookup;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.scheduler.VertxScheduler;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

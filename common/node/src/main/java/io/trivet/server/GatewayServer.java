@@ -24,6 +24,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,7 +42,8 @@ public final class GatewayServer {
     /** The number of lanes of a controller. */
     public static final int NO_LANES = 0;
 
-    private static final String VERSION = "0.1.0";
+    private static final String VERSION =
+            Objects.requireNonNullElse(GatewayServer.class.getPackage().getImplementationVersion(), "unpackaged");
 
     /** Tells apart the nodes of one process that listen on any free port. */
     private static final AtomicInteger FREE_PORT_IDS = new AtomicInteger();

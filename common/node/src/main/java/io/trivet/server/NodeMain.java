@@ -1,58 +1,129 @@
 package io.trivet.server;
 
-import io.trivet.distribution.VertxCli;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/**
- * Runs one verticle of a local cluster until the process is stopped. The launcher of Vert.x does the same, but takes
- * half a second longer. It builds a command line parser, and verifies every signed jar on the class path.
- */
-public final class NodeMain {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
+/** The command {@code trivet server}. Local clusters, containers and services all start their nodes through it. */
+@Command(
+        name = "trivet server",
+        description = "Runs one node until it is stopped.",
+        sortOptions = false,
+        footer = {
+            "%nEnvironment variables such as TRIVET_NAME override the file's settings.",
+            "Java gets the options in conf/jvm.options, and then those in JAVA_OPTS.",
+            "%nExample:",
+            "  trivet server worker --config /etc/trivet/w1.json",
+            "%nExit codes:",
+            "   2 wrong usage",
+            "   3 the node needs an operator; do not restart it automatically",
+            "  15 the node could not start"
+        })
+public final class NodeMain implements Callable<Integer> {
+    /** The code that the launchers of Vert.x use. */
+    public static final int EXIT_START_FAILED = 15;
+
+    private static final Map<String, String> VERTICLES = Map.of(
+            "worker", "io.trivet.worker.WorkerVerticle", "controller", "io.trivet.controller.ControllerVerticle");
     private static final long STOP_TIMEOUT_MINUTES = 2;
 
-    /** Enough for every lane to get its own loop. A loop starts its thread only when it is used. */
-    private static final int MAX_EVENT_LOOPS = 72;
+    /** A restarted container may get a new address. */
+    private static final int DNS_CACHE_SECONDS = 2;
 
-    private NodeMain() {}
+    @Spec
+    private CommandSpec spec;
 
-    /** The arguments are the verticle's class name and, optionally, a JSON file with its settings. */
-    public static void main(String[] arguments) throws IOException {
-        JsonObject settings = new JsonObject(arguments.length > 1 ? Files.readString(Path.of(arguments[1])) : "{}");
-        Vertx vertx = Vertx.vertx(
-                new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(eventLoops(settings)));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx), "trivet-stop"));
-        Future<String> deployed = vertx.deployVerticle(arguments[0], new DeploymentOptions().setConfig(settings));
-        deployed.otherwiseEmpty().await();
-        if (deployed.failed()) {
-            LOG.error("The node could not start", deployed.cause());
-            System.exit(VertxCli.EXIT_DEPLOYMENT_FAILED);
+    @Parameters(paramLabel = "ROLE", description = "worker, controller, or the class name of your own verticle.")
+    private String role;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "A JSON file with the node's settings.")
+    private Path settingsFile;
+
+    @Option(
+            names = "--event-loops",
+            paramLabel = "N",
+            description = "The most event loops to use (default: two for each core). If several nodes share few"
+                    + " cores, 1 is faster.")
+    private int eventLoops = VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this help.")
+    private boolean help;
+
+    public static void main(String[] arguments) {
+        int code = new CommandLine(new NodeMain()).setExpandAtFiles(false).execute(arguments);
+        // After a successful start, the threads of Vert.x keep the process alive.
+        if (code != 0) {
+            System.exit(code);
         }
     }
 
-    /** All nodes share a few cores, so one event loop per node is faster, unless the user asks for several lanes. */
-    private static int eventLoops(JsonObject settings) {
-        boolean oneLane =
-                String.valueOf(settings.getValue("STORAGE_THREADS", 1)).equals("1");
-        return oneLane ? 1 : MAX_EVENT_LOOPS;
+    @Override
+    public Integer call() {
+        if (!VERTICLES.containsKey(role) && !role.contains(".")) {
+            throw wrongUsage("Unknown role '" + role + "'. Use worker or controller.");
+        }
+        if (eventLoops < 1) {
+            throw wrongUsage("--event-loops must be at least 1.");
+        }
+        DeploymentOptions deployment = new DeploymentOptions().setConfig(readSettings());
+        Vertx vertx = Vertx.vertx(new VertxOptions()
+                .setPreferNativeTransport(true)
+                .setEventLoopPoolSize(eventLoops)
+                .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(DNS_CACHE_SECONDS)));
+        Logger log = LoggerFactory.getLogger(NodeMain.class);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, log), "trivet-stop"));
+        Future<String> deployed = vertx.deployVerticle(VERTICLES.getOrDefault(role, role), deployment);
+        deployed.otherwiseEmpty().await();
+        if (deployed.failed()) {
+            log.error("The node could not start", deployed.cause());
+            return EXIT_START_FAILED;
+        }
+        return 0;
     }
 
-    private static void stop(Vertx vertx) {
+    private JsonObject readSettings() {
+        try {
+            return settingsFile == null ? new JsonObject() : new JsonObject(Files.readString(settingsFile));
+        } catch (IOException e) {
+            throw wrongUsage("Cannot read " + settingsFile + " (" + e + ").");
+        } catch (DecodeException e) {
+            // The parser's message can quote a password.
+            throw wrongUsage(settingsFile + " is not a valid JSON object.");
+        }
+    }
+
+    private ParameterException wrongUsage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    private static void stop(Vertx vertx, Logger log) {
         try {
             vertx.close().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (TimeoutException late) {
-            LOG.error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);
+            log.error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Stats;
@@ -13,7 +14,6 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.core.topology.NodeHealth;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.Status;

@@ -1,8 +1,8 @@
 package io.trivet.server;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HostPort;

@@ -39,8 +39,8 @@ final class NodeAuthenticationTest {
 
     private static boolean isOpen(String host, JsonObject json, Map<String, String> environment)
             throws TimeoutException {
-        AuthSettings settings =
-                AuthSettings.read(Configuration.read(json, environment, List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
+        AuthSettings settings = AuthSettings.read(
+                Configuration.read(json, environment, List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
         NodeAuthentication node = new NodeAuthentication(VERTX, settings, Optional.empty());
         node.start(host, false).await(20, TimeUnit.SECONDS);
         return node.authenticator().authenticate(new Credentials.None()).succeeded();

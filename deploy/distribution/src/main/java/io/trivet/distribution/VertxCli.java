@@ -1,5 +1,6 @@
 package io.trivet.distribution;
 
+import io.trivet.server.NodeMain;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Launcher;
 import io.vertx.core.Vertx;
@@ -10,9 +11,6 @@ import io.vertx.core.VertxOptions;
  * 0, which a supervisor would take for success.
  */
 public final class VertxCli extends Launcher {
-    /** The same code that {@code VertxApplication} uses. */
-    static final int EXIT_DEPLOYMENT_FAILED = 15;
-
     public static void main(String[] arguments) {
         new VertxCli().dispatch(arguments);
     }
@@ -25,6 +23,6 @@ public final class VertxCli extends Launcher {
 
     @Override
     public void handleDeployFailed(Vertx vertx, String verticle, DeploymentOptions options, Throwable cause) {
-        vertx.close().onComplete(closed -> System.exit(EXIT_DEPLOYMENT_FAILED));
+        vertx.close().onComplete(closed -> System.exit(NodeMain.EXIT_START_FAILED));
     }
 }

@@ -35,7 +35,7 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
 
     static ServerInstallation install() throws IOException {
         PostgresBinaries postgres = PostgresBinaries.current();
-        URL server = ServerInstallation.class.getResource("/" + BUNDLE + "deploy.jar");
+        URL server = ServerInstallation.class.getResource("/" + BUNDLE + "trivet-launcher.jar");
         if (server == null || !(server.openConnection() instanceof JarURLConnection connection)) {
             // In Trivet's own source tree, the test kit may not be packaged yet.
             String classPath = System.getProperty("java.class.path");
@@ -97,8 +97,8 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
             Path archive = cache.get("java-" + jvm, this::createClassArchive).resolve(ARCHIVE);
             options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Dtrivet.archive=" + archive));
         }
-        ProcessBuilder builder = java(
-                options, "io.trivet.local.TestKitServer", cache.home().toString());
+        ProcessBuilder builder =
+                java(options, "io.trivet.local.TestKitServer", cache.home().toString());
         if (!realistic) {
             // The nodes inherit this option. Most tests are too short for the optimizing compiler to pay off.
             builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a tiny cluster in one JVM, sends a few requests and exits. {@code deploy/distribution/from-source.sh} saves the loaded classes in
+ * Runs a tiny cluster in one JVM, sends a few requests and exits. {@code bin/trivet} saves the loaded classes in
  * a class data sharing archive, which makes nodes start faster.
  */
 public final class ClassArchiveVerticle extends VerticleBase {

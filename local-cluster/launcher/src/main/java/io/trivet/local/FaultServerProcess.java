@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /** Configures, starts and stops the fault server, which runs the commands behind the console's buttons. */
 record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
@@ -78,6 +79,8 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
         jvm.archive()
                 .ifPresent(file -> command.addAll(
                         List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off", "-Dtrivet.archive=" + file)));
+        Optional.ofNullable(System.getProperty(NodeCommandLine.OPTIONS_PROPERTY))
+                .ifPresent(file -> command.add("-D" + NodeCommandLine.OPTIONS_PROPERTY + "=" + file));
         command.add("-Dtrivet.command=" + LocalCli.programName());
         command.addAll(
                 List.of("-cp", jvm.classPath(), MAIN_CLASS, settingsFile().toString()));

@@ -56,8 +56,9 @@ record NodeProcess(
     public void start() {
         try {
             BackgroundLauncher.createDirectory(directory);
-            ClusterDirectory.writeAtomically(settingsFile(), settings.get());
-            BackgroundLauncher.start(directory, commandLine.forNode(spec, settingsFile()));
+            JsonObject current = settings.get();
+            ClusterDirectory.writeAtomically(settingsFile(), current);
+            BackgroundLauncher.start(directory, commandLine.forNode(spec, settingsFile(), current));
         } catch (IOException e) {
             throw new UserError("Cannot start " + name() + " (" + e + ").");
         }

@@ -7,11 +7,15 @@ import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ColorScheme;
+import java.io.File;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** Opens pages in the installed Chromium, and records their errors and their requests to other hosts. */
 final class Chromium implements AutoCloseable {
@@ -38,10 +42,22 @@ final class Chromium implements AutoCloseable {
     private final Browser browser = playwright
             .chromium()
             .launch(new BrowserType.LaunchOptions()
-                    .setExecutablePath(Path.of(System.getProperty("browser", "/usr/bin/chromium")))
+                    .setExecutablePath(findBrowser())
                     // The sandbox does not work for root in a container. The tests open only Trivet's own pages.
                     .setArgs(List.of("--no-sandbox")));
     private final List<String> problems = new CopyOnWriteArrayList<>();
+
+    private static Path findBrowser() {
+        return Optional.ofNullable(System.getenv("BROWSER"))
+                .map(Stream::of)
+                .orElse(Stream.of("chromium", "chromium-browser", "google-chrome"))
+                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(directory -> Path.of(directory).resolve(name)))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(
+                        "Chromium was not found. Install it (apt-get install chromium), or set BROWSER to its path."));
+    }
 
     Page open(String url, int width, ColorScheme scheme) {
         Page page = browser.newPage(

@@ -3,6 +3,7 @@ package io.trivet.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.data.OperationId;
+import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.postgres.FileTrees;
 import java.io.IOException;
@@ -22,9 +23,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** A cluster with a fault server, started through the deploy/local script. */
+/** A cluster with a fault server, started through {@code trivet local}. */
 record ConsoleCluster(Path data, int port) implements AutoCloseable {
-    private static final Path PROGRAM = Path.of("..", "local");
+    private static final Path PROGRAM = TestRun.INSTALLATION.resolve("bin/trivet");
     private static final long LIMIT_SECONDS = 180;
     private static final int ATTEMPTS = 50;
 
@@ -42,7 +43,7 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
     }
 
     void run(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(PROGRAM.toString(), "--data", data.toString()));
+        List<String> command = new ArrayList<>(List.of(PROGRAM.toString(), "local", "--data", data.toString()));
         command.addAll(List.of(arguments));
         try {
             Path log = data.resolveSibling(data.getFileName() + ".log");

@@ -3,6 +3,7 @@ package io.trivet.browser;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.local.SingleWorkerCluster;
 import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.PostgresServer;
@@ -34,23 +35,23 @@ final class MinimalCluster implements AutoCloseable {
     MinimalCluster(JsonObject settings) throws IOException {
         directory = Files.createTempDirectory("trivet-smallest");
         run(
-                "io.trivet.controller.ControllerVerticle",
+                "controller",
                 cluster.controller().put("CONSOLE_COMMAND", "docker compose").mergeIn(settings));
-        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()).mergeIn(settings));
+        run("worker", cluster.worker(postgres.access()).mergeIn(settings));
     }
 
     String url() {
         return "http://127.0.0.1:" + cluster.httpPort(0);
     }
 
-    private void run(String verticle, JsonObject settings) throws IOException {
+    private void run(String role, JsonObject settings) throws IOException {
         Path file = Files.writeString(directory.resolve(settings.getString("NAME") + ".json"), settings.encode());
         ProcessBuilder builder = new ProcessBuilder(
-                        Path.of("..", "vertx").toString(), "run", verticle, "-conf", file.toString())
+                        TestRun.INSTALLATION.resolve("bin/trivet").toString(), "server", role, "--config=" + file)
                 .redirectErrorStream(true)
                 .redirectOutput(
                         file.resolveSibling(settings.getString("NAME") + ".log").toFile());
-        builder.environment().put("JAVA_OPTS", "-XX:+UseSerialGC -Xmx192m");
+        builder.environment().put("JAVA_OPTS", "-Xmx192m");
         builder.environment().keySet().removeIf(name -> name.startsWith("TRIVET_"));
         processes.add(builder.start());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.trivet.fixture.TestRun;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,12 +30,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the container scripts that Kubernetes calls, against a stub HTTP server and a fake {@code java}. */
+/** Tests the container scripts that Kubernetes calls, against a stub HTTP server and a fake {@code trivet}. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(60)
 final class ContainerTest {
-    private static final Path SCRIPTS =
-            Kustomize.REPOSITORY_ROOT.resolve("deploy/container").toAbsolutePath();
+    private static final Path SCRIPTS = TestRun.ROOT.resolve("deploy/container").toAbsolutePath();
     private static final String REFUSAL = "Without this worker 6 partitions would not be served.";
 
     @TempDir
@@ -120,7 +120,7 @@ final class ContainerTest {
 
     @Test
     void leaveSendsAGeneratedTokenIfTheNodeHasOnlyUsers() throws Exception {
-        Map<String, String> environment = new HashMap<>(fakeJava("printf %s \"$TRIVET_OPERATOR_TOKEN\""));
+        Map<String, String> environment = new HashMap<>(fakeTrivet("printf %s \"$TRIVET_OPERATOR_TOKEN\""));
         assertEquals("", output(start(environment, "run", "worker")));
 
         environment.put("TRIVET_USERS_FILE", "users.json");
@@ -147,9 +147,9 @@ final class ContainerTest {
         assertNotEquals("0", run("alive").split(":")[0]);
     }
 
-    /** Returns an environment in which the given script replaces {@code java}. */
-    private Map<String, String> fakeJava(String script) throws IOException {
-        Path program = directory.resolve("java");
+    /** Returns an environment in which the given script replaces {@code trivet}. */
+    private Map<String, String> fakeTrivet(String script) throws IOException {
+        Path program = directory.resolve("trivet");
         Files.writeString(program, "#!/usr/bin/env bash\n" + script + "\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         return Map.of("PATH", directory + ":" + System.getenv("PATH"));
@@ -157,13 +157,13 @@ final class ContainerTest {
 
     @Test
     void runPassesOnTheExitCode() throws Exception {
-        assertEquals(42, start(fakeJava("exit 42"), "run", "worker").waitFor());
+        assertEquals(42, start(fakeTrivet("exit 42"), "run", "worker").waitFor());
     }
 
     @Test
     void runIdlesAndStaysAliveIfTheNodeMustNotRestart() throws Exception {
         server.stop(0);
-        Process container = start(fakeJava("exit 3"), "run", "worker");
+        Process container = start(fakeTrivet("exit 3"), "run", "worker");
         try (var lines = container.inputReader()) {
             assertTrue(lines.readLine().contains("needs an operator"));
             assertEquals("0: ", run("alive"));
@@ -172,13 +172,13 @@ final class ContainerTest {
         }
         assertEquals(3, container.exitValue());
         // After a restart, the liveness probe depends on the node again.
-        assertEquals(1, start(fakeJava("exit 1"), "run", "worker").waitFor());
+        assertEquals(1, start(fakeTrivet("exit 1"), "run", "worker").waitFor());
         assertNotEquals("0", run("alive").split(":")[0]);
     }
 
     @Test
     void runForwardsSigtermAndWaits() throws Exception {
-        Process container = start(fakeJava("""
+        Process container = start(fakeTrivet("""
                 sleep 60 &
                 trap 'kill "$!"; echo ending; exit 5' TERM
                 echo "$TRIVET_HTTP_HOST $*"

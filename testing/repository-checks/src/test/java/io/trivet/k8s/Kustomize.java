@@ -13,10 +13,9 @@ import java.util.stream.Stream;
 /** Renders an overlay as {@code kubectl apply -k} would, with kubectl or kustomize. It needs no cluster. */
 final class Kustomize {
     /** Relative to this module's directory, where the tests run. */
-    static final Path REPOSITORY_ROOT = Path.of("..", "..");
-
     private static final List<List<String>> PROGRAMS =
             List.of(List.of("kubectl", "kustomize"), List.of("kustomize", "build"));
+
     private static final long TIMEOUT_SECONDS = 60;
 
     private Kustomize() {}

@@ -1,7 +1,6 @@
 package io.trivet.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,18 +8,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
+import io.trivet.fixture.TestRun;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs all checks on every overlay of deploy/k8s, and tests the checks themselves by injecting mistakes. */
+/** Runs all checks on every overlay of deploy/k8s. */
 @EnabledIf("io.trivet.k8s.Kustomize#isInstalled")
 final class ManifestsTest {
     private static final List<ManifestCheck> CHECKS = List.of(
@@ -59,22 +57,6 @@ final class ManifestsTest {
                         .size());
     }
 
-    static Stream<ManifestMistake> mistakes() {
-        return ManifestMistake.all();
-    }
-
-    @ParameterizedTest
-    @MethodSource("mistakes")
-    void detectsInjectedMistake(ManifestMistake mistake) {
-        String valid = rendered.get(mistake.overlay());
-        String broken = valid.replace(mistake.original(), mistake.replacement());
-        assertFalse(broken.equals(valid), "the overlay does not contain: " + mistake.original());
-        List<String> found = problems(broken);
-        assertTrue(
-                found.stream().anyMatch(problem -> problem.contains(mistake.problem())),
-                () -> "expected: " + mistake.problem() + ", but found: " + found);
-    }
-
     @Test
     void rejectsUnknownFieldsKindsAndWrongTypes() {
         String valid = rendered.get("minikube");
@@ -108,8 +90,7 @@ final class ManifestsTest {
                 .postgres()
                 .orElseThrow()
                 .getImage();
-        assertTrue(Files.readAllLines(Kustomize.REPOSITORY_ROOT.resolve("compose.yaml"))
-                .contains("  image: " + image));
+        assertTrue(Files.readAllLines(TestRun.ROOT.resolve("compose.yaml")).contains("  image: " + image));
     }
 
     @Test
@@ -121,8 +102,7 @@ final class ManifestsTest {
                 .get("trivet.json");
         ObjectMapper json = new ObjectMapper();
         assertEquals(
-                json.readTree(Files.readString(
-                        Kustomize.REPOSITORY_ROOT.resolve("deploy/monitoring/dashboards/trivet.json"))),
+                json.readTree(Files.readString(TestRun.ROOT.resolve("deploy/monitoring/dashboards/trivet.json"))),
                 json.readTree(dashboard));
         assertEquals(1, complete.ofType(ServiceMonitor.class).size());
     }

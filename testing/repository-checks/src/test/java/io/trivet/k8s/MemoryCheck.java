@@ -43,8 +43,8 @@ final class MemoryCheck implements ManifestCheck {
     private static void checkJvm(Container trivet, Problems problems) {
         long limit = limitMegabytes(trivet);
         long heap = limit * ProductFacts.heapPercentage() / 100;
-        long direct = ProductFacts.directMegabytes(
-                KubernetesWorkload.envValue(trivet, "JAVA_OPTS").orElse(""));
+        // Buffers count in the memory budget, which is a quarter of the heap. Netty's pools can double that.
+        long direct = heap / 2;
         problems.require(
                 heap + direct + JVM_OVERHEAD_MEGABYTES <= limit,
                 "%s may use a heap of %s MB and %s MB of buffers plus overhead, but its limit is %s MB",

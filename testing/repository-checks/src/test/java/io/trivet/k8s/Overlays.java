@@ -1,5 +1,6 @@
 package io.trivet.k8s;
 
+import io.trivet.fixture.TestRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,20 +15,20 @@ final class Overlays {
             apiVersion: kustomize.config.k8s.io/v1beta1
             kind: Kustomization
             namespace: trivet
-            resources: [../../../k8s/overlays/production]
+            resources: [../../../../deploy/k8s/overlays/production]
             components:
-              - ../../../k8s/components/service-monitor
-              - ../../../monitoring
-              - ../../../k8s/components/https
-              - ../../../k8s/components/users
-              - ../../../k8s/components/cert-manager
+              - ../../../../deploy/k8s/components/service-monitor
+              - ../../../../deploy/monitoring
+              - ../../../../deploy/k8s/components/https
+              - ../../../../deploy/k8s/components/users
+              - ../../../../deploy/k8s/components/cert-manager
             """;
 
     private Overlays() {}
 
     static Map<String, String> rendered() {
         Map<String, String> rendered = new TreeMap<>();
-        Path k8s = Kustomize.REPOSITORY_ROOT.resolve("deploy/k8s/overlays");
+        Path k8s = TestRun.ROOT.resolve("deploy/k8s/overlays");
         for (String overlay : new String[] {"minikube", "production", "production-outside"}) {
             rendered.put(overlay, Kustomize.render(k8s.resolve(overlay)));
         }

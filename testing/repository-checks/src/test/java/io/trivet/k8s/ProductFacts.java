@@ -3,6 +3,7 @@ package io.trivet.k8s;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.trivet.controller.ControllerVerticle;
+import io.trivet.fixture.TestRun;
 import io.trivet.settings.SettingGroup;
 import io.trivet.worker.WorkerVerticle;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** Reads Trivet's routes, settings and image properties from their sources, for comparison with the manifests. */
 final class ProductFacts {
-    private static final Path DEPLOY = Kustomize.REPOSITORY_ROOT.resolve("deploy");
+    private static final Path DEPLOY = TestRun.ROOT.resolve("deploy");
     /** Another test keeps this document in line with the real routes. */
     private static final String ROUTES = "/io/trivet/http/openapi.yaml";
 
@@ -46,11 +47,8 @@ final class ProductFacts {
     }
 
     static int heapPercentage() {
-        return (int) firstNumber(read("container/run"), "MaxRAMPercentage=(\\d+)");
-    }
-
-    static int directMegabytes(String options) {
-        return (int) firstNumber(options + " " + read("container/run"), "MaxDirectMemorySize=(\\d+)m");
+        return (int) firstNumber(
+                read("../common/node/src/main/resources/io/trivet/server/jvm.options"), "MaxRAMPercentage=(\\d+)");
     }
 
     private static long firstNumber(String text, String pattern) {

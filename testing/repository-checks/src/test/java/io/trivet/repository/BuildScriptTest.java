@@ -3,6 +3,7 @@ package io.trivet.repository;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that deploy/distribution/from-source.sh detects changed sources and allows only one build at a time. */
 class BuildScriptTest {
+    private static final Path SCRIPT = TestRun.ROOT.resolve("deploy/distribution/from-source.sh");
     private static final int LIMIT_SECONDS = 30;
 
     @TempDir
@@ -19,11 +21,11 @@ class BuildScriptTest {
 
     private String output;
 
-    /** Runs shell code after sourcing program.sh, and returns its exit code. */
+    /** Runs shell code after sourcing the script, and returns its exit code. */
     private int run(String lines) throws IOException, InterruptedException {
-        String script = "set -euo pipefail; root=$1; . ./program.sh; mkdir -p \"$target\"; " + lines;
+        String script = "set -euo pipefail; root=$1; . \"$2\"; mkdir -p \"$target\"; " + lines;
         Path log = root.resolve("output");
-        Process bash = new ProcessBuilder("bash", "-c", script, "deploy/local", root.toString())
+        Process bash = new ProcessBuilder("bash", "-c", script, "deploy/local", root.toString(), SCRIPT.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
@@ -36,10 +38,11 @@ class BuildScriptTest {
 
     @Test
     void aSourceThatWasSavedDuringABuildIsBuiltTheNextTime() throws Exception {
-        String built = "mkdir -p \"$root/common/src/main\"; touch -t 202001010000 \"$root/common/src/main\" \"$stamp\";"
-                + " touch -t 202001010005 \"$jar\"; ";
-        assertEquals(0, run(built + "is_built"), output);
-        assertEquals(1, run(built + "touch -t 202001010003 \"$root/common/src/main\"; is_built"), output);
+        String built = "cd \"$root\"; source=common/core/src/main; mkdir -p $source; touch -t 202001010000 $source;"
+                + " touch -t 202001010001 $target/built; touch -t 202001010005 jar; ";
+        String check = "is_built deploy/distribution jar common";
+        assertEquals(0, run(built + check), output);
+        assertEquals(1, run(built + "touch -t 202001010003 $source; " + check), output);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.trivet.repository;
 
-import static io.trivet.repository.RepositoryFiles.ROOT;
+import static io.trivet.fixture.TestRun.ROOT;
 import static io.trivet.repository.RepositoryFiles.findAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,5 +1,6 @@
 package io.trivet.repository;
 
+import static io.trivet.fixture.TestRun.ROOT;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
@@ -14,9 +15,6 @@ import java.util.regex.Pattern;
 
 /** Finds the source files of all modules, for tests of the repository's structure. */
 final class RepositoryFiles {
-    /** Tests run in the directory of their module. */
-    static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-
     private RepositoryFiles() {}
 
     /** Skips build output and hidden directories, such as the data of a local cluster. */

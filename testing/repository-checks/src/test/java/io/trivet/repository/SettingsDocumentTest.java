@@ -2,8 +2,8 @@ package io.trivet.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.fixture.ReferencePage;
 import io.trivet.controller.ControllerVerticle;
+import io.trivet.fixture.ReferencePage;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingsTable;
 import io.trivet.worker.WorkerVerticle;

@@ -1,6 +1,7 @@
 package io.trivet.system;
 
 import io.trivet.core.data.Precondition;
+import io.trivet.fixture.TestRun;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** A large set of keys that the tests write and read back in full. */
 final class BulkKeys {
-    static final int SIZE = Integer.getInteger("walk.keys", 10_000);
+    static final int SIZE = TestRun.LONG ? 10_000 : 1_000;
     static final String PREFIX = "stock/";
 
     private static final int CONCURRENCY_PER_NODE = 3;

@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.SourcePatch;
 import java.io.File;
 import java.io.IOException;
@@ -10,21 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks linearizability on a real cluster under random faults. Run it with {@code deploy/chaos}. */
-@Tag("walk")
+/** Checks linearizability on a real cluster under random faults. */
 class ChaosIT {
     private static final int CONTROLLERS = 2;
     private static final int WORKERS = 4;
     private static final Path LOGS = Path.of("target", "chaos-logs");
-    private static final Path JAR = Path.of("target/trivet.jar");
+    private static final Path JAR = TestRun.INSTALLATION.resolve("lib/trivet.jar");
     private static final Path PATCHED_CLASSES = Path.of("target/patches");
 
-    private final Duration time = Duration.ofSeconds(Long.getLong("chaos.seconds", 120));
-    private final long seed = Long.getLong("chaos.seed", System.currentTimeMillis());
-    private final Optional<ChaosMutant> mutant = Optional.ofNullable(System.getProperty("chaos.mutant"))
+    private final Duration time = Duration.ofMinutes(Long.getLong("minutes", TestRun.LONG ? 2 : 1));
+    private final long seed = Long.getLong("seed", System.currentTimeMillis());
+    private final Optional<ChaosMutant> mutant = Optional.ofNullable(System.getProperty("mutant"))
             .filter(name -> !name.isEmpty())
             .map(ChaosMutant::named);
 
@@ -48,12 +47,12 @@ class ChaosIT {
     }
 
     private void run(Optional<ChaosMutant> bug) throws IOException {
-        if (Boolean.getBoolean("chaos.compose")) {
+        if (Boolean.getBoolean("compose")) {
             run(new ComposeTestCluster(), Optional.empty());
         } else {
             List<SourcePatch> patches = new ArrayList<>();
             bug.map(ChaosMutant::patch).ifPresent(patches::add);
-            boolean clocks = Boolean.getBoolean("chaos.clocks");
+            boolean clocks = Boolean.getBoolean("clocks");
             if (clocks) {
                 patches.add(ClockOffset.PATCH);
             }

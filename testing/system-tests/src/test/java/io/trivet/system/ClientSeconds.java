@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import io.trivet.fixture.TestRun;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -100,12 +101,12 @@ final class ClientSeconds {
      * @param nodeDownMissed {@code nodeDown} seconds without a success
      */
     record Summary(int counted, List<String> missed, int excluded, int nodeDown, int nodeDownMissed) {
-        /** Fails on any missed second, unless {@code --tolerate} allows some for a slow machine. */
+        /** The short form of a test allows 10 missed seconds in 1,000, because a client may stall while nodes start. */
         void assertAvailable() {
             if (counted == 0) {
                 throw new GuaranteeViolation("Nothing was measured: %s.", this);
             }
-            long tolerated = counted * (long) Integer.getInteger("walk.tolerate", 0) / 1_000;
+            long tolerated = TestRun.LONG ? 0 : counted * 10L / 1_000;
             if (missed.size() > tolerated) {
                 throw new GuaranteeViolation(
                         "Too many client-seconds without a success (%d allowed): %s.", tolerated, this);

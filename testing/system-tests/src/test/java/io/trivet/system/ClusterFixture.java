@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The cluster, clients and checks that the tests of deploy/walk share. */
+/** The cluster, clients and checks that the system tests share. */
 final class ClusterFixture implements AutoCloseable {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
 

@@ -1,8 +1,9 @@
 package io.trivet.system;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.system.HostShell.Result;
 import io.trivet.postgres.PostgresAccess;
+import io.trivet.system.HostShell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class ComposeTestCluster implements ClusterUnderTest {
                 "-p",
                 PROJECT,
                 "-f",
-                Path.of("../compose.yaml").toString()));
+                TestRun.ROOT.resolve("compose.yaml").toString()));
         command.addAll(List.of(arguments));
         return shell.run(command);
     }

@@ -6,99 +6,99 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Takes a real cluster through overload, crashes and malformed requests. Run it with {@code deploy/walk}. */
-@Tag("walk")
+/** Takes a real cluster through overload, crashes and malformed requests. */
 class CrashIT {
     private static final int MALFORMED = 10_000;
     private static final long SEED = 2_026;
 
-    private ClusterFixture walk;
+    private ClusterFixture fixture;
 
     @BeforeEach
     void open() throws IOException {
-        walk = new ClusterFixture(1, 4, Path.of("target", "walk-logs"));
+        fixture = new ClusterFixture(1, 4, Path.of("target", "crash-logs"));
     }
 
     @AfterEach
     void close() {
-        walk.close();
+        fixture.close();
     }
 
     @Test
     void servesEveryKeyThroughEveryFaultAndLosesNothing() throws IOException {
-        walk.run(() -> {
-            walk.start("Starting a new cluster in " + walk.cluster().location());
-            walk.writeThroughEveryNode();
-            walk.bulkKeys().assertOnlyStatuses("201");
-            walk.log("Read back through other nodes: %s.", walk.bulkKeys().read());
-            walk.bulkKeys().assertOnlyStatuses("200");
-            walk.flood();
-            walk.load().start();
-            walk.load().awaitEveryKeyServed();
+        fixture.run(() -> {
+            fixture.start("Starting a new cluster in " + fixture.cluster().location());
+            fixture.writeThroughEveryNode();
+            fixture.bulkKeys().assertOnlyStatuses("201");
+            fixture.log("Read back through other nodes: %s.", fixture.bulkKeys().read());
+            fixture.bulkKeys().assertOnlyStatuses("200");
+            fixture.flood();
+            fixture.load().start();
+            fixture.load().awaitEveryKeyServed();
             withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
             withFault("the PostgreSQL of w3 paused", "pause pg3", this::writeAndReadAll, "unpause pg3");
             withFault("the only controller killed", "kill c1", () -> {}, "start c1");
             killEverything();
             sendMalformedRequests();
-            walk.assertLinearizable();
+            fixture.assertLinearizable();
         });
     }
 
     private void withFault(String what, String faultCommand, Runnable meanwhile, String repairCommand) {
-        SteadyLoad load = walk.load();
+        SteadyLoad load = fixture.load();
         load.resetStatistics();
         long startNanos = System.nanoTime();
-        walk.cluster().run(faultCommand.split(" "));
+        fixture.cluster().run(faultCommand.split(" "));
         load.awaitEveryKeyServed();
-        walk.log(
+        fixture.log(
                 "With %s: every key of the load read and written within %.1f s.",
                 what, ProgressLog.secondsSince(startNanos));
         meanwhile.run();
-        walk.log("With %s: %s.", what, load.summary());
+        fixture.log("With %s: %s.", what, load.summary());
         load.resetStatistics();
         startNanos = System.nanoTime();
-        walk.cluster().run(repairCommand.split(" "));
-        walk.log("Repaired with deploy/local %s in %.1f s.", repairCommand, ProgressLog.secondsSince(startNanos));
+        fixture.cluster().run(repairCommand.split(" "));
+        fixture.log("Repaired with deploy/local %s in %.1f s.", repairCommand, ProgressLog.secondsSince(startNanos));
         load.awaitEveryKeyServed();
-        walk.log("After the repair: %s.", load.summary());
+        fixture.log("After the repair: %s.", load.summary());
         load.stop();
-        walk.awaitEqualReplicas();
+        fixture.awaitEqualReplicas();
         load.start();
     }
 
     private void writeAndReadAll() {
-        walk.log("Wrote the bulk keys: %s.", walk.bulkKeys().write());
-        walk.log("Read the bulk keys: %s.", walk.bulkKeys().read());
+        fixture.log("Wrote the bulk keys: %s.", fixture.bulkKeys().write());
+        fixture.log("Read the bulk keys: %s.", fixture.bulkKeys().read());
     }
 
     private void killEverything() {
-        walk.load().awaitEveryKeyServed();
-        int killed = walk.cluster().killEverything();
-        walk.log("All %d processes killed at once under load.", killed);
-        walk.load().abort();
-        walk.start("Restarting the cluster");
-        walk.assertNothingLost();
-        walk.awaitEqualReplicas();
+        fixture.load().awaitEveryKeyServed();
+        int killed = fixture.cluster().killEverything();
+        fixture.log("All %d processes killed at once under load.", killed);
+        fixture.load().abort();
+        fixture.start("Restarting the cluster");
+        fixture.assertNothingLost();
+        fixture.awaitEqualReplicas();
     }
 
     private void sendMalformedRequests() {
         long startNanos = System.nanoTime();
-        String answers = new HttpFuzzer(walk.cluster().nodes().subList(0, 2), SEED).send(MALFORMED);
-        walk.log(
+        String answers = new HttpFuzzer(fixture.cluster().nodes().subList(0, 2), SEED).send(MALFORMED);
+        fixture.log(
                 "Malformed requests to c1 and w1: %s; responses %s.", ProgressLog.rate(MALFORMED, startNanos), answers);
-        String truncated = walk.inspector()
+        String truncated = fixture.inspector()
                 .get("/v1/kv?prefix=" + FuzzRequests.TRUNCATED_PREFIX)
                 .getJsonArray("keys")
                 .encode();
         assertEquals("[]", truncated, "keys written by truncated requests");
-        walk.load().start();
-        walk.load().awaitEveryKeyServed();
-        walk.load().stop();
-        walk.load().assertNoWriteLost();
-        walk.log("The cluster still serves every key: read %s.", walk.bulkKeys().read());
-        walk.bulkKeys().assertOnlyStatuses("200");
+        fixture.load().start();
+        fixture.load().awaitEveryKeyServed();
+        fixture.load().stop();
+        fixture.load().assertNoWriteLost();
+        fixture.log(
+                "The cluster still serves every key: read %s.",
+                fixture.bulkKeys().read());
+        fixture.bulkKeys().assertOnlyStatuses("200");
     }
 }

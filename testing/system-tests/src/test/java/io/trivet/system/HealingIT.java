@@ -15,11 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Loses, replaces, adds and removes workers under load. Run it with {@code deploy/walk heal}. */
-@Tag("walk")
+/** Loses, replaces, adds and removes workers under load. */
 class HealingIT {
     /** Long enough to start PostgreSQL and a node on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -29,7 +27,7 @@ class HealingIT {
     private static final double TOLERANCE = 0.1;
 
     private final ExecutorService commands = Executors.newSingleThreadExecutor();
-    private ClusterFixture walk;
+    private ClusterFixture fixture;
     private SteadyLoad load;
     private LocalTestCluster cluster;
     private StallMonitor jvmStalls;
@@ -39,9 +37,9 @@ class HealingIT {
 
     @BeforeEach
     void open() throws IOException {
-        walk = new ClusterFixture(2, 4, Path.of("target", "heal-logs"));
-        load = walk.load();
-        cluster = walk.cluster();
+        fixture = new ClusterFixture(2, 4, Path.of("target", "healing-logs"));
+        load = fixture.load();
+        cluster = fixture.cluster();
         jvmStalls = StallMonitor.ofJvm(load.seconds()::stalled);
         disk = StallMonitor.ofDisk(this::slowDisk);
     }
@@ -58,14 +56,14 @@ class HealingIT {
         commands.shutdownNow();
         jvmStalls.close();
         disk.close();
-        walk.close();
+        fixture.close();
     }
 
     @Test
     void healsGrowsAndShrinksWhileItServes() throws IOException {
-        walk.run(() -> {
-            walk.start("Starting a new cluster in " + cluster.location());
-            walk.writeThroughEveryNode();
+        fixture.run(() -> {
+            fixture.start("Starting a new cluster in " + cluster.location());
+            fixture.writeThroughEveryNode();
             startNanos = System.nanoTime();
             slowDisk.clear();
             load.start();
@@ -76,14 +74,15 @@ class HealingIT {
             shrinkByTwo();
             load.awaitEveryKeyServed();
             ClientSeconds.Summary seconds = load.seconds().summarize(startNanos, System.nanoTime());
-            walk.log("Total: %s.", seconds);
-            walk.log("Disk stalls: %s.", slowDisk);
+            fixture.log("Total: %s.", seconds);
+            fixture.log("Disk stalls: %s.", slowDisk);
             load.stop();
-            walk.assertNothingLost();
-            walk.awaitEqualReplicas();
-            walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
-            walk.log("Every key is on exactly three workers, with the same stamp and value.");
-            walk.assertLinearizable();
+            fixture.assertNothingLost();
+            fixture.awaitEqualReplicas();
+            fixture.databases()
+                    .awaitThreeReplicas(BulkKeys.PREFIX, fixture.bulkKeys().values());
+            fixture.log("Every key is on exactly three workers, with the same stamp and value.");
+            fixture.assertLinearizable();
             seconds.assertAvailable();
         });
     }
@@ -102,18 +101,18 @@ class HealingIT {
             load.nodeUp(cluster.node("w2"));
         });
         int now = number("w2");
-        boolean retired = walk.inspector().status().workers().stream()
+        boolean retired = fixture.inspector().status().workers().stream()
                 .noneMatch(worker -> worker.number() == old && !worker.isRemoved());
         if (now == old || !retired) {
             throw new GuaranteeViolation(
                     "Expected worker %d to be removed and w2 to have a new number, found %s.",
-                    old, walk.inspector().status().workers());
+                    old, fixture.inspector().status().workers());
         }
-        walk.log("w2 is now worker %d. Worker %d was removed.", now, old);
+        fixture.log("w2 is now worker %d. Worker %d was removed.", now, old);
     }
 
     private int number(String worker) {
-        return walk.inspector()
+        return fixture.inspector()
                 .status()
                 .worker(worker)
                 .map(ReportedStatus.Worker::number)
@@ -140,7 +139,7 @@ class HealingIT {
             cluster.remove(leaver);
             load.nodeRemoved(node);
         }
-        walk.log("w1 and w6 removed.");
+        fixture.log("w1 and w6 removed.");
         load.awaitEveryKeyServed();
     }
 
@@ -151,58 +150,60 @@ class HealingIT {
      */
     private void change(String what, List<String> workers, Runnable command) {
         load.resetStatistics();
-        JsonArray before = walk.inspector().partitions();
-        String activeController = walk.inspector().status().activeController().orElseThrow();
+        JsonArray before = fixture.inspector().partitions();
+        String activeController =
+                fixture.inspector().status().activeController().orElseThrow();
         long since = System.nanoTime();
         CompletableFuture<Void> commandDone = CompletableFuture.runAsync(command, commands);
         killWhileMoving(activeController);
         awaitCommand(commandDone);
         TimedWait.until("rebalancing with " + what, TIMEOUT, () -> {
             load.check();
-            return walk.inspector().statuses().stream()
+            return fixture.inspector().statuses().stream()
                     .flatMap(status -> status.unsettled().or(() -> imbalance(status, workers)).stream())
                     .findFirst();
         });
         double seconds = ProgressLog.secondsSince(since);
-        walk.databases().awaitThreeReplicas(BulkKeys.PREFIX, walk.bulkKeys().values());
-        walk.log(
+        fixture.databases()
+                .awaitThreeReplicas(BulkKeys.PREFIX, fixture.bulkKeys().values());
+        fixture.log(
                 "With %s: rebalanced after %.1f s, every key on exactly three workers after %.1f s; %s.",
                 what,
                 seconds,
                 ProgressLog.secondsSince(since),
-                ClusterInspector.describeMoves(before, walk.inspector().partitions()));
+                ClusterInspector.describeMoves(before, fixture.inspector().partitions()));
         cluster.run("start", activeController);
         load.nodeUp(cluster.node(activeController));
         load.awaitEveryKeyServed();
-        walk.log("During the change: %s; %s.", load.summary(), load.seconds().summarize(since, System.nanoTime()));
+        fixture.log("During the change: %s; %s.", load.summary(), load.seconds().summarize(since, System.nanoTime()));
     }
 
     private void killWhileMoving(String activeController) {
         TimedWait.untilPromptly("waiting for rebalancing to start", TIMEOUT, () -> {
             load.check();
-            return walk.inspector().statuses().stream().anyMatch(status -> status.moving() > 0)
+            return fixture.inspector().statuses().stream().anyMatch(status -> status.moving() > 0)
                     ? Optional.empty()
                     : Optional.of("No partition is moving.");
         });
         load.nodeDown(cluster.node(activeController));
         cluster.killDirectly(activeController);
         long killed = System.nanoTime();
-        ReportedStatus status = walk.inspector().status();
-        walk.log(
+        ReportedStatus status = fixture.inspector().status();
+        fixture.log(
                 "Killed the active controller %s with %d partitions moving and %d waiting.",
                 activeController, status.moving(), status.waiting());
         TimedWait.until(
                 "waiting for another active controller",
                 TIMEOUT,
-                () -> walk.inspector()
+                () -> fixture.inspector()
                         .status()
                         .activeController()
                         .filter(activeController::equals)
                         .map(same -> "It is still " + same + "."));
-        walk.log(
+        fixture.log(
                 "Active controller after %.1f s: %s.",
                 ProgressLog.secondsSince(killed),
-                walk.inspector().status().activeController().orElse("none yet"));
+                fixture.inspector().status().activeController().orElse("none yet"));
     }
 
     private static void awaitCommand(CompletableFuture<Void> commandDone) {

@@ -2,14 +2,15 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.local.LocalCluster;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
-import io.trivet.system.HostShell.Result;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
+import io.trivet.system.HostShell.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class LocalTestCluster implements ClusterUnderTest {
     private static final Pattern PROCESS = Pattern.compile(" pid (\\d+)");
 
     static final List<String> PROGRAM =
-            List.of(Path.of("local").toAbsolutePath().toString());
+            List.of(TestRun.INSTALLATION.resolve("bin/trivet").toString(), "local");
 
     private static final int CONTROLLER_PORT_STEP = 100;
     private static final int MAX_WORKERS = 9;
@@ -76,7 +77,7 @@ final class LocalTestCluster implements ClusterUnderTest {
         this.controllers = controllers;
         this.port = findBasePort(controllers);
         this.workerSet = new WorkerSet(port, workers);
-        directory = Files.createTempDirectory("trivet-walk").toRealPath();
+        directory = Files.createTempDirectory("trivet-system-test").toRealPath();
         // PostgreSQL needs access, and runs as another user if the test runs as root.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         data = directory.resolve("data");
@@ -138,11 +139,11 @@ final class LocalTestCluster implements ClusterUnderTest {
 
     @Override
     public void start() {
-        start(TlsMode.parse(System.getProperty("walk.tls", TlsMode.OFF.text())));
+        start(TlsMode.parse(System.getProperty("tls", TlsMode.OFF.text())));
     }
 
     void start(TlsMode tls) {
-        local.setStorageThreads(MAX_WORKERS, Integer.getInteger("walk.threads", 1));
+        local.setStorageThreads(MAX_WORKERS, Integer.getInteger("threads", 1));
         run(
                 "-d",
                 "--tls",

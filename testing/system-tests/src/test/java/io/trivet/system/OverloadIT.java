@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sends a real cluster far more data than fits in its default memory. Run it with {@code deploy/walk crowd}. */
-@Tag("walk")
+/** Sends a real cluster far more data than fits in its default memory. */
 class OverloadIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int MIN_SERVED = 200;
@@ -25,28 +23,28 @@ class OverloadIT {
     /** Pending watch polls and background work always use some memory. */
     private static final long IDLE_BYTES = 256 << 10;
 
-    private ClusterFixture walk;
+    private ClusterFixture fixture;
     private CrowdClients crowd;
     private CrowdWatchers watchers;
     private List<NodeUnderTest> nodes;
 
     @BeforeEach
     void open() throws IOException {
-        walk = new ClusterFixture(1, 4, Path.of("target", "crowd-logs"));
-        crowd = new CrowdClients(walk.loop().vertx());
-        watchers = new CrowdWatchers(walk.loop().vertx());
-        nodes = walk.cluster().nodes();
+        fixture = new ClusterFixture(1, 4, Path.of("target", "overload-logs"));
+        crowd = new CrowdClients(fixture.loop().vertx());
+        watchers = new CrowdWatchers(fixture.loop().vertx());
+        nodes = fixture.cluster().nodes();
     }
 
     @AfterEach
     void close() {
-        walk.close();
+        fixture.close();
     }
 
     @Test
     void noCrowdStopsANodeOrDamagesAValue() throws IOException {
-        walk.run(() -> {
-            walk.start("Starting a new cluster in " + walk.cluster().location());
+        fixture.run(() -> {
+            fixture.start("Starting a new cluster in " + fixture.cluster().location());
             importOnColdCluster();
             await(() -> crowd.writeSharedKeys(nodes.get(0)).mapEmpty());
             assertLiveDuring(nodes, this::readOneValue);
@@ -55,14 +53,14 @@ class OverloadIT {
             assertLiveDuring(nodes, this::burstWithWatchers);
             await(() -> watchers.stopWatching().mapEmpty());
             burstWithPausedWorker();
-            walk.log("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
+            fixture.log("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
             nodes.forEach(this::awaitBudgetReleased);
         });
     }
 
     private void importOnColdCluster() {
         MeasuredTimes results = await(() -> crowd.firstImport(nodes.get(0)));
-        walk.log("The 1,000 puts of the first batch: %s.", results);
+        fixture.log("The 1,000 puts of the first batch: %s.", results);
         // If the machine stalls, the operations in flight may time out. Their number grows with each success.
         assertTrue(
                 results.count(200) > 0 && results.count(504) <= Math.max(64, results.count(200) / 2),
@@ -71,7 +69,7 @@ class OverloadIT {
 
     private void readOneValue() {
         MeasuredTimes answers = await(() -> crowd.readOneValue(nodes));
-        walk.log("%d clients read the same value: %s.", CrowdClients.CLIENTS, answers);
+        fixture.log("%d clients read the same value: %s.", CrowdClients.CLIENTS, answers);
         answers.assertOnly(200, 503);
     }
 
@@ -83,23 +81,23 @@ class OverloadIT {
 
     private void burstWithPausedWorker() {
         List<NodeUnderTest> others = nodes.subList(0, nodes.size() - 1);
-        walk.cluster().pause(List.of("w4"));
+        fixture.cluster().pause(List.of("w4"));
         assertLiveDuring(others, () -> burst("With w4 paused", others, 8, 0));
-        walk.cluster().unpause(List.of("w4"));
+        fixture.cluster().unpause(List.of("w4"));
     }
 
     private CrowdClients.Burst burst(String when, List<NodeUnderTest> through, int seconds, int minServed) {
         long start = System.nanoTime();
         CrowdClients.Burst burst = await(() -> crowd.burst(through, Duration.ofSeconds(seconds), minServed));
-        walk.log(
+        fixture.log(
                 "%s: %d of %d clients were served in %d s.",
                 when,
                 burst.served().size(),
                 CrowdClients.CLIENTS,
                 Duration.ofNanos(System.nanoTime() - start).toSeconds());
-        walk.log("  first requests: %s", burst.first());
-        walk.log("  all requests: %s", burst.all());
-        walk.log("  batches: %s", burst.batches());
+        fixture.log("  first requests: %s", burst.first());
+        fixture.log("  all requests: %s", burst.all());
+        fixture.log("  batches: %s", burst.batches());
         burst.all().assertOnly(200, 503, 504);
         burst.batches().assertOnly(200, 503);
         return burst;
@@ -108,14 +106,14 @@ class OverloadIT {
     private void assertLiveDuring(List<NodeUnderTest> polled, Runnable load) {
         try (LivenessPoller poller = new LivenessPoller(polled)) {
             load.run();
-            walk.log("  %s", poller);
+            fixture.log("  %s", poller);
             poller.assertAlwaysLive();
         }
     }
 
     private void awaitBudgetReleased(NodeUnderTest node) {
         TimedWait.until("waiting for an idle memory budget on " + node, TIMEOUT, () -> {
-            String metrics = await(() -> walk.http().send(node, TestHttpClient.Request.get("/metrics")))
+            String metrics = await(() -> fixture.http().send(node, TestHttpClient.Request.get("/metrics")))
                     .content();
             assertTrue(
                     metrics.lines().anyMatch(line -> line.startsWith(USED_BYTES_METRIC)),
@@ -127,6 +125,6 @@ class OverloadIT {
     }
 
     private <T> T await(Supplier<Future<T>> work) {
-        return TimedWait.result("the crowd", TIMEOUT, walk.loop().submit(work));
+        return TimedWait.result("the crowd", TIMEOUT, fixture.loop().submit(work));
     }
 }

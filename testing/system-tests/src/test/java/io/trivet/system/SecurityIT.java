@@ -21,14 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Secures a real cluster, attacks it, and renews its certificates and tokens. Its clients never retry, and no request
- * may fail. Run it with {@code deploy/walk secure}.
+ * may fail.
  */
-@Tag("walk")
 class SecurityIT {
     private static final HostShell SHELL = new HostShell(Map.of(), UnretriedLoad.TIMEOUT);
     private static final String EARLY_KEY = "/v1/kv/shop/early";
@@ -45,7 +43,7 @@ class SecurityIT {
             "PUT /api/kv/plum");
 
     private final List<String> tokens = new ArrayList<>();
-    private ClusterFixture walk;
+    private ClusterFixture fixture;
     private Path data;
     private List<SecuredNode> nodes;
     private HttpAccess operator;
@@ -54,9 +52,9 @@ class SecurityIT {
 
     @BeforeEach
     void open() throws IOException {
-        walk = new ClusterFixture(1, 3, Path.of("target", "secure-logs"));
-        data = walk.cluster().data();
-        nodes = SecuredNode.allOf(walk.cluster());
+        fixture = new ClusterFixture(1, 3, Path.of("target", "security-logs"));
+        data = fixture.cluster().data();
+        nodes = SecuredNode.allOf(fixture.cluster());
         JsonObject settings = JsonObject.of("AUDIT_FILE", SecuredNode.AUDIT_FILE, "REQUEST_TIMEOUT", "30s");
         nodes.forEach(each -> settings.put(each.node().name(), JsonObject.of("BUS_PORT", each.busPort())));
         LocalCliDriver.addSettings(data, settings);
@@ -64,17 +62,17 @@ class SecurityIT {
 
     @AfterEach
     void close() {
-        walk.close();
+        fixture.close();
     }
 
     @Test
     void servesEveryRequestThroughAttacksAndRenewals() throws IOException {
-        walk.run(() -> {
+        fixture.run(() -> {
             secureClusterWithData();
             String token = issueToken("add", "shop", "--role", "client", "--read", "shop/", "--write", "shop/");
-            watch = new OpenWatch(walk.loop(), nodes.get(0).node(), operator);
-            load = new UnretriedLoad(walk.loop(), access(token));
-            walk.cluster().nodes().forEach(load::start);
+            watch = new OpenWatch(fixture.loop(), nodes.get(0).node(), operator);
+            load = new UnretriedLoad(fixture.loop(), access(token));
+            fixture.cluster().nodes().forEach(load::start);
             assertServed("Started the clients");
 
             List<Long> joins = metricOfEachNode("cluster_joins_total");
@@ -85,25 +83,25 @@ class SecurityIT {
             assertEquals(joins, metricOfEachNode("cluster_joins_total"), "a node had to join the cluster again");
             restart(nodes.get(3));
 
-            walk.cluster().nodes().forEach(load::stop);
+            fixture.cluster().nodes().forEach(load::stop);
             load.awaitReportedBy("the watch", watch::versions);
-            walk.log("No request failed: %s. The watch reported %d changes.", load, watch.changes());
+            fixture.log("No request failed: %s. The watch reported %d changes.", load, watch.changes());
             checkLogs();
         });
     }
 
     private void secureClusterWithData() throws IOException {
-        walk.cluster().start(TlsMode.OFF);
+        fixture.cluster().start(TlsMode.OFF);
         assertEquals(201, nodes.get(0).status(HttpAccess.PLAIN, "PUT " + EARLY_KEY));
-        walk.cluster().run("down");
-        walk.log(
+        fixture.cluster().run("down");
+        fixture.log(
                 "Wrote a key to a plain cluster in %s, and stopped it.",
-                walk.cluster().location());
-        walk.cluster().run("-d", "--secure");
+                fixture.cluster().location());
+        fixture.cluster().run("-d", "--secure");
         tokens.add(Files.readString(data.resolve("token")).strip());
         operator = access(tokens.get(0));
         awaitStatus(200, operator);
-        walk.log("Restarted it with --secure. The key is still there.");
+        fixture.log("Restarted it with --secure. The key is still there.");
     }
 
     private void refuseRequestsWithoutCredentials() {
@@ -153,8 +151,8 @@ class SecurityIT {
         load.stop(worker.node());
         // A kill would lose the audit lines that are still queued.
         awaitAuditedWrites();
-        walk.cluster().killDirectly(worker.node().name());
-        walk.cluster().run("start", worker.node().name());
+        fixture.cluster().killDirectly(worker.node().name());
+        fixture.cluster().run("start", worker.node().name());
         awaitStoredCertificate(worker);
         load.start(worker.node());
         assertServed("A killed worker has joined again with its renewed certificate");
@@ -172,7 +170,7 @@ class SecurityIT {
                 assertFalse(text.contains(UnretriedLoad.VALUE_PREFIX), "a value is in " + file + " of " + node);
             }
         }
-        walk.log(
+        fixture.log(
                 "The audit logs have one line for each of the %d writes. No log has a token or a value.",
                 load.writesByKey().values().stream().reduce(0, Integer::sum));
     }
@@ -195,7 +193,7 @@ class SecurityIT {
     private void assertServed(String event) {
         load.awaitServed();
         load.awaitReportedBy("the watch", watch::versions);
-        walk.log("%s. Responses so far: %s.", event, load);
+        fixture.log("%s. Responses so far: %s.", event, load);
     }
 
     /** Returns the new token once every node accepts it. */

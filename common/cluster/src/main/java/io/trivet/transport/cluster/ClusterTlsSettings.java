@@ -1,11 +1,11 @@
 package io.trivet.transport.cluster;
 
-import io.trivet.tls.DnsNames;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
+import io.trivet.tls.DnsNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

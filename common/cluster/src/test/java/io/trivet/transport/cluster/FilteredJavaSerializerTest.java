@@ -43,7 +43,7 @@ class FilteredJavaSerializerTest {
                         settings,
                         AdvertisedAddress.resolve("127.0.0.1"),
                         "session",
-                        NodeDiscoveryTest.FIRST_ATTEMPT,
+                        NodeDiscoveryIT.FIRST_ATTEMPT,
                         event -> {})
                 .getSerializationConfig();
         service = new DefaultSerializationServiceBuilder().setConfig(config).build();

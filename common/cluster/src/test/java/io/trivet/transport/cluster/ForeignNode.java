@@ -71,7 +71,7 @@ final class ForeignNode {
                 settings,
                 AdvertisedAddress.resolve(settings.host()),
                 SessionId.ofNewProcess().toString(),
-                NodeDiscoveryTest.FIRST_ATTEMPT,
+                NodeDiscoveryIT.FIRST_ATTEMPT,
                 event -> {});
         if (tls.isEmpty()) {
             // Without TLS, Hazelcast does not notice a refusal and would try for a long time.

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.memory.MemoryBudget;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.memory.MemoryBudget;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 

@@ -3,8 +3,8 @@ package io.trivet.core.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.Allocation;
 import io.trivet.core.data.Ballot;
+import io.trivet.fixture.Allocation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;

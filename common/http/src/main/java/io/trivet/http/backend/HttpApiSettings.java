@@ -1,6 +1,5 @@
 package io.trivet.http.backend;
 
-import io.trivet.tls.DnsNames;
 import io.trivet.auth.AuthSettings;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
@@ -10,6 +9,7 @@ import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
+import io.trivet.tls.DnsNames;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,8 +171,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      */
     public record Access(
             AuthSettings auth, String nodeCertificateName, List<String> hosts, boolean certificateRequired) {
-        public static final Access DEFAULTS =
-                new Access(AuthSettings.DEFAULTS, DnsNames.DEFAULT_NODE_NAME, List.of());
+        public static final Access DEFAULTS = new Access(AuthSettings.DEFAULTS, DnsNames.DEFAULT_NODE_NAME, List.of());
 
         public static final String ANY_HOST = "*";
 

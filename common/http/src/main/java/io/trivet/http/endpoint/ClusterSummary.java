@@ -1,10 +1,10 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
@@ -12,7 +13,6 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.JsonReader;
-import io.trivet.core.topology.NodeHealth;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;

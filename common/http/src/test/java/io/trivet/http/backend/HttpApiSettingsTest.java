@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.tls.DnsNames;
 import io.trivet.auth.AuthSettings;
-import io.trivet.settings.HttpListenerSettings;
-import java.util.List;
 import io.trivet.settings.Configuration;
+import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.InvalidSettingsException;
+import io.trivet.tls.DnsNames;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

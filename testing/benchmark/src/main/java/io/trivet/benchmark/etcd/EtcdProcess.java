@@ -1,7 +1,7 @@
 package io.trivet.benchmark.etcd;
 
-import io.trivet.local.tools.UserError;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.trivet.benchmark.system;
 
 import io.etcd.jetcd.Client;
+import io.trivet.benchmark.etcd.EtcdProcess;
 import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
@@ -13,7 +14,6 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.benchmark.etcd.EtcdProcess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;

@@ -1,8 +1,8 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.simulation.world.SimDatabase;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
+import io.trivet.simulation.world.SimDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

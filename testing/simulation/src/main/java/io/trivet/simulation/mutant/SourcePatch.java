@@ -1,5 +1,6 @@
 package io.trivet.simulation.mutant;
 
+import io.trivet.fixture.TestRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Edits the sources of the common module in memory and compiles the result. The product therefore needs no test hooks.
+ * Edits sources in memory and compiles the result. The product therefore needs no test hooks.
  *
  * <p>The code that an edit looks for must occur exactly once in its file. White space and comments are ignored.
  */
@@ -23,7 +24,7 @@ public final class SourcePatch {
     private static final Pattern TOKEN =
             Pattern.compile("(//.*|/\\*(?s:.*?)\\*/)|\"(?:\\\\.|[^\"\\\\])*+\"|'\\\\?.'|\\w+|\\S");
 
-    private static final Path SOURCE_ROOT = Path.of("common", "src");
+    private static final List<String> SOURCE_FOLDERS = List.of("common", "testing/simulation");
 
     private record Edit(String className, String target, String replacement) {
         String applyTo(String source) {
@@ -97,15 +98,22 @@ public final class SourcePatch {
     }
 
     private static String readSource(String className) {
-        // Scripts run in the repository's root, and Maven runs tests in the directory of a module.
-        Path root = Files.isDirectory(SOURCE_ROOT) ? SOURCE_ROOT : Path.of("..").resolve(SOURCE_ROOT);
-        try (Stream<Path> files = Files.walk(root)) {
-            List<Path> found =
-                    files.filter(file -> file.endsWith(className + ".java")).toList();
-            if (found.size() != 1) {
-                throw new IllegalStateException("Expected one class " + className + " to patch, but found " + found);
-            }
+        List<Path> found = SOURCE_FOLDERS.stream()
+                .flatMap(folder -> find(TestRun.ROOT.resolve(folder), className + ".java").stream())
+                .toList();
+        if (found.size() != 1) {
+            throw new IllegalStateException("Expected one class " + className + " to patch, but found " + found);
+        }
+        try {
             return Files.readString(found.get(0));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Path> find(Path folder, String name) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.endsWith(name)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

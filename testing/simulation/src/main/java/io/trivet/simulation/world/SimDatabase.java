@@ -1,10 +1,10 @@
 package io.trivet.simulation.world;
 
-import io.trivet.fixture.VirtualTime;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.VirtualTime;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.BiConsumer;

@@ -1,10 +1,10 @@
 package io.trivet.simulation.world;
 
-import io.trivet.fixture.SimScheduler;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.world.SimStoreOptions.Flaw;
 import io.vertx.core.Future;
 import java.util.List;

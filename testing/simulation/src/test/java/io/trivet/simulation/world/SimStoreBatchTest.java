@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.SimWallClock;
-import io.trivet.fixture.SimScheduler;
-import io.trivet.fixture.VirtualTime;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
+import io.trivet.fixture.VirtualTime;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.trivet.simulation.world;
 
-import io.trivet.fixture.SimWallClock;
-import io.trivet.fixture.SimScheduler;
-import io.trivet.fixture.VirtualTime;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.StorageScanContract;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
+import io.trivet.fixture.VirtualTime;
 import io.vertx.core.Future;
 import java.util.SplittableRandom;
 import java.util.UUID;

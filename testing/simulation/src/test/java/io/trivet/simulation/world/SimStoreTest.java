@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.SimWallClock;
-import io.trivet.fixture.SimScheduler;
-import io.trivet.fixture.VirtualTime;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
+import io.trivet.fixture.VirtualTime;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;

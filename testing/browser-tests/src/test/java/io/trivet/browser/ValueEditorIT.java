@@ -1,0 +1,207 @@
+package io.trivet.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.SelectOption;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that editing a value in the console preserves everything that the user did not change. */
+final class ValueEditorIT {
+    private static final String KEY = "table";
+
+    private static MinimalCluster cluster;
+    private static Chromium chromium;
+
+    private Page page;
+    private ConsoleScreen screen;
+
+    @BeforeAll
+    static void start() throws IOException, InterruptedException {
+        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.TIMEOUT_MILLIS);
+        chromium = new Chromium();
+        cluster = new MinimalCluster(new JsonObject());
+        cluster.awaitHttp();
+    }
+
+    @AfterAll
+    static void end() throws IOException {
+        chromium.close();
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @BeforeEach
+    void openPage() {
+        page = chromium.open(cluster.url() + "/", 1_280, ColorScheme.LIGHT);
+        screen = new ConsoleScreen(page);
+        screen.awaitHeadline("The cluster is healthy.");
+        screen.showView("keys");
+    }
+
+    @AfterEach
+    void closePageAndCheckErrors() {
+        chromium.close(page);
+    }
+
+    private static String address() {
+        return cluster.url() + "/v1/kv/" + KEY;
+    }
+
+    private void store(String type, String value) {
+        store(type, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void store(String type, byte[] value) {
+        RequestOptions options = RequestOptions.create()
+                .setQueryParam("ttl", "1h")
+                .setHeader("Content-Type", type)
+                .setData(value);
+        assertTrue(page.request().put(address(), options).ok());
+    }
+
+    /** Changes the TTL from outside the page. The ETag stays the same. */
+    private void touch(String ttl) {
+        assertTrue(page.request().post(address() + "?touch&ttl=" + ttl).ok());
+    }
+
+    private Locator message() {
+        return page.locator("#key-detail .message");
+    }
+
+    @Test
+    void keepsContentTypeLineEndingsAndTtl() {
+        store("text/csv", "a\r\nb");
+        screen.openKey(KEY);
+        assertThat(page.locator("#value")).hasValue("a\nb");
+        screen.save("Save", "a\nc", "Saved as version");
+        APIResponse saved = page.request().get(address());
+        assertEquals("a\r\nc", saved.text());
+        assertEquals("text/csv", saved.headers().get("content-type"));
+        assertTrue(saved.headers().containsKey("trivet-expires-at"));
+    }
+
+    @Test
+    void aBinaryValueIsReadOnly() {
+        store("text/csv", new byte[] {(byte) 0xff, 0});
+        screen.openKey(KEY);
+        assertThat(message()).containsText("binary (2 bytes)");
+        assertThat(page.locator("[data-key-act=Save]")).isDisabled();
+    }
+
+    @Test
+    void aValueInAnotherCharsetIsReadOnly() {
+        store("text/plain; charset=iso-8859-1", "a");
+        screen.openKey(KEY);
+        assertThat(message()).containsText("charset is iso-8859-1");
+        assertThat(page.locator("[data-key-act=Save]")).isDisabled();
+    }
+
+    /** A worker without the key cannot supply its content type or TTL. */
+    @Test
+    void cannotSaveAfterReadingFromAWorkerWithoutTheKey() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+        page.route(url -> url.contains("consistency=local"), route -> route.fulfill(gone()));
+        page.selectOption("#from", new SelectOption().setIndex(1));
+        page.click("#key-detail form button");
+        assertThat(message()).containsText("This worker does not have the key.");
+        assertThat(page.locator("[data-key-act=Save]")).isDisabled();
+    }
+
+    private static Route.FulfillOptions gone() {
+        return new Route.FulfillOptions().setStatus(404).setBody("{}");
+    }
+
+    /** Otherwise "Save if unchanged" would overwrite a value that the user has never seen. */
+    @Test
+    void typingDuringAReadDisablesTheConditionalSave() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+        List<Route> held = new ArrayList<>();
+        // Do not use setTimes(1): Playwright resumes the held request when such a route expires.
+        page.route(address(), route -> {
+            if (held.isEmpty()) {
+                held.add(route);
+            } else {
+                route.resume();
+            }
+        });
+        page.click("#key-detail form button");
+        page.waitForCondition(() -> !held.isEmpty());
+        page.fill("#value", "typed");
+        held.get(0).resume();
+        assertThat(message()).containsText("not shown, because you typed");
+        assertThat(page.locator("#value")).hasValue("typed");
+        assertThat(page.locator("[data-key-act='Save if unchanged']")).isDisabled();
+        page.click("[data-key-act=Save]");
+        assertThat(message()).containsText("Saved as version");
+        assertThat(page.locator("[data-key-act='Save if unchanged']")).isEnabled();
+    }
+
+    @Test
+    void savesAsciiAsUtf8() {
+        store("text/plain; charset=us-ascii", "a");
+        screen.openKey(KEY);
+        screen.save("Save", "ä", "Saved as version");
+        APIResponse saved = page.request().get(address());
+        assertEquals("ä", saved.text());
+        assertEquals("text/plain; charset=utf-8", saved.headers().get("content-type"));
+    }
+
+    @Test
+    void keepsATtlThatAnotherClientChanged() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+        touch("5h");
+        screen.save("Save if unchanged", "b", "Saved as version");
+        String expiry = page.request().get(address()).headers().get("trivet-expires-at");
+        assertTrue(Instant.parse(expiry).isAfter(Instant.now().plus(Duration.ofHours(4))), expiry);
+    }
+
+    @Test
+    void keepsTheEditIfTheKeyHasExpired() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+        touch("1ms");
+        screen.save("Save", "typed", "Use 'Create' to store it again");
+        page.click("#key-detail form button");
+        assertThat(message()).hasText("The key does not exist.");
+        assertThat(page.locator("#value")).hasValue("typed");
+        page.click("[data-key-act=Create]");
+        assertThat(message()).containsText("Saved as version");
+        assertEquals("typed", page.request().get(address()).text());
+    }
+
+    @Test
+    void canBeSavedAgainAfterADoubleClick() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+        Locator save = page.locator("[data-key-act='Save if unchanged']");
+        save.focus();
+        save.evaluate("button => { button.click(); button.click(); }");
+        assertThat(message()).containsText("Saved as version");
+        assertThat(save).isFocused();
+        screen.save("Save if unchanged", "b", "Saved as version");
+    }
+}

@@ -1,0 +1,168 @@
+package io.trivet.cli;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.client.TrivetClient;
+import io.trivet.junit5.TrivetCluster;
+import io.trivet.junit5.TrivetExtension;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@ExtendWith(TrivetExtension.class)
+@Timeout(120)
+class CliKeysIT {
+    private final String url;
+
+    CliKeysIT(TrivetCluster cluster) {
+        url = cluster.url("w1");
+    }
+
+    private CliRun trivet(String line) {
+        return CliRun.of(url, "", new byte[0], "--timeout 30s " + line);
+    }
+
+    private CliRun onTerminal(String line) {
+        return CliRun.of(url, "012", new byte[0], line);
+    }
+
+    @Test
+    void keepsEveryByteOfAValue() {
+        byte[] value = new byte[100_000];
+        new Random(1).nextBytes(value);
+        CliRun.of(url, "", value, "put ä/../b --ttl 1h --content-type image/png --timeout 30s")
+                .exits(0);
+        assertArrayEquals(value, trivet("get ä/../b").exits(0).bytes());
+        JsonObject json = trivet("get ä/../b -o json").json();
+        assertArrayEquals(
+                value, Base64.getDecoder().decode(json.getJsonObject("value").getString("base64")));
+        assertEquals("image/png", json.getString("type"));
+        assertTrue(json.containsKey("expires_at"));
+        trivet("put a @pom.xml").exits(0);
+        assertEquals("@pom.xml", trivet("get a").out());
+    }
+
+    @Test
+    void exitCodesTellOutcomesApart() {
+        trivet("get a").exits(3);
+        trivet("delete a").exits(3);
+        String etag = trivet("put a x --if-absent -o json").json().getString("etag");
+        assertEquals(
+                "The key 'a' already exists. Nothing was changed.\n",
+                trivet("put a y --if-absent").exits(4).err());
+        assertTrue(trivet("put b y --if-match *").exits(4).err().contains("'b' does not exist"));
+        trivet("increment a").exits(5);
+        trivet("put a 7 --if-match " + etag.replace("\"", "")).exits(0);
+        assertTrue(trivet("delete a --if-match " + etag).exits(4).err().contains("has another ETag"));
+        assertEquals("2\n", trivet("increment a -5").out());
+    }
+
+    @Test
+    void explainsHttpsToAPlainPort() {
+        String err;
+        // On a busy machine, the timeout can pass before the handshake fails.
+        do {
+            err = trivet("get a --timeout 500ms --url " + url.replace("http:", "https:"))
+                    .exits(5)
+                    .err();
+        } while (!err.contains("TLS"));
+        assertTrue(err.contains("(TLS failed: the port does not use TLS; its URL may need http://)"), err);
+    }
+
+    @Test
+    void aLostResponseIsAnUnknownOutcome() {
+        HttpServer server = CliRun.RUNTIME
+                .vertx()
+                .createHttpServer()
+                .requestHandler(request -> request.connection().close())
+                .listen(0, "127.0.0.1")
+                .await();
+        CliRun run;
+        // On a busy machine, the timeout can pass before anything is sent.
+        do {
+            run = trivet("increment a --timeout 400ms --url http://127.0.0.1:" + server.actualPort());
+        } while (run.code() == 5);
+        server.close().await();
+        String retry = "increment a "
+                + run.exits(6)
+                        .err()
+                        .substring(run.err().indexOf("--idempotency-key"))
+                        .strip();
+        assertEquals("1\n1\n", trivet(retry).out() + trivet(retry).out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "gett a",
+                "get",
+                "put a",
+                "put a 1 --ttl 5",
+                "put a 1 -f b",
+                "put a -f /missing",
+                "get a --url ftp://x",
+                "get \uFFFD",
+                "list -0",
+                "list --limit 0",
+                "lock a true",
+                "lock a ls -- b",
+                "lock a --lease 3s --kill-after 301ms -- true",
+                "completion fish",
+                "certs",
+                "-o json"
+            })
+    void rejectsWrongUsage(String line) {
+        assertEquals(0, onTerminal(line).exits(2).bytes().length);
+    }
+
+    @Test
+    void escapesControlCharacters() {
+        String hostile = "a\033[2J\u009b\u202e";
+        String escaped = "a\\u001b[2J\\u009b\\u202e";
+        assertTrue(trivet("get " + hostile).err().contains(escaped));
+        trivet("put " + hostile + "\n " + hostile).exits(0);
+        assertEquals(escaped + "\\n\t" + escaped + "\n", trivet("list --values").out());
+        assertEquals(
+                escaped + "\n",
+                onTerminal("get --timeout 30s " + hostile + "\n").out());
+        assertTrue(trivet("watch --existing --keys-only --limit 1").out().endsWith("put\t" + escaped + "\\n\n"));
+        assertEquals(hostile + "\n\0", trivet("list -0").out());
+        assertEquals(hostile + "\n", trivet("list -o json").json().getString("key"));
+        assertTrue(trivet("list -o json").out().matches("[ -~]+\n"));
+    }
+
+    @Test
+    void listsAcrossPages(TrivetClient client) {
+        for (String key : List.of("a", "b", "c", "d")) {
+            client.put(key, "x".repeat(600_000)).await();
+        }
+        assertEquals(4, trivet("list --values").out().lines().count());
+        assertEquals(3, trivet("list --values --limit 3").out().lines().count());
+    }
+
+    @Test
+    void usesColoursOnlyOnATerminal() {
+        assertTrue(onTerminal("workers --timeout 30s").out().contains("\033["));
+        assertFalse(trivet("workers").out().contains("\033["));
+    }
+
+    @Test
+    void offersCertificatesAndCompletion(@TempDir Path directory) {
+        onTerminal("certs create w1 --out " + directory).exits(0);
+        assertTrue(Files.exists(directory.resolve("w1/tls.crt")));
+        assertTrue(onTerminal("completion bash").out().contains("--if-absent"));
+    }
+}

@@ -1,0 +1,216 @@
+package io.trivet.client.impl;
+
+import static io.trivet.client.Polling.awaitTrue;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.client.Batch;
+import io.trivet.client.ConditionFailedException;
+import io.trivet.client.Consistency;
+import io.trivet.client.KeyPage;
+import io.trivet.client.KeyValue;
+import io.trivet.client.ListOptions;
+import io.trivet.client.NotDoneException;
+import io.trivet.client.ReadOptions;
+import io.trivet.client.TrivetAdmin;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetException;
+import io.trivet.client.WriteOptions;
+import io.trivet.client.WriteResult;
+import io.trivet.junit5.TrivetCluster;
+import io.trivet.junit5.WithTrivet;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+@WithTrivet(workers = 3, controllers = 1)
+class ClientOperationsIT {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private static String refusal(Future<?> call) {
+        return assertThrows(NotDoneException.class, call::await).type();
+    }
+
+    @Test
+    void storesAnyKeyAndValue(TrivetClient client) {
+        byte[] bytes = new byte[300_000];
+        new Random(1).nextBytes(bytes);
+        for (String key : List.of("a/../b", "..", "ü ?&=%+#😀", "a/increment")) {
+            assertEquals(Optional.empty(), client.get(key).await());
+            WriteResult written = client.put(
+                            key,
+                            Buffer.buffer(bytes),
+                            new WriteOptions().setContentType("image/png").setTtl(MINUTE))
+                    .await();
+            KeyValue read = client.get(key).await().orElseThrow();
+            assertTrue(written.created()
+                    && read.expiresAt().isPresent()
+                    && read.modifiedAt().isPresent());
+            assertEquals(
+                    List.of(written.etag(), "image/png", 1L), List.of(read.etag(), read.contentType(), read.version()));
+            assertArrayEquals(bytes, read.value().getBytes());
+            assertEquals(List.of(read), client.list(key).await().entries());
+            assertTrue(client.delete(key).await());
+            assertFalse(client.delete(key).await());
+            assertEquals(-5, client.increment(key, -5).await());
+        }
+    }
+
+    @Test
+    void reportsRefusalsWithTheirType(TrivetClient client) {
+        String etag = client.put("a", "text").await().etag();
+        ConditionFailedException taken = assertThrows(
+                ConditionFailedException.class, client.put("a", "b", new WriteOptions().setIfAbsent())::await);
+        assertEquals(Optional.of(etag), taken.currentEtag());
+        assertEquals(
+                etag,
+                client.touch("a", MINUTE, new WriteOptions().setIfMatch(etag))
+                        .await()
+                        .etag());
+        assertEquals("not-a-number", refusal(client.increment("a", 1)));
+        assertEquals("no-such-key", refusal(client.touch("b", MINUTE)));
+        assertEquals("malformed-key", refusal(client.get("k".repeat(1_025))));
+        assertEquals("malformed-key", refusal(client.get("")));
+        assertEquals("content-too-large", refusal(client.put("a", "v".repeat(3 << 20))));
+        assertEquals("no-such-worker", refusal(client.admin().drain("nobody")));
+        assertEquals("not-confirmed", refusal(client.admin().recover(List.of("w1"), null)));
+    }
+
+    @Test
+    void readsAtEveryConsistency(TrivetClient client) {
+        WriteResult written =
+                client.put("a", "", new WriteOptions().setAcksAll(true)).await();
+        assertEquals(Optional.of(new WriteResult.Replicas(3, 3)), written.replicas());
+        for (ReadOptions options : List.of(
+                new ReadOptions().setConsistency(Consistency.LOCAL).setWorker("w2"),
+                new ReadOptions().setConsistency(Consistency.SESSION).setSeen(written.etag()))) {
+            assertEquals("", client.get("a", options).await().orElseThrow().text());
+        }
+    }
+
+    @Test
+    void waitsForChanges(TrivetClient client) {
+        Future<Optional<KeyValue>> created = client.waitForKey("a", Duration.ofSeconds(30));
+        client.put("a", "1").await();
+        KeyValue known = created.await().orElseThrow();
+        assertEquals(
+                Optional.of(known),
+                client.waitForChange(known, Duration.ofMillis(100)).await());
+        Future<Optional<KeyValue>> deleted = client.waitForChange(known, Duration.ofSeconds(30));
+        client.delete("a").await();
+        assertEquals(Optional.empty(), deleted.await());
+    }
+
+    @Test
+    void runsBatchesAndListsPages(TrivetClient client) {
+        Batch batch = client.batch();
+        Future<Optional<KeyValue>> before = batch.get("a");
+        batch.put("a", "1");
+        batch.put("a", Buffer.buffer("2"), new WriteOptions().setIfAbsent());
+        Future<Optional<KeyValue>> after = batch.get("a");
+        batch.put("b", Buffer.buffer("3"), new WriteOptions().setTtl(MINUTE));
+        Future<Boolean> deleted = batch.delete("c");
+        Map<Integer, TrivetException> failures = batch.execute().await();
+        assertEquals(Set.of(2), failures.keySet());
+        assertInstanceOf(ConditionFailedException.class, failures.get(2));
+        assertFalse(before.await().isPresent() || deleted.await());
+        assertEquals("1", after.await().orElseThrow().text());
+
+        KeyPage first =
+                client.list("", new ListOptions().setLimit(1).setValues(false)).await();
+        assertFalse(first.entries().get(0).hasValue());
+        KeyPage rest = client.list("", new ListOptions().setAfter(first.next().orElseThrow()))
+                .await();
+        assertEquals(List.of("3"), rest.entries().stream().map(KeyValue::text).toList());
+    }
+
+    @Test
+    void showsTheCluster(TrivetClient client) {
+        TrivetAdmin admin = client.admin();
+        assertEquals(3, admin.workers().await().getJsonArray("workers").size());
+        assertEquals("w1", admin.worker("w1").await().getString("name"));
+        assertFalse(
+                admin.partitions(null, null).await().getJsonArray("partitions").isEmpty());
+        assertTrue(admin.rebalance().await().containsKey("map_version"));
+    }
+
+    @Test
+    void aDelayedDrainDoesNotUndoAnUndrain(TrivetCluster cluster, TrivetClient client) {
+        long seen = client.admin().cluster().await().getLong("map_version");
+        assertTrue(client.admin().undrain("w1").await().getLong("map_version") > seen);
+        RequestOptions late = new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setAbsoluteURI(cluster.url("w2") + "/v1/workers/w1/drain?timeout=30s&map_version=" + seen);
+        HttpClientAgent http = cluster.vertx().createHttpClient();
+        Buffer body = http.request(late)
+                .compose(request -> request.send().compose(HttpClientResponse::body))
+                .eventually(http::close)
+                .await();
+        assertEquals("urn:trivet:problem:command-outdated", body.toJsonObject().getString("type"));
+    }
+
+    @Test
+    void hashesKeysAsTheServerDoes(TrivetClient client) {
+        int partitions = client.admin().cluster().await().getInteger("partitions");
+        for (String key = "k"; key.length() < 80; key += key.length() % 9 == 0 ? 'é' : (char) ('!' + key.length())) {
+            assertEquals(
+                    client.admin().mapping(key).await().getInteger("partition"),
+                    PartitionHash.partition(key, partitions),
+                    key);
+        }
+    }
+
+    @Test
+    void writesAHotKeyAfterAWriterWithAFasterClock(TrivetClient client) {
+        long ahead = System.currentTimeMillis() + 50_000;
+        for (int i = 0; i < 60; i++) {
+            client.increment(
+                            "skewed",
+                            1,
+                            new WriteOptions().setIdempotencyKey(new UUID(ahead + i << 16 | 0x7000, Long.MIN_VALUE)))
+                    .await();
+        }
+        assertEquals(61, client.increment("skewed", 1).await());
+    }
+
+    @Test
+    void countsExactlyWhileItsOnlyAddressIsPaused(TrivetCluster cluster) {
+        TrivetClient client =
+                TrivetClient.create(cluster.vertx(), cluster.clientOptions().setAddresses(List.of(cluster.url("w1"))));
+        try {
+            awaitTrue(() ->
+                    !client.admin().cluster().await().getString("answered_by").equals("w1"));
+            for (long round = 1; round <= 4; round++) {
+                List<Future<Long>> sums = IntStream.range(0, 32)
+                        .mapToObj(i -> client.increment("counter" + i, 1))
+                        .toList();
+                if (round == 2) {
+                    cluster.pause("w1");
+                } else if (round == 4) {
+                    cluster.resume("w1");
+                }
+                for (Future<Long> sum : sums) {
+                    assertEquals(round, sum.await());
+                }
+            }
+        } finally {
+            client.close().await();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.trivet.shedlock;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.client.TrivetClient;
+import io.trivet.junit5.TrivetCluster;
+import io.trivet.junit5.TrivetExtension;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs ShedLock's own tests. They sleep and depend on timing, so {@code verify} leaves them out. */
+@Tag("long")
+@ExtendWith(TrivetExtension.class)
+final class ShedLockSuiteIT extends AbstractExtensibleLockProviderIntegrationTest {
+    private TrivetClient client;
+    private TrivetLockProvider provider;
+
+    @BeforeEach
+    void open(TrivetCluster cluster, TrivetClient observer) {
+        client = observer;
+        provider = TrivetLockProvider.create(cluster.url("w1"));
+    }
+
+    @AfterEach
+    void close() {
+        provider.close();
+    }
+
+    @Override
+    protected ExtensibleLockProvider getLockProvider() {
+        return provider;
+    }
+
+    @Override
+    protected void assertUnlocked(String name) {
+        assertTrue(client.get("shedlock/" + name).await().isEmpty());
+    }
+
+    @Override
+    protected void assertLocked(String name) {
+        assertTrue(client.get("shedlock/" + name).await().isPresent());
+    }
+}

@@ -1,0 +1,94 @@
+package io.trivet.shedlock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.client.KeyValue;
+import io.trivet.client.TrivetClient;
+import io.trivet.junit5.TrivetCluster;
+import io.trivet.junit5.TrivetExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.LockException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(TrivetExtension.class)
+final class TrivetLockProviderIT {
+    private static final String KEY = "shedlock/job";
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration DAY = Duration.ofDays(1);
+
+    private TrivetLockProvider provider;
+
+    @BeforeEach
+    void open(TrivetCluster cluster) {
+        provider = TrivetLockProvider.builder(cluster.url("w1"))
+                .timeout(Duration.ofSeconds(30))
+                .build();
+    }
+
+    @AfterEach
+    void close() {
+        provider.close();
+    }
+
+    @Test
+    void anInterruptedJobReleasesItsLock() {
+        SimpleLock lock = provider.lock(job(Duration.ZERO)).orElseThrow();
+        assertTrue(provider.lock(job(Duration.ZERO)).isEmpty());
+        Thread.currentThread().interrupt();
+        lock.unlock();
+        assertTrue(Thread.interrupted());
+        assertTrue(provider.lock(job(Duration.ZERO)).isPresent());
+    }
+
+    @Test
+    void theExpiryFollowsTheConfiguration(TrivetClient client) {
+        SimpleLock lock = provider.lock(job(Duration.ZERO)).orElseThrow();
+        assertEquals(24, hoursLeft(client));
+        SimpleLock extended = lock.extend(DAY.plus(DAY), HOUR).orElseThrow();
+        assertEquals(48, hoursLeft(client));
+        extended.unlock();
+        assertEquals(1, hoursLeft(client));
+    }
+
+    @Test
+    void aFormerHolderCannotAffectTheNext(TrivetClient client) {
+        List<SimpleLock> former = new ArrayList<>();
+        for (Duration atLeast : List.of(Duration.ZERO, HOUR, HOUR, HOUR)) {
+            former.add(provider.lock(job(atLeast)).orElseThrow());
+            client.delete(KEY).await();
+        }
+        assertTrue(former.get(3).extend(HOUR, HOUR).isEmpty());
+        provider.lock(job(Duration.ZERO)).orElseThrow();
+        former.get(0).unlock();
+        former.get(1).unlock();
+        assertTrue(former.get(2).extend(HOUR, HOUR).isEmpty());
+        assertEquals(24, hoursLeft(client));
+    }
+
+    @Test
+    void aFailureIsNotMistakenForATakenLock() {
+        assertThrows(IllegalArgumentException.class, () -> TrivetLockProvider.create("ftp://localhost"));
+        provider.close();
+        assertThrows(LockException.class, () -> provider.lock(job(HOUR)));
+    }
+
+    private static LockConfiguration job(Duration atLeast) {
+        return new LockConfiguration(ClockProvider.now(), "job", DAY, atLeast);
+    }
+
+    private static long hoursLeft(TrivetClient client) {
+        Instant expiry = client.get(KEY).await().flatMap(KeyValue::expiresAt).orElseThrow();
+        return Duration.between(Instant.now(), expiry).plusMinutes(30).toHours();
+    }
+}

@@ -1,0 +1,154 @@
+package io.trivet.simulation.scenario;
+
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
+import io.trivet.simulation.world.SimStoreOptions;
+import io.vertx.core.Future;
+import java.util.Optional;
+
+/** Models one worker of a {@link ScriptedCluster}: its database and the process that receives its messages. */
+final class ScriptedWorker {
+    private final ScriptedCluster cluster;
+    private final int number;
+    private final ScriptedDatabase rows;
+    private LaneReplicas replica;
+    private boolean synced;
+    private long operations;
+
+    ScriptedWorker(ScriptedCluster cluster, int number) {
+        this.cluster = cluster;
+        this.number = number;
+        this.rows = new ScriptedDatabase(new InMemoryRows(0));
+        this.replica = startProcess();
+    }
+
+    private LaneReplicas startProcess() {
+        boolean checksFence = SimStoreOptions.defaults(1).fenceOnConfirm();
+        SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
+        ReplicaEnvironment environment = new ReplicaEnvironment(
+                number,
+                cluster.time().now() + 1,
+                (to, request) -> cluster.send(number, to, request),
+                time,
+                () -> 0,
+                cluster.settings(),
+                new ScriptListener());
+        return LaneReplicas.open(
+                        environment,
+                        rows.connect(
+                                checksFence,
+                                (write, done) -> cluster.invariants().onCommit(number, write, done)),
+                        p -> p >= 0)
+                .result();
+    }
+
+    /** Starts a second process on the database. The old process gets the messages until {@link #switchOver}. */
+    LaneReplicas startAnother() {
+        return startProcess();
+    }
+
+    void switchOver(LaneReplicas other) {
+        replica = other;
+    }
+
+    LaneReplicas replica() {
+        return replica;
+    }
+
+    void onMap(ClusterMap map) {
+        replica.applyMap(map);
+    }
+
+    void lead() {
+        replica.tryToLead(0);
+    }
+
+    Future<ReplicaResponse> handle(ReplicaRequest request) {
+        return replica.handle(request);
+    }
+
+    void store(Row.Entry entry) {
+        rows.force(entry);
+    }
+
+    boolean hasSynced() {
+        return synced;
+    }
+
+    Future<OperationResponse> put(String key, String value) {
+        return put(0, key, value);
+    }
+
+    Future<OperationResponse> put(int partition, String key, String value) {
+        return execute(partition, key, new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL));
+    }
+
+    Future<OperationResponse> putWithIdAt(long idMillis, String key) {
+        return execute(0, key, new Operation.Action.Put(Bytes.EMPTY, "", Operation.Action.NO_TTL), idMillis);
+    }
+
+    Future<OperationResponse> deleteWithIdAt(long idMillis, String key) {
+        return execute(0, key, new Operation.Action.Delete(), idMillis);
+    }
+
+    Future<OperationResponse> get(String key) {
+        return execute(0, key, new Operation.Action.Get());
+    }
+
+    private Future<OperationResponse> execute(int partition, String key, Operation.Action action) {
+        return execute(
+                partition, key, action, SimWallClock.START + cluster.time().now());
+    }
+
+    private Future<OperationResponse> execute(int partition, String key, Operation.Action action, long idMillis) {
+        OperationId id = OperationId.of(idMillis, number, ++operations);
+        Operation operation =
+                new Operation(id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE);
+        return replica.execute(new OperationRequest(partition, operation, false, false, Long.MAX_VALUE, 0));
+    }
+
+    /** Returns the value read or "absent". Returns empty if the read has not succeeded. */
+    static Optional<String> valueOf(Future<OperationResponse> read) {
+        if (!read.succeeded() || !(read.result().outcome() instanceof OperationOutcome.Found found)) {
+            return Optional.empty();
+        }
+        Optional<Row> row = found.row();
+        return Optional.of(row.map(r ->
+                        ((KeyState.Content.Value) r.state().content()).bytes().text())
+                .orElse("absent"));
+    }
+
+    static boolean isDone(Future<OperationResponse> write) {
+        return write.succeeded() && write.result().outcome() instanceof OperationOutcome.Done;
+    }
+
+    private final class ScriptListener implements ConsensusListener {
+        @Override
+        public void onSynced(int partition, Ballot ballot) {
+            synced = true;
+        }
+
+        @Override
+        public void onElected(int partition, Ballot ballot, PartitionConfig config) {
+            cluster.invariants().onElected(partition, ballot, config);
+        }
+    }
+}
