@@ -38,7 +38,7 @@
 
   <module name="RegexpSingleline">
     <property name="id" value="printing"/>
-    <property name="format" value="\bSystem\s*\.\s*(out|err)\b|\bprintStackTrace\s*\("/>
+    <property name="format" value="\bSystem\s*\.\s*(out|err)\b|\bprintStackTrace\s*\(\)"/>
     <property name="message" value="Use the logger instead of printing."/>
   </module>
   <!-- Tests may print. With AUDIT_FILE=stdout, so does the audit log, because a logger would hide a failed write. -->

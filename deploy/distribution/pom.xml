@@ -39,13 +39,13 @@
   </dependencies>
 
   <build>
+    <finalName>trivet</finalName>
     <plugins>
       <!-- The manifest of trivet.jar puts all other jars on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>trivet</finalName>
           <outputDirectory>${installation}/lib</outputDirectory>
           <archive>
             <manifest>
@@ -68,7 +68,6 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${installation}/lib</outputDirectory>
               <useBaseVersion>true</useBaseVersion>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

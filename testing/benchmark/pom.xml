@@ -31,13 +31,13 @@
   </dependencies>
 
   <build>
+    <finalName>benchmark</finalName>
     <plugins>
       <!-- benchmark.jar needs lib/ in the same directory. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>benchmark</finalName>
           <archive>
             <manifest>
               <addClasspath>true</addClasspath>
@@ -60,7 +60,6 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <useBaseVersion>true</useBaseVersion>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

@@ -43,13 +43,13 @@
   </dependencies>
 
   <build>
+    <finalName>simulation</finalName>
     <plugins>
       <!-- simulation.jar needs lib/ in the same directory. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>simulation</finalName>
           <archive>
             <manifest>
               <addClasspath>true</addClasspath>
@@ -72,7 +72,6 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <useBaseVersion>true</useBaseVersion>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

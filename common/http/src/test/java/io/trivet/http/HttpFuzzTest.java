@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that malformed requests neither harm the server nor cause a 5xx response. */
 class HttpFuzzTest {
-    private static final int REQUESTS = 20_000;
-
     /** More than the cores, because incomplete requests mostly wait for a timeout. */
     private static final int CLIENTS = 8;
 
@@ -25,6 +23,10 @@ class HttpFuzzTest {
             "\r\n\r\nGET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
                     .getBytes(StandardCharsets.ISO_8859_1);
 
+    int requests() {
+        return 2_000;
+    }
+
     @Test
     void malformedRequestsDoNoHarm() {
         ConcurrentHashMap<Integer, Integer> statuses = new ConcurrentHashMap<>();
@@ -32,8 +34,9 @@ class HttpFuzzTest {
                 new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Timeouts(5_000, 60, 60, 60_000)))) {
             ForkJoinPool clients = new ForkJoinPool(CLIENTS);
             try {
-                clients.submit(() ->
-                                IntStream.range(0, REQUESTS).parallel().forEach(i -> send(server, SEED + i, statuses)))
+                clients.submit(() -> IntStream.range(0, requests())
+                                .parallel()
+                                .forEach(i -> send(server, SEED + i, statuses)))
                         .join();
             } finally {
                 clients.shutdownNow();

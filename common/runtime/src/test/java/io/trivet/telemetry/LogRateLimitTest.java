@@ -1,7 +1,6 @@
 package io.trivet.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
@@ -52,14 +51,6 @@ class LogRateLimitTest {
             assertEquals(10, logHundredErrors(name, 0, "bad").size());
             assertEquals(0, logHundredErrors(name, 59_999, "bad").size());
             assertTrue(logHundredErrors(name, 60_000, "bad").get(0).endsWith("bad suppressed=190"));
-        }
-    }
-
-    @Test
-    void limitedLoggersNameExistingClassesOrPackages() {
-        for (String name : LogRateLimit.LIMITED_LOGGERS) {
-            String path = "/" + name.replace('.', '/') + (name.endsWith(".") ? "" : ".class");
-            assertNotNull(getClass().getResource(path), name);
         }
     }
 

@@ -144,7 +144,7 @@ class ClusterAttackIT {
         assertRefused(ClusterAttacker.withoutTls(), "does not use TLS");
         assertRefused(ClusterAttacker.withoutCertificate(), "TLS failed");
         for (Map.Entry<IssuedCertificate, String> unfit :
-                TlsPortTest.unfitCertificates(AUTHORITY).entrySet()) {
+                TlsPortIT.unfitCertificates(AUTHORITY).entrySet()) {
             assertRefused(ClusterAttacker.with(unfit.getKey()), unfit.getValue());
         }
         assertGetsIn(insider);

@@ -8,7 +8,6 @@ import io.trivet.auth.AuthSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.InvalidSettingsException;
-import io.trivet.tls.DnsNames;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ class HttpApiSettingsTest {
                 environment,
                 List.of(HttpApiSettings.GROUP, HttpListenerSettings.GROUP, AuthSettings.GROUP));
         return HttpApiSettings.read(
-                configuration, HttpListenerSettings.read(configuration, "127.0.0.1"), DnsNames.DEFAULT_NODE_NAME);
+                configuration, HttpListenerSettings.read(configuration, "worker-1"), "nodes.example");
     }
 
     @Test
@@ -33,7 +32,7 @@ class HttpApiSettingsTest {
 
     @Test
     void allowsTheAdvertisedHost() {
-        HttpApiSettings read = read(Map.of("TRIVET_HTTP_HOST", "0.0.0.0", "TRIVET_CLUSTER_HOST", "worker-1"));
+        HttpApiSettings read = read(Map.of("TRIVET_HTTP_HOST", "0.0.0.0"));
         assertTrue(read.access().hosts().contains("worker-1"));
     }
 
@@ -44,8 +43,6 @@ class HttpApiSettingsTest {
                 "64KiB",
                 "TRIVET_MAX_REQUESTS",
                 "10",
-                "TRIVET_CLUSTER_CERT_NAME",
-                "nodes.example",
                 "TRIVET_REQUEST_TIMEOUT",
                 "2s",
                 "TRIVET_PUBLIC_URL",

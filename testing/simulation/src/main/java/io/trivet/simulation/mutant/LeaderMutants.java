@@ -91,6 +91,10 @@ final class LeaderMutants {
                             .insertAfter(
                                     "raiseWatermark(Row tombstone) {", "if (true) return Future.succeededFuture();")),
             Mutant.of(
+                    "a purge does not wait for an id from the future",
+                    Scenario.PURGED_FUTURE_ID,
+                    in("TombstonePurge").remove("&& !hasIdFromTheFuture(row)")),
+            Mutant.of(
                     "a purge needs only a quorum",
                     6_000,
                     in("TombstonePurge")

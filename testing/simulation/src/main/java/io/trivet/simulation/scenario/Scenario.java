@@ -13,6 +13,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,7 +29,8 @@ public enum Scenario {
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
     UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
     MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
-    FORGOTTEN_PROMISE(Scenario::forgottenPromise);
+    FORGOTTEN_PROMISE(Scenario::forgottenPromise),
+    PURGED_FUTURE_ID(Scenario::purgedFutureId);
 
     private final Supplier<Optional<String>> script;
 
@@ -80,11 +82,7 @@ public enum Scenario {
         cluster.lead(A);
         cluster.worker(A).put("k", "old");
         cluster.run(50);
-        cluster.drop(ScriptedCluster.isolate(A));
-        cluster.lead(B);
-        Future<OperationResponse> written = cluster.worker(B).put("k", "new");
-        cluster.run(50);
-        cluster.drop(message -> false);
+        Future<OperationResponse> written = writeUnnoticedByA(cluster);
         cluster.hold(message -> message.isResponse(ReplicaResponse.Promised.class));
         Future<OperationResponse> read = cluster.worker(A).get("k");
         cluster.change(cluster.config().withNextEpoch(), A, A);
@@ -104,15 +102,20 @@ public enum Scenario {
             cluster.worker(A).get("other" + i);
         }
         cluster.run(50);
+        Future<OperationResponse> written = writeUnnoticedByA(cluster);
+        cluster.change(cluster.config().withNextEpoch(), A, A);
+        Future<OperationResponse> read = cluster.worker(A).get("k");
+        cluster.run(50);
+        return checkStaleRead(written, read, "old");
+    }
+
+    private static Future<OperationResponse> writeUnnoticedByA(ScriptedCluster cluster) {
         cluster.drop(ScriptedCluster.isolate(A));
         cluster.lead(B);
         Future<OperationResponse> written = cluster.worker(B).put("k", "new");
         cluster.run(50);
         cluster.drop(message -> false);
-        cluster.change(cluster.config().withNextEpoch(), A, A);
-        Future<OperationResponse> read = cluster.worker(A).get("k");
-        cluster.run(50);
-        return checkStaleRead(written, read, "old");
+        return written;
     }
 
     /**
@@ -262,6 +265,19 @@ public enum Scenario {
         Future<OperationResponse> read = cluster.worker(A).get("k");
         cluster.run(100);
         return checkStaleRead(written, read, "new");
+    }
+
+    /** A client with a fast clock deletes a key. If that tombstone is purged early, new keys inherit its id. */
+    private static Optional<String> purgedFutureId() {
+        ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(5_000));
+        cluster.lead(A);
+        long grace = cluster.settings().times().retention().purgeGraceMillis();
+        cluster.worker(A).put("k", "v");
+        cluster.worker(A).deleteWithIdAt(SimWallClock.START + cluster.time().now() + 2 * grace, "k");
+        cluster.run(grace * 3 / 2);
+        Future<OperationResponse> written = cluster.worker(A).put("new", "v");
+        cluster.run(50);
+        return ScriptedWorker.isDone(written) ? Optional.empty() : Optional.of("a correct id was rejected as too old");
     }
 
     private static boolean isNew(int worker) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the output and exit codes of testing/simulate. */
-final class SimulateCommandTest {
+final class SimulateCommandIT {
     private static final String MUTANT = "an acceptor takes a lower ballot";
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests that the log does not mislead an operator. */
 @Timeout(120)
-class ClusterLogTest {
+class ClusterLogIT {
     private static final String HOST = "127.0.0.1";
 
     private final Vertx vertx = Vertx.vertx();

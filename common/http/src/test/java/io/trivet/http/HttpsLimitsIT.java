@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the limits of the HTTP server hold before, during and after a TLS handshake. */
-class HttpsLimitsTest extends HttpsFixture {
+class HttpsLimitsIT extends HttpsFixture {
     @Nested
     class SlowReaders extends SlowReaderTest {
         @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ProcessTreeTest {
+class ProcessTreeIT {
     private static final String FORKS = "echo started; for i in $(seq 1500); do sleep 60 & done; wait";
 
     private Process process;

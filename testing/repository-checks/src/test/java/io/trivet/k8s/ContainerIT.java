@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the container scripts that Kubernetes calls, against a stub HTTP server and a fake {@code trivet}. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(60)
-final class ContainerTest {
+final class ContainerIT {
     private static final Path SCRIPTS = TestRun.ROOT.resolve("deploy/container").toAbsolutePath();
     private static final String REFUSAL = "Without this worker 6 partitions would not be served.";
 
@@ -186,7 +186,7 @@ final class ContainerTest {
                 """), "run", "controller");
         try (var lines = container.inputReader()) {
             String started = lines.readLine();
-            assertTrue(started.startsWith("0.0.0.0 ") && started.contains("ControllerVerticle"), started);
+            assertEquals("0.0.0.0 server controller", started);
             container.toHandle().destroy();
             assertEquals("ending", lines.readLine());
         }

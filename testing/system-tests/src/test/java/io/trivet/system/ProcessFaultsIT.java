@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the full-disk fault reaches every PostgreSQL process. */
-final class ProcessFaultsTest {
+final class ProcessFaultsIT {
     @TempDir
     Path directory;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Once a new connection has read anything, earlier connections can neither commit nor read. */
 @ExtendWith(SharedPostgresExtension.class)
-class FenceTest {
+class FenceIT {
     private static final int P = 4;
 
     private TestDatabase database;

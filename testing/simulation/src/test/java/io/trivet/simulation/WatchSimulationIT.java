@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that watch clients converge on the cluster's state despite faults. */
-final class WatchSimulationTest {
+final class WatchSimulationIT {
     private static final int SEEDS = 150;
 
     @Test

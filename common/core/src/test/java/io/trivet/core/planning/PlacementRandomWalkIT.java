@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the placement bounds still hold after hundreds of random joins and leaves. */
-class PlacementRandomWalkTest {
+class PlacementRandomWalkIT {
 
     private static final int STEPS = 500;
 

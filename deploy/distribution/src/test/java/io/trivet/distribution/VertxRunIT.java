@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a worker and a controller with {@code vertx run VERTICLE -conf FILE}. */
-class VertxRunTest {
+class VertxRunIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int LANES = 2;
 

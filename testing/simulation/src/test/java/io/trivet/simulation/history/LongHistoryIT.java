@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Checks histories of 10,000 calls on one key, as a hot key in a chaos test produces. */
-class LongHistoryTest {
+class LongHistoryIT {
     private static final int CALLS = 10_000;
 
     private static void check(Mixture mixture) {
@@ -44,11 +44,9 @@ class LongHistoryTest {
         Mixture withoutDeletes = new Mixture(8, 20, 1, 1, 40, 0, 0, 0);
         List<RecordedCall> calls = new ArrayList<>(new RandomHistory(1, withoutDeletes).calls(CALLS));
         RecordedCall first =
-                calls.stream().filter(LongHistoryTest::found).findFirst().orElseThrow();
-        RecordedCall last = calls.stream()
-                .filter(LongHistoryTest::found)
-                .reduce((a, b) -> b)
-                .orElseThrow();
+                calls.stream().filter(LongHistoryIT::found).findFirst().orElseThrow();
+        RecordedCall last =
+                calls.stream().filter(LongHistoryIT::found).reduce((a, b) -> b).orElseThrow();
         calls.set(calls.indexOf(last), last.withResult(first.result(), last.returned()));
         Optional<HistoryViolation> violation = Linearizability.check(calls);
         assertEquals(Optional.of(HistoryViolation.Kind.NOT_LINEARIZABLE), violation.map(HistoryViolation::kind));

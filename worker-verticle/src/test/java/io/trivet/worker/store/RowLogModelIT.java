@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * overlap, and the log is so small that it is often full. {@code -Dtrivet.log.rounds} makes the test longer.
  */
 @ExtendWith(SharedPostgresExtension.class)
-class RowLogModelTest {
+class RowLogModelIT {
 
     private static final int P = 0;
     private static final List<Bytes> KEYS =

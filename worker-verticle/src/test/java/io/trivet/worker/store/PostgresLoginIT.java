@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logs in to a real PostgreSQL, whose certificate each test chooses. */
-final class PostgresLoginTest {
+final class PostgresLoginIT {
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create();
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int TLS_REQUEST_BYTES = 8;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks on random histories that every planner step is legal and that the cluster reaches its target placement. */
-class PlannerRandomWalkTest {
+class PlannerRandomWalkIT {
 
     private static final int STEPS = 160;
 

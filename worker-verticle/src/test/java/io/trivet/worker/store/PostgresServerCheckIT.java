@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server that can lose commits is rejected unless the settings allow it. */
 @ExtendWith(SharedPostgresExtension.class)
-class PostgresServerCheckTest {
+class PostgresServerCheckIT {
     private TestDatabase database;
 
     @BeforeEach

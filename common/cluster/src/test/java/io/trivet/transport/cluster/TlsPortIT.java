@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180)
 @ParameterizedClass
 @MethodSource("providers")
-class TlsPortTest {
+class TlsPortIT {
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create();
     private static final Duration NEVER = Duration.ofMinutes(5);
 
@@ -56,7 +56,7 @@ class TlsPortTest {
     @TempDir
     Path directory;
 
-    TlsPortTest(SslProvider provider) {
+    TlsPortIT(SslProvider provider) {
         this.provider = provider;
     }
 

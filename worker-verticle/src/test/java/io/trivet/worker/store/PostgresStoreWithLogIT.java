@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the storage contract with keys that are already hot, so that their rows go to the log. */
 @ExtendWith(SharedPostgresExtension.class)
-class PostgresStoreWithLogTest extends StorageScanContract {
+class PostgresStoreWithLogIT extends StorageScanContract {
 
     private EventLoopStore store;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests how a worker starts on a database and takes it over from earlier processes. */
 @ExtendWith(SharedPostgresExtension.class)
-class WorkerDatabaseTest {
+class WorkerDatabaseIT {
     private static final int P = 4;
     private static final UUID OTHER = new UUID(7, 7);
 

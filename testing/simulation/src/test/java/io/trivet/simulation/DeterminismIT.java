@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a seed always produces the same trace. Replaying a violation depends on it. */
-final class DeterminismTest {
+final class DeterminismIT {
     private static List<String> trace(long seed) {
         List<String> trace =
                 Simulation.run(seed, RunOptions.DEFAULT.withTrace()).trace();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * Checks the requests that wrk sends, if wrk is installed. Wrong keys would otherwise go unnoticed, because etcd
  * returns status 200 for a missing key.
  */
-class LoadScriptTest {
+class LoadScriptIT {
     private static final DataSet DATA = new DataSet(1_000, 10);
 
     private record Sent(String method, String path, String content) {}
@@ -54,7 +54,7 @@ class LoadScriptTest {
                     vertx.createHttpServer()
                             .requestHandler(request -> take(request, status, all))
                             .listen(0, "127.0.0.1"));
-            Path script = Path.of(LoadScriptTest.class
+            Path script = Path.of(LoadScriptIT.class
                     .getResource("/io/trivet/benchmark/load.lua")
                     .toURI());
             List<Integer> ports = List.of(server.actualPort());
