@@ -307,6 +307,8 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <skip>${tests.skipQuick}</skip>
+            <!-- With -Dtest and -am, most modules have no such test. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${tests.hideOutput}</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>

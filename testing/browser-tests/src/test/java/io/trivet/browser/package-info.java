@@ -1,2 +1,2 @@
-/** Tests the console in a real browser against a real cluster. Run them with deploy/console-test. */
+/** Tests the console in a real browser against a real cluster. */
 package io.trivet.browser;

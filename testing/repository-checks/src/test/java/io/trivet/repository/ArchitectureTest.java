@@ -5,6 +5,8 @@ import static io.trivet.repository.RepositoryFiles.findAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Checks the structure of all modules. It reads the sources, because no class path contains every module. */
+/** Checks the rules of structure that Maven cannot check. It reads the sources, because no class path has them all. */
 final class ArchitectureTest {
     private static final Path ARCHITECTURE = ROOT.resolve("docs/explanation/architecture.md");
 
@@ -32,7 +34,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void aPackageUsesOnlyThePackagesBelowIt() throws IOException {
+    void withinAModuleAPackageUsesOnlyThePackagesBelowIt() throws IOException {
         assertEquals(List.of(), upwardDependencies(packagesFromTopToBottom()));
     }
 
@@ -41,6 +43,19 @@ final class ArchitectureTest {
         List<String> order = new ArrayList<>(packagesFromTopToBottom());
         Collections.reverse(order);
         assertTrue(upwardDependencies(order).contains("Acceptor.java uses core.data"));
+    }
+
+    @Test
+    void theDocumentDescribesEveryFolder() throws IOException {
+        Set<String> folders = new TreeSet<>();
+        for (Path file : productFiles()) {
+            folders.add(moduleOf(file).getName(0) + "/");
+            if (moduleOf(file).startsWith("common")) {
+                folders.add(moduleOf(file) + "/");
+            }
+        }
+        folders.removeAll(findAll(ARCHITECTURE, "^\\| ([a-z/-]+/) \\|"));
+        assertEquals(Set.of(), folders, "Add these folders to " + ARCHITECTURE);
     }
 
     @Test
@@ -55,11 +70,15 @@ final class ArchitectureTest {
 
     private static List<String> upwardDependencies(List<String> order) throws IOException {
         List<String> found = new ArrayList<>();
+        Map<String, Path> modules = new HashMap<>();
+        for (Path file : productFiles()) {
+            modules.put(packageOf(file), moduleOf(file));
+        }
         for (Path file : productFiles()) {
             // A library's interface creates its implementation, so these two packages use each other.
             int position = order.indexOf(packageOf(file).replaceFirst("\\.impl$", ""));
             findAll(file, USED_PACKAGE).stream()
-                    .filter(used -> order.indexOf(used) < position)
+                    .filter(used -> moduleOf(file).equals(modules.get(used)) && order.indexOf(used) < position)
                     .distinct()
                     .forEach(used -> found.add(file.getFileName() + " uses " + used));
         }
@@ -75,6 +94,10 @@ final class ArchitectureTest {
         return RepositoryFiles.endingWith(".java").stream()
                 .filter(file -> ROOT.relativize(file).toString().contains(main))
                 .toList();
+    }
+
+    private static Path moduleOf(Path file) {
+        return Path.of(ROOT.relativize(file).toString().split("/src/")[0]);
     }
 
     private static String packageOf(Path file) throws IOException {
