@@ -49,7 +49,7 @@ public final class WorkerDatabase {
     }
 
     /**
-     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link WorkerStartupTransaction}.
+     * Terminates the sessions of earlier processes, checks the schema and runs the {@link WorkerStartupTransaction}.
      * On failure, the {@link StoreException.Kind} tells whether to retry.
      *
      * @param identityToReset if the database has this identity, it is erased and gets a new identity
@@ -65,15 +65,14 @@ public final class WorkerDatabase {
     private static Future<StartState> start(
             StoreContext context, PgConnection connection, int lanes, Optional<UUID> identityToReset) {
         WorkerStartupTransaction startup = new WorkerStartupTransaction(connection, lanes);
-        // Migrations have no timeout, because they may take long on large tables.
         return PostgresServerCheck.requireDurability(
                         connection, context.settings().allowDataLoss())
                 .onSuccess(WorkerDatabase::warn)
                 .compose(checked -> OldSessionTerminator.seizeLock(connection))
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
+                .compose(ended -> DatabaseSchema.createOrCheck(connection))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .compose(ended -> SchemaMigrations.migrate(connection))
                 .compose(installed -> startup.execute(nonce(), identityToReset)
                         .compose(state -> startup.recoverLogs().map(state))
                         .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS))

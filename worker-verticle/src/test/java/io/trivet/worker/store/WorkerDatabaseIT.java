@@ -1,6 +1,5 @@
 package io.trivet.worker.store;
 
-import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.promised;
 import static io.trivet.core.data.TestRows.write;
@@ -8,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
@@ -212,19 +213,20 @@ class WorkerDatabaseIT {
         assertTrue(failure.getMessage().contains("later release"), failure.getMessage());
     }
 
-    @Test
-    void migratesAnOlderSchema() {
-        StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
-        database.sql("drop function passed_over");
-        database.sql("create table room (filler text)");
-        database.sql("drop table log, checkpoints");
-        database.sql("alter table fences drop column era, add primary key (lane)");
-        database.sql("update node set schema_version = 1");
-        EventLoopStore store = database.start().connect();
-        assertEquals(
-                List.of(SUPERSEDED),
-                StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))))
-                        .rows());
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void rejectsADevelopmentSchemaAndChangesNothing(int version) {
+        StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
+        database.sql("update node set schema_version = $1", version);
+        String state = "select node::text || fences::text from node, fences";
+        String before = database.sql(state).get(0).getString(0);
+
+        StoreException failure = StoreTestLoop.failure(database.starting());
+
+        assertEquals(Kind.UNSUPPORTED, failure.kind());
+        assertTrue(failure.getMessage().contains("Nothing was changed. Start anew"), failure.getMessage());
+        assertEquals(before, database.sql(state).get(0).getString(0));
+        assertEquals(List.of("a"), database.keys());
     }
 
     @Test

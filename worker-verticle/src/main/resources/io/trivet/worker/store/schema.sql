@@ -1,3 +1,6 @@
+-- The tables of a worker; see docs/internals/storage.md. If you change them, raise the version in DatabaseSchema.java.
+-- No table lets vacuum truncate it, because that would block other statements.
+
 -- One row: the database's identity, its number of starts (incarnation), and the newest saved cluster map.
 create table node (
   only_one boolean primary key default true check (only_one),
@@ -9,8 +12,6 @@ create table node (
   map bytea
 ) with (fillfactor = 50, vacuum_truncate = off);
 
-insert into node (schema_version) values (1);
-
 -- The newest lineage seen of each other worker, used to detect restored or copied databases. beat is a commit count.
 create table lives (
   identity uuid primary key,
@@ -21,11 +22,14 @@ create table lives (
 ) with (fillfactor = 50, vacuum_truncate = off);
 
 -- The fence number and commit count (beat) of each lane; see Fence.java. Every write statement updates its lane's row,
--- so pages need room for many row versions.
+-- so pages need room for many row versions. A long transaction keeps them all. With the era in the key, a lookup reads
+-- at most 1,024 versions. The era changes rarely, so nearly all updates touch no index. Fence.java has the same divisor.
 create table fences (
-  lane int primary key,
+  lane int not null,
   fence bigint not null,
-  beat bigint not null
+  beat bigint not null,
+  era bigint generated always as (beat / 1024) stored,
+  primary key (lane, era)
 ) with (fillfactor = 10, vacuum_truncate = off, autovacuum_vacuum_threshold = 5000, autovacuum_vacuum_scale_factor = 0);
 
 -- The promise and config of each partition's acceptor, kept even after the partition is dropped. fill is the
@@ -61,7 +65,7 @@ create table rows (
   recent bytea not null,
   digest bigint not null,
   primary key (partition, fill, key)
-) with (fillfactor = 85, vacuum_truncate = off, autovacuum_vacuum_scale_factor = 0.1);
+) with (fillfactor = 85, vacuum_truncate = off, toast.vacuum_truncate = off, autovacuum_vacuum_scale_factor = 0.1);
 
 -- Compressing values costs more than it saves. Recent operations are read with every row, so they stay inline.
 alter table rows alter column value set storage external;
@@ -84,9 +88,35 @@ alter table rows
   alter column recent set statistics 0,
   alter column digest set statistics 0;
 
--- Unused; schema-3.sql drops this table.
-create table room (filler text) with (vacuum_truncate = off);
-alter table room alter column filler set storage plain;
+-- The newest rows of frequently written keys, until they are moved into the table "rows"; see RowLog.java. Each commit
+-- appends at most one record, which is numbered with the lane's commit count.
+create table log (
+  lane int not null,
+  record bigint not null,
+  content bytea not null,
+  primary key (lane, record)
+) with (toast_tuple_target = 8160, vacuum_truncate = off, toast.vacuum_truncate = off);
+
+alter table log alter column content set storage external, alter column content set statistics 0;
+
+-- All records of a lane's log up to this record have been deleted; see LogTable.java.
+create table checkpoints (
+  lane int primary key,
+  record bigint not null
+) with (fillfactor = 50, vacuum_truncate = off);
+
+-- Finds the given rows that are not newer than the stored rows. Returns four numbers for each: its position, then the
+-- stored row's ballot, step and digest. The function is stable, so it sees the table as it was before the calling
+-- statement. Few upserts need this query; inlined, it would add setup cost to all of them.
+create function passed_over(partitions int[], fills int[], keys bytea[], ballots bigint[], steps bigint[])
+returns bigint[] language sql stable as $$
+  select array_agg(v.value order by i.at, v.place)
+  from unnest($1::int[], $2::int[], $3::bytea[], $4::bigint[], $5::bigint[]) with ordinality
+      as i(partition, fill, key, ballot, step, at)
+    join rows o using (partition, fill, key),
+    unnest(array[i.at, o.ballot, o.step, o.digest]) with ordinality as v(value, place)
+  where (o.ballot, o.step) >= (i.ballot, i.step)
+$$;
 
 create function readable(bytes bytea) returns text language plpgsql immutable strict parallel safe as $$
 begin
@@ -123,3 +153,4 @@ where r.fill = coalesce(p.fill, 0) and r.key <> ''::bytea;
 
 comment on view entries is 'All keys that this Trivet worker stores. The value is null if it is not text.';
 comment on table rows is 'The data of this Trivet worker. Never edit it: other replicas would not see the change.';
+comment on table log is 'The newest writes of this Trivet worker. Never edit it: confirmed writes would be lost.';
