@@ -99,24 +99,6 @@ public final class Configuration {
 
     /** Reads settings and collects all their problems, so that an operator can fix them in one go. */
     private static final class Reader {
-        private static final Map<String, String> RENAMED = Map.ofEntries(
-                Map.entry("CONSOLE_SWITCHBOARD", "CONSOLE_FAULT_SERVER"),
-                Map.entry("CONSOLE_SWITCHBOARD_KEY", "CONSOLE_FAULT_SERVER_KEY"),
-                Map.entry("ELECTORS", "MAP_VOTERS"),
-                Map.entry("FIRST_WORKERS", "BOOTSTRAP_WORKERS"),
-                Map.entry("FOUND_AFTER", "BOOTSTRAP_TIMEOUT"),
-                Map.entry("HOSTS", "ALLOWED_HOSTS"),
-                Map.entry("KNOWN_KEYS", "PARTITION_CACHE_KEYS"),
-                Map.entry("KNOWN_SIZE", "PARTITION_CACHE_SIZE"),
-                Map.entry("LANES", "STORAGE_THREADS"),
-                Map.entry("MEMBERS", "SEED_NODES"),
-                Map.entry("MOVES_AT_ONCE", "MAX_PARTITION_MOVES"),
-                Map.entry("PACKED_SIZE", "WORKER_CACHE_SIZE"),
-                Map.entry("POSTGRES_MAY_LOSE", "POSTGRES_ALLOW_DATA_LOSS"),
-                Map.entry("WATCHERS", "MAX_WATCHERS"),
-                Map.entry("WATCH_KEYS", "WATCH_HISTORY_KEYS"),
-                Map.entry("WATCH_SIZE", "WATCH_HISTORY_SIZE"));
-
         private final List<SettingGroup> groups;
         private final Map<String, Setting<?>> known = new TreeMap<>();
         private final Map<String, String> values = new HashMap<>();
@@ -181,10 +163,6 @@ public final class Configuration {
         }
 
         private void reportUnknown(String written, String name) {
-            if (RENAMED.containsKey(name)) {
-                problems.add(written + " was renamed. Use " + written.replace(name, RENAMED.get(name)) + " instead.");
-                return;
-            }
             String hint = nearest(name, known.keySet())
                     .map(near -> " Did you mean " + near + "?")
                     .orElse("");

@@ -127,14 +127,4 @@ final class ConfigurationTest {
         assertTrue(table.contains("| `REPLICAS` | `3` | a number from 1 to 7 | Replicas. |"), table);
         assertTrue(table.contains("| `TOKEN` | none | a string | A secret. |"), table);
     }
-
-    @Test
-    void reportsTheNewNameOfARenamedSetting() {
-        JsonObject json = new JsonObject().put("NAME", "w1").put("ELECTORS", "w1");
-        assertEquals(
-                List.of(
-                        "ELECTORS was renamed. Use MAP_VOTERS instead.",
-                        "TRIVET_MEMBERS was renamed. Use TRIVET_SEED_NODES instead."),
-                problems(json, Map.of("TRIVET_MEMBERS", "a:1")));
-    }
 }

@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import java.util.Objects;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
@@ -161,21 +162,16 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 .put("tls", tls.text());
     }
 
-    /** Also reads older files, where {@code workers} is a count and other fields are missing. */
     static ClusterSpec fromJson(JsonObject json) {
-        Workers workers = json.getValue("workers") instanceof Integer count
-                ? Workers.first(count)
-                : new Workers(
+        return new ClusterSpec(
+                new Workers(
                         integers(json.getJsonArray("workers")),
                         json.getInteger("next_worker"),
-                        integers(json.getJsonArray("removed_workers", new JsonArray())));
-        int replicas = json.getInteger("replicas", replicasFor(workers));
-        return new ClusterSpec(
-                workers,
-                replicas,
+                        integers(json.getJsonArray("removed_workers"))),
+                json.getInteger("replicas"),
                 json.getInteger("controllers"),
                 json.getInteger("port"),
-                TlsMode.parse(json.getString("tls", TlsMode.OFF.text())));
+                TlsMode.parse(Objects.requireNonNull(json.getString("tls"), "tls")));
     }
 
     private static List<Integer> integers(JsonArray json) {

@@ -73,20 +73,6 @@ class ClusterSpecTest {
     }
 
     @Test
-    void derivesAMissingReplicaCount() {
-        ClusterSpec two = new ClusterSpec(2, 1, 8000);
-        JsonObject old = two.with(two.workers().plus(1).without(3)).toJson();
-        old.remove("replicas");
-        assertEquals(1, ClusterSpec.fromJson(old).replicas());
-    }
-
-    @Test
-    void readsAnOlderFileWithAWorkerCount() {
-        JsonObject old = new JsonObject("{\"workers\":4,\"controllers\":1,\"port\":8000}");
-        assertEquals(SPEC, ClusterSpec.fromJson(old));
-    }
-
-    @Test
     void neverReusesAWorkerNumber() {
         ClusterSpec.Workers workers = SPEC.workers().without(4).plus(1);
         assertEquals(List.of(1, 2, 3, 5), workers.numbers());

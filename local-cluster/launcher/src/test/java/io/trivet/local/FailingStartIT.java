@@ -124,6 +124,10 @@ class FailingStartIT {
             assertPrinted(cli, "/dev/null");
             assertEquals(1, cli.run("status"));
             assertPrinted(cli, "There is no cluster in " + cli.data);
+            Path spec = Files.writeString(cli.data.resolve("cluster.json"), "{\"workers\": 4}");
+            assertEquals(1, cli.up("-d"));
+            assertPrinted(cli, "Nothing was changed. To start anew, delete ");
+            Files.delete(spec);
         }
     }
 

@@ -6,7 +6,7 @@ package io.trivet.core.data;
  * @param etag the key's ETag after the write, or {@link RowStamp#NONE} if the key is absent
  * @param version the key's version after the write, or 0 if the key is absent
  * @param counter the new value after an increment, otherwise 0
- * @param fencingNumber the key's fencing number after the write; 0 for a decline, or if an earlier release recorded it
+ * @param fencingNumber the key's fencing number after the write; 0 for a decline
  */
 public record WriteReply(Kind kind, RowStamp etag, long version, long counter, long fencingNumber) {
     /** The order matters: {@link #ABSENT} and all later constants mean that the write was declined. */
