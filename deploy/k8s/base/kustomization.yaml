@@ -13,7 +13,7 @@ labels:
   - pairs: {app.kubernetes.io/name: trivet}
 images:
   - name: trivet
-    newTag: 0.1.0
+    newTag: 1.0.0-SNAPSHOT
 configMapGenerator:
   # Settings for all nodes; see docs/reference/settings.md. A change triggers a rolling restart.
   - name: settings

@@ -19,4 +19,4 @@ patches:
 images:
   - name: trivet
     newName: registry.example.com/trivet
-    newTag: 0.1.0
+    newTag: 1.0.0-SNAPSHOT

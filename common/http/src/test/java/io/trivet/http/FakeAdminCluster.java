@@ -70,19 +70,19 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
 
     private static NodeStatus worker(int number, boolean isDown) {
         Node node = new Node(
-                "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", "0.1.0");
+                "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", "test");
         NodeHealth health = isDown ? NodeHealth.DOWN : NodeHealth.UP;
         Stats stats = new Stats(isDown ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
         return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, stats);
     }
 
     private static NodeStatus duplicateName() {
-        Node node = new Node("w4", OptionalInt.of(4), "http://127.0.0.1:8005", "z", "0.1.0");
+        Node node = new Node("w4", OptionalInt.of(4), "http://127.0.0.1:8005", "z", "test");
         return new NodeStatus(node, Role.WORKER, NodeHealth.DOWN, 9_000, Stats.UNKNOWN);
     }
 
     static NodeStatus controller() {
-        Node node = new Node("c1", OptionalInt.empty(), "http://127.0.0.1:8000", "z", "0.1.0");
+        Node node = new Node("c1", OptionalInt.empty(), "http://127.0.0.1:8000", "z", "test");
         return new NodeStatus(node, Role.CONTROLLER, NodeHealth.UP, 0, Stats.UNKNOWN);
     }
 

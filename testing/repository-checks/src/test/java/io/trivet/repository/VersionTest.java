@@ -1,0 +1,30 @@
+package io.trivet.repository;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.fixture.TestRun;
+import java.io.IOException;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The version comes from the pom. Files that people use without a build repeat it, and must not fall behind. */
+class VersionTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            CHANGELOG.md                                               | \\A# Changelog\\s+## (\\S+)
+            common/http/src/main/resources/io/trivet/http/openapi.yaml | ^ +version: (\\d+\\.\\S+)
+            deploy/k8s/base/kustomization.yaml                         | newTag: (\\S+)
+            deploy/k8s/overlays/production/kustomization.yaml          | newTag: (\\S+)
+            deploy/k8s/overlays/production-outside/kustomization.yaml  | newTag: (\\S+)
+            docs/how-to/kubernetes.md                                  | -t trivet:(\\S+)
+            docs/how-to/test-your-application.md                       | trivet-.*\\s+<version>(.+)</version>
+            docs/how-to/use-with-frameworks.md                         | the version `(.+?)`
+            docs/java-tutorial.md                                      | trivet-.*\\s+<version>(.+)</version>
+            """)
+    void repeatsTheVersionOfThePom(String file, String regex) throws IOException {
+        String version = RepositoryFiles.findAll(TestRun.ROOT.resolve("pom.xml"), "^  <version>(.+)</version>")
+                .get(0);
+        assertEquals(Set.of(version), Set.copyOf(RepositoryFiles.findAll(TestRun.ROOT.resolve(file), regex)), file);
+    }
+}
