@@ -17,7 +17,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -77,7 +76,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
         this.relayNodes = new RelayView(nodeList, this::receiveHeartbeat);
         this.relays = new RelayTransport(
-                connection, relayNodes, scheduler, ((ContextInternal) main)::execute, connection.memory());
+                connection, relayNodes, scheduler, task -> main.runOnContext(turn -> task.run()), connection.memory());
         this.publisher = new HeartbeatPublisher(relays, nodeList, scheduler);
         this.endpoints = new RpcEndpointRegistry(relays, RpcLimits.DEFAULT, connection.memory());
     }

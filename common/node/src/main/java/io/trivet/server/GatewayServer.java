@@ -21,7 +21,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -128,7 +127,7 @@ public final class GatewayServer {
      * may call this, and gets the result there.
      */
     private Future<Void> leave() {
-        Promise<Void> result = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        Promise<Void> result = Promise.promise();
         runOnMainLoop(() -> Future.succeededFuture()
                 .compose(onMainLoop -> {
                     Future<Void> handedOver = handOver.get();
@@ -136,7 +135,8 @@ public final class GatewayServer {
                     return handedOver.onFailure(refused -> leaving = false);
                 })
                 .onComplete(result));
-        return result.future();
+        // A future with the caller's context also runs the caller's timeout on that loop.
+        return Future.fromCompletionStage(result.future().toCompletionStage(), vertx.getOrCreateContext());
     }
 
     /** The only loop of a controller, to which the console adds its routes. */

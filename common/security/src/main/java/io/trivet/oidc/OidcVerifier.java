@@ -1,5 +1,6 @@
 package io.trivet.oidc;
 
+import io.vertx.core.Context;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Identity;
@@ -13,7 +14,6 @@ import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.internal.ContextInternal;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class OidcVerifier implements TokenVerifier {
 
     private static final long DOWNLOAD_TIMEOUT_MILLIS = 5_000;
 
-    private final ContextInternal home;
+    private final Context home;
     private final Scheduler scheduler;
     private final ProviderKeys keys;
     private final JwtValidator validator;
@@ -41,7 +41,7 @@ public final class OidcVerifier implements TokenVerifier {
     private int waiting;
 
     public OidcVerifier(Vertx vertx, Scheduler scheduler, OidcSettings settings) {
-        this.home = (ContextInternal) vertx.getOrCreateContext();
+        this.home = vertx.getOrCreateContext();
         this.scheduler = scheduler;
         this.keys = new ProviderKeys(new OidcDiscovery(vertx, settings, DOWNLOAD_TIMEOUT_MILLIS), scheduler);
         this.validator = new JwtValidator(settings);
@@ -85,7 +85,7 @@ public final class OidcVerifier implements TokenVerifier {
     }
 
     private Future<OidcIdentity> awaitCheckAtHome(String token, Bytes hash) {
-        return Future.future(result -> home.emit(turn -> awaitCheck(token, hash).onComplete(result)));
+        return Future.future(result -> home.runOnContext(turn -> awaitCheck(token, hash).onComplete(result)));
     }
 
     /** Concurrent requests with the same token share one check. */

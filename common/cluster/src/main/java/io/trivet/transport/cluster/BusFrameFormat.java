@@ -2,14 +2,15 @@ package io.trivet.transport.cluster;
 
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.eventbus.ReplyFailure;
-import io.vertx.core.eventbus.impl.CodecManager;
 
 /** Checks the length fields inside an event bus frame. Vert.x allocates whatever they claim before it reads. */
 final class BusFrameFormat {
     private static final int VERSION = 2;
-    private static final byte BUFFER = CodecManager.BUFFER_MESSAGE_CODEC.systemCodecID();
-    private static final byte PING = CodecManager.PING_MESSAGE_CODEC.systemCodecID();
-    private static final byte FAILURE = CodecManager.REPLY_EXCEPTION_MESSAGE_CODEC.systemCodecID();
+
+    // The ids of the codecs of Vert.x. BusFrameDecoderTest fails if they change.
+    private static final byte BUFFER = 11;
+    private static final byte PING = 1;
+    private static final byte FAILURE = 15;
 
     /** Nodes send one header at most. A decoded header takes many times the memory of its bytes. */
     private static final int MAX_HEADERS = 16;

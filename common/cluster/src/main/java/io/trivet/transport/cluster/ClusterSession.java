@@ -1,8 +1,8 @@
 package io.trivet.transport.cluster;
 
+import java.util.Optional;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
-import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -193,13 +193,8 @@ final class ClusterSession {
 
     void reportAlive(String session) {
         try {
-            ClusterServiceImpl cluster = (ClusterServiceImpl) hazelcast.getCluster();
-            cluster.getMemberImpls().stream()
-                    .filter(member -> HazelcastConfigFactory.sessionOf(member)
-                            .filter(session::equals)
-                            .isPresent())
-                    .forEach(member ->
-                            cluster.getClusterHeartbeatManager().onHeartbeat(member, cluster.getClusterTime()));
+            HazelcastInternals.recordHeartbeat(
+                    hazelcast, member -> HazelcastConfigFactory.sessionOf(member).equals(Optional.of(session)));
         } catch (HazelcastInstanceNotActiveException stopped) {
             LOG.debug("Cannot report {} as alive, because the local session has ended", session);
         }

@@ -4,9 +4,6 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.config.TcpIpConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
-import com.hazelcast.internal.nio.Protocols;
 import io.trivet.settings.HostPort;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -48,7 +45,7 @@ final class NodeDiscovery extends TcpIpConfig {
     /** How long the previous session's nodes stay in the list. Hazelcast itself remembers those that it has joined. */
     private static final long USE_KNOWN_NODES_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private static final byte[] HANDSHAKE = Protocols.CLUSTER.getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HANDSHAKE = HazelcastInternals.HANDSHAKE.getBytes(StandardCharsets.US_ASCII);
 
     /** The kernel accepts a connection at once, however busy the node is. */
     private static final int CONNECT_TIMEOUT_MILLIS = 300;
@@ -166,10 +163,7 @@ final class NodeDiscovery extends TcpIpConfig {
      */
     static List<HostPort> knownNodes(HazelcastInstance hazelcast) {
         try {
-            // Hazelcast has no public API for this.
-            TcpIpJoiner tcpIp = (TcpIpJoiner)
-                    ((HazelcastInstanceProxy) hazelcast).getOriginal().node.getJoiner();
-            return recentlySeen(tcpIp.getKnownMemberAddresses(), System.currentTimeMillis());
+            return recentlySeen(HazelcastInternals.lastContacts(hazelcast), System.currentTimeMillis());
         } catch (HazelcastInstanceNotActiveException ended) {
             return List.of();
         }

@@ -4,10 +4,6 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.nio.ConnectionListener;
-import com.hazelcast.internal.server.Server;
-import com.hazelcast.internal.server.ServerConnection;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
@@ -21,7 +17,7 @@ import java.util.function.Consumer;
  *
  * <p>A false report is safe. It only makes this node stop waiting for the other one sooner.
  */
-final class ProcessExitDetector implements ConnectionListener<ServerConnection> {
+final class ProcessExitDetector {
     /** The kernel accepts a connection within this time, however busy the node is. */
     private static final int CONNECT_TIMEOUT_MILLIS = 200;
 
@@ -42,24 +38,12 @@ final class ProcessExitDetector implements ConnectionListener<ServerConnection> 
      * @param onExit receives the session id of a node that has exited, on any thread
      */
     static void watch(HazelcastInstance hazelcast, Context local, Consumer<String> onExit) {
-        server(hazelcast).addConnectionListener(new ProcessExitDetector(hazelcast, local, onExit));
+        HazelcastInternals.onConnectionClosed(
+                hazelcast, new ProcessExitDetector(hazelcast, local, onExit)::onConnectionClosed);
     }
 
-    /** Hazelcast has no public API for its connections. */
-    static Server server(HazelcastInstance hazelcast) {
-        return ((HazelcastInstanceProxy) hazelcast).getOriginal().node.getServer();
-    }
-
-    @Override
-    public void connectionAdded(ServerConnection connection) {
-        // New nodes announce themselves with heartbeats.
-    }
-
-    @Override
-    public void connectionRemoved(ServerConnection connection) {
-        Optional.ofNullable(connection.getRemoteUuid())
-                .flatMap(this::member)
-                .ifPresent(member -> local.runOnContext(turn -> probe(member)));
+    private void onConnectionClosed(UUID memberId) {
+        member(memberId).ifPresent(member -> local.runOnContext(turn -> probe(member)));
     }
 
     private Optional<Member> member(UUID id) {

@@ -184,7 +184,7 @@ class ClusterAttackIT {
     }
 
     private static void connectHazelcastTo(ServerSocket server) throws IOException {
-        ProcessExitDetector.server(hazelcastOfVictim())
+        HazelcastInternals.node(hazelcastOfVictim()).getServer()
                 .getConnectionManager(EndpointQualifier.MEMBER)
                 .getOrConnect(new Address("127.0.0.1", server.getLocalPort()));
     }

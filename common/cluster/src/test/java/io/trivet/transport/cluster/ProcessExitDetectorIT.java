@@ -64,7 +64,7 @@ final class ProcessExitDetectorIT {
     /** The connection closes before the exit, so a false report would come first. */
     @Test
     void reportsAnExitButNotALostConnection() throws Exception {
-        ProcessExitDetector.server(members.get(0)).getConnections().stream()
+        HazelcastInternals.node(members.get(0)).getServer().getConnections().stream()
                 .filter(connection -> id(1).equals(connection.getRemoteUuid()))
                 .toList()
                 .forEach(connection -> connection.close("caused by the test", null));
