@@ -8,7 +8,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,8 +24,8 @@ final class CallDispatcher {
     private static final long MAINTENANCE_MILLIS = 500;
 
     private final TrivetClientOptions options;
-    private final ContextInternal owner;
-    private final ContextInternal context;
+    private final VertxContext owner;
+    private final VertxContext context;
     private final NodeConnector connector;
     private final NodeDirectory nodes;
     private final CallLimiter limiter;
@@ -46,19 +45,19 @@ final class CallDispatcher {
     CallDispatcher(Vertx vertx, TrivetClientOptions options) {
         List<NodeAddress> addresses = OptionsCheck.check(options);
         this.options = options;
-        owner = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
-        context = owner.isEventLoopContext() ? owner : owner.owner().createEventLoopContext();
+        owner = VertxContext.ofCaller(vertx).original();
+        context = owner.orNewEventLoop();
         connector = new NodeConnector(vertx, options, addresses.get(0).https());
         nodes = new NodeDirectory(this, addresses);
         limiter = new CallLimiter(options);
-        metrics = CallMetrics.create(owner.owner(), addresses.get(0), options.getMetricsName());
+        metrics = CallMetrics.create(owner.metrics(), addresses.get(0), options.getMetricsName());
         fixedAuthorization = Future.succeededFuture(options.getToken() == null ? null : bearer(options.getToken()));
         maintenanceTimer = context.setPeriodic(MAINTENANCE_MILLIS, id -> nodes.maintain());
-        owner.closeFuture().add(closeHook);
+        owner.addCloseHook(closeHook);
     }
 
     /** Returns the event loop that owns the client's state. */
-    ContextInternal context() {
+    VertxContext context() {
         return context;
     }
 
@@ -88,7 +87,7 @@ final class CallDispatcher {
 
     /** Returns a promise whose handlers run on the caller's context. */
     <T> Promise<T> callerPromise() {
-        return context.owner().promise();
+        return context.callerPromise();
     }
 
     /** Moves a result to the caller's context, unless the client is closed and Vert.x may be closed too. */
@@ -164,7 +163,7 @@ final class CallDispatcher {
     private void tick(long timer) {
         if (calls.isEmpty()) {
             ticking = false;
-            context.owner().cancelTimer(timer);
+            context.cancelTimer(timer);
         }
         long now = ResponseTimes.now();
         for (RetryingCall<?> call : List.copyOf(calls)) {
@@ -231,8 +230,8 @@ final class CallDispatcher {
     }
 
     private void shutDown() {
-        owner.closeFuture().remove(closeHook);
-        context.owner().cancelTimer(maintenanceTimer);
+        owner.removeCloseHook(closeHook);
+        context.cancelTimer(maintenanceTimer);
         for (Runnable listener : closeListeners) {
             if (closeListeners.remove(listener)) {
                 context.dispatch(listener);

@@ -1,7 +1,7 @@
 package io.trivet.client.impl;
 
+import io.vertx.core.spi.metrics.VertxMetrics;
 import io.vertx.core.Future;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.metrics.ClientMetrics;
 import java.util.function.Supplier;
@@ -14,11 +14,11 @@ final class CallMetrics<M> {
         this.metrics = metrics;
     }
 
-    static CallMetrics<?> create(VertxInternal vertx, NodeAddress address, String name) {
-        if (vertx.metrics() == null) {
+    static CallMetrics<?> create(VertxMetrics vertxMetrics, NodeAddress address, String name) {
+        if (vertxMetrics == null) {
             return new CallMetrics<>(null);
         }
-        return new CallMetrics<>(vertx.metrics()
+        return new CallMetrics<>(vertxMetrics
                 .createClientMetrics(SocketAddress.inetSocketAddress(address.port(), address.host()), "trivet", name));
     }
 

@@ -3,7 +3,6 @@ package io.trivet.client.impl;
 import io.trivet.client.ConditionFailedException;
 import io.trivet.client.Lease;
 import io.trivet.client.WriteResult;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -87,8 +86,8 @@ final class KeyLease implements Lease {
     }
 
     private void cancelTimers() {
-        dispatcher.context().owner().cancelTimer(renewalTimer);
-        dispatcher.context().owner().cancelTimer(expiryTimer);
+        dispatcher.context().cancelTimer(renewalTimer);
+        dispatcher.context().cancelTimer(expiryTimer);
     }
 
     /** The key stays until the full lease is over. Otherwise the next holder could start while this one still stops. */
@@ -160,7 +159,7 @@ final class KeyLease implements Lease {
     @Override
     public Lease onLost(Handler<String> handler) {
         Objects.requireNonNull(handler, "handler");
-        Context caller = dispatcher.context().owner().getOrCreateContext();
+        VertxContext caller = dispatcher.context().caller();
         lost.future().onSuccess(reason -> caller.runOnContext(now -> handler.handle(reason)));
         return this;
     }

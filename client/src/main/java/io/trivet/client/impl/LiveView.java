@@ -9,7 +9,6 @@ import io.trivet.client.WatchOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,7 +47,7 @@ final class LiveView implements KeyView, WatchLoop.Sink {
     private long listedBytes;
     private volatile boolean connected;
 
-    private record Listener<T>(ContextInternal context, Handler<T> handler) {}
+    private record Listener<T>(VertxContext context, Handler<T> handler) {}
 
     LiveView(CallDispatcher client, String prefix, ViewOptions options) {
         OptionsCheck.require(options.getMaxKeys() > 0, "maxKeys", "must be positive");
@@ -64,7 +63,7 @@ final class LiveView implements KeyView, WatchLoop.Sink {
             setConnected(false);
             loaded.tryFail(end.failed() ? end.cause() : Problem.closed().toNotDone());
         });
-        loop.start(callerContext());
+        loop.start(client.context().caller());
         return loaded.future();
     }
 
@@ -171,12 +170,12 @@ final class LiveView implements KeyView, WatchLoop.Sink {
 
     private <T> Future<Void> tell(List<Listener<T>> listeners, List<T> events) {
         List<Future<Void>> told = new ArrayList<>();
-        listeners.removeIf(listener -> listener.context.closeFuture().isClosed());
+        listeners.removeIf(listener -> listener.context.isClosed());
         for (Listener<T> listener : listeners) {
             Promise<Void> done = client.context().promise();
             told.add(done.future());
             listener.context.runOnContext(now -> {
-                events.forEach(event -> listener.context.dispatch(event, listener.handler));
+                events.forEach(event -> listener.context.dispatch(() -> listener.handler.handle(event)));
                 done.complete();
             });
         }
@@ -184,16 +183,12 @@ final class LiveView implements KeyView, WatchLoop.Sink {
     }
 
     private <T> KeyView listen(List<Listener<T>> listeners, Handler<T> handler, Supplier<List<T>> present) {
-        Listener<T> listener = new Listener<>(callerContext(), Objects.requireNonNull(handler, "listener"));
+        Listener<T> listener = new Listener<>(client.context().caller(), Objects.requireNonNull(handler, "listener"));
         client.context().runOnContext(now -> {
             listeners.add(listener);
             tell(new ArrayList<>(List.of(listener)), present.get());
         });
         return this;
-    }
-
-    private ContextInternal callerContext() {
-        return client.context().owner().getOrCreateContext();
     }
 
     @Override

@@ -77,7 +77,7 @@ final class LockAcquisition implements LockRequest {
         woken = false;
         attempting = true;
         (queueing ? attemptFromQueue() : queue.isEmpty().compose(empty -> empty ? take() : Future.succeededFuture()))
-                .onComplete(outcome -> dispatcher.context().emit(outcome, this::onAttempted));
+                .onComplete(outcome -> dispatcher.context().emit(now -> onAttempted(outcome)));
     }
 
     /** Like every attempt, returns the prefix of the keys that block this request. */
@@ -139,7 +139,7 @@ final class LockAcquisition implements LockRequest {
 
     /** Also enforces the deadline, even during an attempt. */
     private void wakeAfter(long millis) {
-        dispatcher.context().owner().cancelTimer(timer);
+        dispatcher.context().cancelTimer(timer);
         long left = deadline - ResponseTimes.now();
         if (left <= 0) {
             giveUp();
@@ -184,14 +184,14 @@ final class LockAcquisition implements LockRequest {
     private void afterBriefWait(Future<Void> cleanup, Runnable then) {
         long limit = dispatcher.context().setTimer(LEAVE_MILLIS, fired -> then.run());
         cleanup.onComplete(done -> {
-            dispatcher.context().owner().cancelTimer(limit);
+            dispatcher.context().cancelTimer(limit);
             then.run();
         });
     }
 
     private void finish() {
         finished = true;
-        dispatcher.context().owner().cancelTimer(timer);
+        dispatcher.context().cancelTimer(timer);
         watch.close();
     }
 

@@ -6,7 +6,6 @@ import io.trivet.client.LeaderElection;
 import io.trivet.client.LockRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.internal.ContextInternal;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -28,7 +27,7 @@ record LockElection(LockManager locks, LockSpec spec) implements LeaderElection 
         return locks.client().view(spec.holderKey(0)).map(view -> {
             HolderObservation observation = new HolderObservation(view, spec.holderKey(0), observer);
             // Dispatching hands an observer's exception to Vert.x, as for all later reports.
-            ContextInternal.current().dispatch(observation::report);
+            VertxContext.current().dispatch(observation::report);
             view.onChange(update -> observation.report());
             return observation;
         });

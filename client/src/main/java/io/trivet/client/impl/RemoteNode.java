@@ -117,8 +117,8 @@ final class RemoteNode {
         });
         long limit = client.context().setTimer(PROBE_TIMEOUT_MILLIS, id -> exchange.abort(new TimeoutException()));
         exchange.start().onComplete(response -> {
-            client.context().owner().cancelTimer(verdict);
-            client.context().owner().cancelTimer(limit);
+            client.context().cancelTimer(verdict);
+            client.context().cancelTimer(limit);
             probe = null;
             if (response.succeeded()) {
                 client.times().recordProbe(ResponseTimes.now() - probedAt);

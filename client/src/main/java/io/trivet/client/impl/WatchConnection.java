@@ -158,7 +158,7 @@ final class WatchConnection {
     void close(Throwable cause) {
         if (failure == null) {
             failure = cause;
-            client.context().owner().cancelTimer(timer);
+            client.context().cancelTimer(timer);
             response.onSuccess(head -> head.request().connection().close());
             wakeReader(cause);
         }

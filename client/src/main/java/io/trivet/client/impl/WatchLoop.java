@@ -11,7 +11,6 @@ import io.trivet.client.impl.WatchConnection.Frame;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -87,22 +86,22 @@ final class WatchLoop {
     }
 
     /** Completes within the client's timeout, once a node reports every later change. Safe on any thread. */
-    Future<Void> start(ContextInternal caller) {
+    Future<Void> start(VertxContext caller) {
         Closeable hook = done -> {
             close();
             done.succeed();
         };
-        caller.closeFuture().add(hook);
+        caller.addCloseHook(hook);
         Runnable unregister = client.onClose(this::close);
         client.context().runOnContext(now -> {
             long timer = client.context().setTimer(client.options().getTimeout().toMillis(), id -> {
                 attempts.addSilence(node, true);
                 end(attempts.summary().toNotDone());
             });
-            started.future().onComplete(any -> caller.owner().cancelTimer(timer));
+            started.future().onComplete(any -> caller.cancelTimer(timer));
             ended.future().onComplete(any -> {
                 unregister.run();
-                caller.closeFuture().remove(hook);
+                caller.removeCloseHook(hook);
             });
             connect();
         });

@@ -8,15 +8,14 @@ import io.trivet.client.WatchOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
 /** Implements {@link KeyWatch}. It holds at most one page of events, and passes them on as the caller demands. */
 final class WatchStream implements KeyWatch, WatchLoop.Sink {
-    private final ContextInternal clientContext;
-    private final ContextInternal caller;
+    private final VertxContext clientContext;
+    private final VertxContext caller;
     private final WatchLoop loop;
     private final LargeValueFetcher fetcher;
     private final boolean values;
@@ -34,7 +33,7 @@ final class WatchStream implements KeyWatch, WatchLoop.Sink {
 
     WatchStream(CallDispatcher client, String prefix, WatchOptions options) {
         clientContext = client.context();
-        caller = clientContext.owner().getOrCreateContext();
+        caller = clientContext.caller();
         loop = new WatchLoop(client, prefix, options, this);
         fetcher = new LargeValueFetcher(loop::read);
         values = options.isValues();
