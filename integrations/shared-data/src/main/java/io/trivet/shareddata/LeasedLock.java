@@ -1,19 +1,18 @@
 package io.trivet.shareddata;
 
+import java.lang.System.Logger.Level;
 import io.trivet.client.Lease;
-import io.vertx.core.internal.logging.Logger;
-import io.vertx.core.internal.logging.LoggerFactory;
 import io.vertx.core.shareddata.Lock;
 
 /** A lock from {@code vertx.sharedData()}. The interface of Vert.x cannot report a lost lock, so this class logs it. */
 public final class LeasedLock implements Lock {
-    private static final Logger LOG = LoggerFactory.getLogger(LeasedLock.class);
+    private static final System.Logger LOG = System.getLogger(LeasedLock.class.getName());
 
     private final Lease lease;
 
     LeasedLock(Lease lease) {
         this.lease = lease;
-        lease.onLost(reason -> LOG.warn(reason + " Another process may hold the lock now. The lost fencing number is "
+        lease.onLost(reason -> LOG.log(Level.WARNING, reason + " Another process may hold the lock now. The lost fencing number is "
                 + lease.fencingNumber() + "."));
     }
 
@@ -26,6 +25,6 @@ public final class LeasedLock implements Lock {
     public void release() {
         lease.release()
                 .onFailure(cause ->
-                        LOG.warn("Cannot release " + lease + ". The lock becomes free when its lease expires.", cause));
+                        LOG.log(Level.WARNING, "Cannot release " + lease + ". The lock becomes free when its lease expires.", cause));
     }
 }

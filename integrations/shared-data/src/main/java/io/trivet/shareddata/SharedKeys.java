@@ -1,5 +1,6 @@
 package io.trivet.shareddata;
 
+import io.vertx.core.Vertx;
 import io.trivet.client.Batch;
 import io.trivet.client.ConditionFailedException;
 import io.trivet.client.KeyValue;
@@ -12,7 +13,6 @@ import io.trivet.client.WriteOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The operations of maps and counters that need several calls of the client. */
-record SharedKeys(VertxInternal vertx, TrivetClient client, Duration timeout) {
+record SharedKeys(Vertx vertx, TrivetClient client, Duration timeout) {
     private static final int PAGE_KEYS = 500;
 
     /** Turns an exception into a failure on the caller's context. */
@@ -30,7 +30,7 @@ record SharedKeys(VertxInternal vertx, TrivetClient client, Duration timeout) {
         try {
             return call.get();
         } catch (RuntimeException e) {
-            return vertx.getOrCreateContext().failedFuture(e);
+            return ContextFutures.failedForCaller(vertx, e);
         }
     }
 
@@ -41,7 +41,7 @@ record SharedKeys(VertxInternal vertx, TrivetClient client, Duration timeout) {
      * @param change gets the value or null, and the condition for its write
      */
     <T> Future<T> update(String key, BiFunction<Buffer, WriteOptions, Future<T>> change) {
-        Promise<T> result = vertx.promise();
+        Promise<T> result = ContextFutures.callerPromise(vertx);
         attempt(key, change, System.nanoTime() + timeout.toNanos(), result);
         return result.future();
     }
@@ -103,7 +103,7 @@ record SharedKeys(VertxInternal vertx, TrivetClient client, Duration timeout) {
     }
 
     private Future<Void> forEachPage(String prefix, boolean values, Function<List<KeyValue>, Future<Void>> action) {
-        Promise<Void> done = vertx.promise();
+        Promise<Void> done = ContextFutures.callerPromise(vertx);
         nextPage(prefix, new ListOptions().setLimit(PAGE_KEYS).setValues(values), action, done);
         return done.future();
     }

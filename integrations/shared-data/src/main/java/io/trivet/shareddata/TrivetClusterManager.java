@@ -1,16 +1,12 @@
 package io.trivet.shareddata;
 
+import java.lang.System.Logger.Level;
 import io.trivet.client.LockOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.CloseFuture;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.logging.Logger;
-import io.vertx.core.internal.logging.LoggerFactory;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -32,14 +28,14 @@ import java.util.Objects;
  * failure, nothing has changed. Every lock is a {@link LeasedLock}.
  */
 public final class TrivetClusterManager implements ClusterManager {
-    private static final Logger LOG = LoggerFactory.getLogger(TrivetClusterManager.class);
+    private static final System.Logger LOG = System.getLogger(TrivetClusterManager.class.getName());
 
     private final ClusterManager delegate;
     private final TrivetClientOptions clientOptions;
     private final String prefix;
     private final LockOptions lockOptions;
     private final EntryCodec codec;
-    private volatile VertxInternal vertx;
+    private volatile Vertx vertx;
     private volatile TrivetClient client;
 
     /** Wraps a manager with the default options. */
@@ -66,16 +62,14 @@ public final class TrivetClusterManager implements ClusterManager {
 
     @Override
     public void init(Vertx owner) {
-        vertx = (VertxInternal) owner;
+        vertx = owner;
         delegate.init(owner);
     }
 
     @Override
     public void join(Completable<Void> promise) {
         // Vert.x would otherwise close the client before verticles stop, and before leave() can release the locks.
-        ContextInternal detached =
-                vertx.contextBuilder().withCloseFuture(new CloseFuture()).build();
-        detached.succeededFuture()
+        ContextFutures.onDetachedContext(vertx)
                 .compose(now -> {
                     openClient();
                     return Future.<Void>future(delegate::join);
@@ -87,7 +81,7 @@ public final class TrivetClusterManager implements ClusterManager {
         client = TrivetClient.create(vertx, clientOptions);
         // This call only checks the lock options.
         client.lock("check", lockOptions);
-        LOG.info("Shared data is stored in Trivet at " + clientOptions.getAddresses() + " under '" + prefix + "'.");
+        LOG.log(Level.INFO, "Shared data is stored in Trivet at " + clientOptions.getAddresses() + " under '" + prefix + "'.");
     }
 
     @Override
