@@ -278,10 +278,8 @@ final class ClusterMapManager {
      * After a recovery, the surviving voters may hold an older map than this controller has seen. Uses the newer map.
      */
     private Optional<ClusterMap> newest(Optional<ClusterMap> known) {
-        return maps.newest()
-                .filter(seen ->
-                        known.filter(map -> map.version() >= seen.version()).isEmpty())
-                .or(() -> known);
+        long knownVersion = known.map(ClusterMap::version).orElse(0L);
+        return maps.version() > knownVersion ? maps.newest() : known;
     }
 
     private Future<CommandResult> execute(

@@ -57,9 +57,11 @@ final class LogMover {
         }
         boolean quiet = !log.measureLoad(TICK_MILLIS);
         boolean due = scheduler.nowMillis() - lastCheckpointAt >= settings.checkpointMillis();
-        if (log.loggedBytes() > (quiet || due ? 0 : settings.maxLoggedBytes() / 2) || due && log.isNearlyFull()) {
+        boolean hasRows = log.loggedBytes() > 0;
+        boolean halfFull = log.loggedBytes() > settings.maxLoggedBytes() / 2;
+        if (halfFull || (quiet && hasRows) || (due && (hasRows || log.isNearlyFull()))) {
             startCheckpoint();
-        } else if (log.loggedBytes() == 0 && !log.isNearlyFull()) {
+        } else if (!hasRows && !log.isNearlyFull()) {
             lastCheckpointAt = scheduler.nowMillis();
         }
         scheduler.schedule(TICK_MILLIS, this::tick);
