@@ -15,8 +15,8 @@ import java.util.Optional;
  * Encodes cluster maps, their diffs and partition configs, both for messages and for databases. All decoding methods
  * throw an {@link IllegalArgumentException} if the bytes are malformed.
  *
- * <p>The first byte of a map is its format. Format 2 adds the version in which the cluster was recovered. All other
- * clusters still use format 1, so that older releases can read their maps.
+ * <p>The first byte of a map is its format. The map of a recovered cluster has format 2, which adds the version of the
+ * recovery. All other maps have format 1.
  */
 public final class ClusterMapCodec {
 

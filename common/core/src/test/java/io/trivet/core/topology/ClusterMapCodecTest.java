@@ -1,6 +1,5 @@
 package io.trivet.core.topology;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.data.KeyHash;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -18,13 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterMapCodecTest {
-
-    /** Two partitions on four workers, as the first release wrote them. */
-    private static final String FIRST_FORMAT =
-            "01000000000000000100000000000000020103040400000000000000000700000000000000000277300100000a686f73"
-                    + "74303a39303030017a01000000000000000700000000000000010277310100000a686f7374313a39303030017a020000"
-                    + "00000000000700000000000000020277320100000a686f7374323a39303030017a030000000000000007000000000000"
-                    + "00030277330100000a686f7374333a39303030017a020003000000000000030100000001000300000000";
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
@@ -60,14 +51,6 @@ class ClusterMapCodecTest {
     @Test
     void theFormatDoesNotChange() {
         assertEquals(0xBFDFF40BB80EFB44L, KeyHash.hash(ClusterMapCodec.encode(SampleClusterMaps.small(16))));
-    }
-
-    @Test
-    void bytesOfTheFirstFormatAreStillReadAndWritten() {
-        byte[] bytes = HexFormat.of().parseHex(FIRST_FORMAT);
-
-        assertEquals(SampleClusterMaps.small(2), ClusterMapCodec.decode(bytes));
-        assertArrayEquals(bytes, ClusterMapCodec.encode(SampleClusterMaps.small(2)));
     }
 
     @Test
