@@ -1,9 +1,9 @@
 package io.trivet.client.impl;
 
-import io.vertx.core.spi.metrics.VertxMetrics;
 import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.metrics.ClientMetrics;
+import io.vertx.core.spi.metrics.VertxMetrics;
 import java.util.function.Supplier;
 
 /** Reports whole calls to the metrics of Vert.x. The single attempts appear among the HTTP client metrics. */
@@ -18,8 +18,8 @@ final class CallMetrics<M> {
         if (vertxMetrics == null) {
             return new CallMetrics<>(null);
         }
-        return new CallMetrics<>(vertxMetrics
-                .createClientMetrics(SocketAddress.inetSocketAddress(address.port(), address.host()), "trivet", name));
+        return new CallMetrics<>(vertxMetrics.createClientMetrics(
+                SocketAddress.inetSocketAddress(address.port(), address.host()), "trivet", name));
     }
 
     <T> Future<T> measure(String operation, Supplier<Future<T>> call) {

@@ -46,7 +46,9 @@ final class VertxContext {
 
     /** Returns this context if it runs on an event loop, and otherwise a new context that does. */
     VertxContext orNewEventLoop() {
-        return context.isEventLoopContext() ? this : new VertxContext(context.owner().createEventLoopContext());
+        return context.isEventLoopContext()
+                ? this
+                : new VertxContext(context.owner().createEventLoopContext());
     }
 
     /** Returns a promise whose handlers run on this context. */

@@ -1,6 +1,5 @@
 package io.trivet.oidc;
 
-import io.vertx.core.Context;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Identity;
@@ -11,6 +10,7 @@ import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -85,7 +85,8 @@ public final class OidcVerifier implements TokenVerifier {
     }
 
     private Future<OidcIdentity> awaitCheckAtHome(String token, Bytes hash) {
-        return Future.future(result -> home.runOnContext(turn -> awaitCheck(token, hash).onComplete(result)));
+        return Future.future(
+                result -> home.runOnContext(turn -> awaitCheck(token, hash).onComplete(result)));
     }
 
     /** Concurrent requests with the same token share one check. */

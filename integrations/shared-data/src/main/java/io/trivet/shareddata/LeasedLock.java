@@ -1,8 +1,8 @@
 package io.trivet.shareddata;
 
-import java.lang.System.Logger.Level;
 import io.trivet.client.Lease;
 import io.vertx.core.shareddata.Lock;
+import java.lang.System.Logger.Level;
 
 /** A lock from {@code vertx.sharedData()}. The interface of Vert.x cannot report a lost lock, so this class logs it. */
 public final class LeasedLock implements Lock {
@@ -12,8 +12,10 @@ public final class LeasedLock implements Lock {
 
     LeasedLock(Lease lease) {
         this.lease = lease;
-        lease.onLost(reason -> LOG.log(Level.WARNING, reason + " Another process may hold the lock now. The lost fencing number is "
-                + lease.fencingNumber() + "."));
+        lease.onLost(reason -> LOG.log(
+                Level.WARNING,
+                reason + " Another process may hold the lock now. The lost fencing number is " + lease.fencingNumber()
+                        + "."));
     }
 
     /** Returns the lease, which has the fencing number and reports a loss. */
@@ -24,7 +26,9 @@ public final class LeasedLock implements Lock {
     @Override
     public void release() {
         lease.release()
-                .onFailure(cause ->
-                        LOG.log(Level.WARNING, "Cannot release " + lease + ". The lock becomes free when its lease expires.", cause));
+                .onFailure(cause -> LOG.log(
+                        Level.WARNING,
+                        "Cannot release " + lease + ". The lock becomes free when its lease expires.",
+                        cause));
     }
 }

@@ -1,6 +1,5 @@
 package io.trivet.shareddata;
 
-import io.vertx.core.Vertx;
 import io.trivet.client.Batch;
 import io.trivet.client.ConditionFailedException;
 import io.trivet.client.KeyValue;
@@ -12,6 +11,7 @@ import io.trivet.client.TrivetException;
 import io.trivet.client.WriteOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.trivet.shareddata;
 
-import java.lang.System.Logger.Level;
 import io.trivet.client.LockOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
@@ -15,6 +14,7 @@ import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,9 @@ public final class TrivetClusterManager implements ClusterManager {
         client = TrivetClient.create(vertx, clientOptions);
         // This call only checks the lock options.
         client.lock("check", lockOptions);
-        LOG.log(Level.INFO, "Shared data is stored in Trivet at " + clientOptions.getAddresses() + " under '" + prefix + "'.");
+        LOG.log(
+                Level.INFO,
+                "Shared data is stored in Trivet at " + clientOptions.getAddresses() + " under '" + prefix + "'.");
     }
 
     @Override

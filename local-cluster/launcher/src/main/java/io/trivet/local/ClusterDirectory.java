@@ -81,7 +81,7 @@ public record ClusterDirectory(Path path) {
                     ? Optional.of(ClusterSpec.fromJson(new JsonObject(Files.readString(file))))
                     : Optional.empty();
         } catch (IOException | DecodeException | NullPointerException | ClassCastException e) {
-            throw new UserError("Cannot read " + file + " (" + e + "). Nothing was changed. To start anew, delete "
+            throw new UserError("Cannot read " + file + " (" + e + "). Nothing was changed. For a new cluster, delete "
                     + path + ", or choose another directory with --data.");
         }
     }

@@ -1,11 +1,11 @@
 package io.trivet.local;
 
-import java.util.Objects;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

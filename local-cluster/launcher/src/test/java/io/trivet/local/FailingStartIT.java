@@ -126,7 +126,7 @@ class FailingStartIT {
             assertPrinted(cli, "There is no cluster in " + cli.data);
             Path spec = Files.writeString(cli.data.resolve("cluster.json"), "{\"workers\": 4}");
             assertEquals(1, cli.up("-d"));
-            assertPrinted(cli, "Nothing was changed. To start anew, delete ");
+            assertPrinted(cli, "Nothing was changed. For a new cluster, delete ");
             Files.delete(spec);
         }
     }

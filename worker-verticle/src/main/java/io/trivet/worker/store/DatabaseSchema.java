@@ -50,7 +50,7 @@ final class DatabaseSchema {
         }
         return """
                 the database belongs to a development build of Trivet (schema version %d), and this version cannot \
-                use it. Nothing was changed. Start anew without the old keys:
+                use it. Nothing was changed. Create a new cluster, without the old keys:
                   Local cluster: delete its data directory, or choose another directory with --data.
                   Docker Compose: run 'docker compose down -v', which deletes the data.
                   Your own PostgreSQL: stop all nodes, and give every worker an empty database.""".formatted(version);

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
@@ -26,6 +24,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a worker starts on a database and takes it over from earlier processes. */
 @ExtendWith(SharedPostgresExtension.class)
@@ -224,7 +224,7 @@ class WorkerDatabaseIT {
         StoreException failure = StoreTestLoop.failure(database.starting());
 
         assertEquals(Kind.UNSUPPORTED, failure.kind());
-        assertTrue(failure.getMessage().contains("Nothing was changed. Start anew"), failure.getMessage());
+        assertTrue(failure.getMessage().contains("Nothing was changed. Create a new cluster"), failure.getMessage());
         assertEquals(before, database.sql(state).get(0).getString(0));
         assertEquals(List.of("a"), database.keys());
     }

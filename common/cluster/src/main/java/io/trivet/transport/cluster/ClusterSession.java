@@ -1,6 +1,5 @@
 package io.trivet.transport.cluster;
 
-import java.util.Optional;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.trivet.transport.message.EventBusAddresses;
@@ -14,6 +13,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -194,7 +194,8 @@ final class ClusterSession {
     void reportAlive(String session) {
         try {
             HazelcastInternals.recordHeartbeat(
-                    hazelcast, member -> HazelcastConfigFactory.sessionOf(member).equals(Optional.of(session)));
+                    hazelcast,
+                    member -> HazelcastConfigFactory.sessionOf(member).equals(Optional.of(session)));
         } catch (HazelcastInstanceNotActiveException stopped) {
             LOG.debug("Cannot report {} as alive, because the local session has ended", session);
         }

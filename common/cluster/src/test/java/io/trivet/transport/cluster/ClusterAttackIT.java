@@ -184,7 +184,8 @@ class ClusterAttackIT {
     }
 
     private static void connectHazelcastTo(ServerSocket server) throws IOException {
-        HazelcastInternals.node(hazelcastOfVictim()).getServer()
+        HazelcastInternals.node(hazelcastOfVictim())
+                .getServer()
                 .getConnectionManager(EndpointQualifier.MEMBER)
                 .getOrConnect(new Address("127.0.0.1", server.getLocalPort()));
     }
