@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.fixture.ReferencePage;
 import io.trivet.local.SingleWorkerCluster;
 import io.trivet.postgres.PostgresServer;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.pgclient.PgConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -117,6 +119,26 @@ class VertxRunIT {
         }
         assertTrue(log("c1").contains("leave -cluster out"), log("c1"));
         assertTrue(log("w1").contains("leave -cluster out"), log("w1"));
+    }
+
+    @Test
+    void aWorkerWithTheDatabaseOfADevelopmentBuildExitsAndSaysWhatToDo() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        try {
+            PgConnection.connect(vertx, postgres.access().url())
+                    .compose(connection -> connection
+                            .query("create table node as select 5 as schema_version")
+                            .execute())
+                    .await(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } finally {
+            vertx.close();
+        }
+
+        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()));
+
+        assertTrue(processes.get(0).waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "exits instead of retrying");
+        assertEquals(3, processes.get(0).exitValue(), log("w1"));
+        assertTrue(log("w1").contains("Nothing was changed. Create a new cluster"), log("w1"));
     }
 
     private void startBoth(String... options) throws IOException {

@@ -23,7 +23,7 @@ create table lives (
 
 -- The fence number and commit count (beat) of each lane; see Fence.java. Every write statement updates its lane's row,
 -- so pages need room for many row versions. A long transaction keeps them all. With the era in the key, a lookup reads
--- at most 1,024 versions. The era changes rarely, so nearly all updates touch no index. Fence.java has the same divisor.
+-- at most 1,024 versions. The era changes rarely, so most updates touch no index. Fence.java has the same divisor.
 create table fences (
   lane int not null,
   fence bigint not null,
