@@ -1,6 +1,5 @@
 package io.trivet.worker.store;
 
-import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.promised;
 import static io.trivet.core.data.TestRows.write;
@@ -25,6 +24,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a worker starts on a database and takes it over from earlier processes. */
 @ExtendWith(SharedPostgresExtension.class)
@@ -212,19 +213,20 @@ class WorkerDatabaseIT {
         assertTrue(failure.getMessage().contains("later release"), failure.getMessage());
     }
 
-    @Test
-    void migratesAnOlderSchema() {
-        StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
-        database.sql("drop function passed_over");
-        database.sql("create table room (filler text)");
-        database.sql("drop table log, checkpoints");
-        database.sql("alter table fences drop column era, add primary key (lane)");
-        database.sql("update node set schema_version = 1");
-        EventLoopStore store = database.start().connect();
-        assertEquals(
-                List.of(SUPERSEDED),
-                StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))))
-                        .rows());
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void rejectsADevelopmentSchemaAndChangesNothing(int version) {
+        StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
+        database.sql("update node set schema_version = $1", version);
+        String state = "select node::text || fences::text from node, fences";
+        String before = database.sql(state).get(0).getString(0);
+
+        StoreException failure = StoreTestLoop.failure(database.starting());
+
+        assertEquals(Kind.UNSUPPORTED, failure.kind());
+        assertTrue(failure.getMessage().contains("Nothing was changed. Create a new cluster"), failure.getMessage());
+        assertEquals(before, database.sql(state).get(0).getString(0));
+        assertEquals(List.of("a"), database.keys());
     }
 
     @Test
