@@ -1,11 +1,9 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.http.server.DeadlineMargin;
 import java.util.function.LongSupplier;
 
-/**
- * Decides how many operations of a batch run at a time, and when it is too late to start another. A write that hits the
- * deadline has an unknown outcome, while a write that never started is safe to retry.
- */
+/** Decides how many operations of a batch run at a time, and when it is too late to start another. */
 final class BatchPacer {
     /** Below the maximum, because the cluster may be cold or busy. */
     private static final int INITIAL_PARALLELISM = 32;
@@ -45,9 +43,8 @@ final class BatchPacer {
         return deadline - clock.getAsLong();
     }
 
-    /** Leaves a margin of twice the slowest recent operation, but between 10 % and 50 % of the timeout. */
     boolean isTooLate() {
-        tooLate |= millisLeft() <= Math.max(timeoutMillis / 10, Math.min(timeoutMillis / 2, 2 * slowestMillis));
+        tooLate |= millisLeft() <= DeadlineMargin.millis(timeoutMillis, 10, 2 * slowestMillis);
         return tooLate;
     }
 

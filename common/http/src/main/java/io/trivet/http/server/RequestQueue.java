@@ -126,9 +126,8 @@ public final class RequestQueue {
                 .compose(turn -> start(endpoint, request.afterQueue(scheduler.nowMillis() - entry.since)));
     }
 
-    /** A write that started just before its deadline would end with an unknown outcome, which is worse than a 503. */
     private long maxWaitMillis(long timeout) {
-        return timeout - Math.max(timeout / 5, Math.min(timeout / 2, 3 * limit.averageMillis()));
+        return timeout - DeadlineMargin.millis(timeout, 20, 3 * limit.averageMillis());
     }
 
     /** Turns an exception into a failed future. */

@@ -2,6 +2,7 @@ package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.http.server.DeadlineMargin;
 import io.trivet.http.server.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -53,9 +54,7 @@ final class LargeValueQueue {
      */
     <T> Future<T> run(long bytes, long timeoutMillis, LongFunction<Future<T>> work) {
         long now = scheduler.nowMillis();
-        // A write that starts just before its deadline would end with an unknown outcome.
-        long maxWaitMillis =
-                timeoutMillis - Math.max(timeoutMillis / 5, Math.min(timeoutMillis / 2, 2 * averageMillis));
+        long maxWaitMillis = timeoutMillis - DeadlineMargin.millis(timeoutMillis, 20, 2 * averageMillis);
         if (maxWaitMillis <= 0) {
             return Future.failedFuture(overloaded.get());
         }
