@@ -7,10 +7,10 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
-import io.trivet.http.server.RouteTable;
 import io.trivet.server.GatewayLoop;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
@@ -44,7 +44,7 @@ public final class Console {
 
         KeyReplicasEndpoint keys =
                 new KeyReplicasEndpoint(cluster, loop.backend().storage());
-        RouteTable routes = loop.routes();
+        ApiRouter routes = loop.routes();
         routes.add(route(
                 "about",
                 Route.Kind.STATUS,
@@ -52,7 +52,7 @@ public final class Console {
                         ApiResponse.json(200, settings.toJson(request.caller().user())))));
         routes.add(route("events", Route.Kind.STATUS, this::subscribe));
         routes.add(route("key", Route.Kind.DATA, keys).withParameters("key"));
-        new ConsolePage(vertx, settings.faultServer()).mount(loop.router());
+        new ConsolePage(vertx, settings.faultServer()).mount(routes.router());
     }
 
     private static Route route(String name, Route.Kind kind, Route.Endpoint endpoint) {

@@ -1,7 +1,6 @@
 package io.trivet.console;
 
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -15,16 +14,15 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
  * Serves the console's static files. They contain no secrets and need no token. Only existing files are cached, so
  * requests cannot make the cache grow without bound.
  */
-final class ConsolePage implements Handler<RoutingContext> {
+final class ConsolePage {
     private static final String PREFIX = "/console/";
-    private static final Pattern PATH = Pattern.compile("(?:[a-z0-9-]+/)?[a-z0-9-]+\\.[a-z]+");
+    private static final String FILE = "(?:[a-z0-9-]+/)?[a-z0-9-]+\\.[a-z]+";
     /**
      * The page may run only its own scripts, never parses text as markup, and connects only to this controller and the
      * fault server. A stored value therefore cannot run as code.
@@ -50,29 +48,18 @@ final class ConsolePage implements Handler<RoutingContext> {
                 "Cross-Origin-Resource-Policy", "same-origin");
     }
 
+    /** Matches the raw path. Normalizing it would remove {@code //} and {@code ..}, and fail on a malformed escape. */
     void mount(Router router) {
-        router.get("/").handler(this);
-        router.getWithRegex(PREFIX + PATH.pattern()).handler(this);
+        router.get("/").useNormalizedPath(false).handler(context -> serve(context, "index.html"));
+        router.getWithRegex(PREFIX + FILE)
+                .useNormalizedPath(false)
+                .handler(context -> serve(context, context.request().path().substring(PREFIX.length())));
     }
 
-    @Override
-    public void handle(RoutingContext context) {
-        fileOf(context.request().path())
-                .map(this::find)
-                .orElse(Future.succeededFuture(Optional.empty()))
+    private void serve(RoutingContext context, String path) {
+        find(path)
                 .onSuccess(found -> found.ifPresentOrElse(file -> send(context, file), context::next))
                 .onFailure(context::fail);
-    }
-
-    /** Checks the raw path. The router matches a normalized path, from which {@code //} and {@code ..} are removed. */
-    static Optional<String> fileOf(String rawPath) {
-        if (rawPath.equals("/")) {
-            return Optional.of("index.html");
-        }
-        return Optional.of(rawPath)
-                .filter(path -> path.startsWith(PREFIX))
-                .map(path -> path.substring(PREFIX.length()))
-                .filter(path -> PATH.matcher(path).matches());
     }
 
     private Future<Optional<StaticFile>> find(String path) {

@@ -7,6 +7,7 @@ import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.Scheduler;
+import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.Route;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
@@ -31,6 +32,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -120,10 +122,15 @@ final class ConsolePermissionsTest {
                 ALLOWED_USERS.keySet().stream()
                         .map(target -> "GET " + target.split("\\?")[0])
                         .collect(Collectors.toSet()));
+        ApiRouter routes = server.mainLoop().routes();
+        Set<String> checked =
+                routes.all().stream().map(route -> route.path().toString()).collect(Collectors.toSet());
         assertEquals(
                 3,
-                server.mainLoop().router().getRoutes().size(),
-                "the router has only the page, its files and the API");
+                routes.router().getRoutes().stream()
+                        .filter(route -> !checked.contains(route.getName()))
+                        .count(),
+                "the only further routes are for the page, its files and unknown paths");
         assertEquals(200, status("/", ""));
         assertEquals(200, status("/console/js/main.js", ""));
     }

@@ -26,6 +26,7 @@ import io.trivet.http.endpoint.TextApiEndpoints;
 import io.trivet.http.endpoint.WatchEndpoint;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.Route;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.server.Route.Kind;
@@ -36,12 +37,10 @@ import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Lists every route with its privilege, endpoint, body limit and query parameters. The first match wins. */
+/** Adds every route to the router, with its privilege, endpoint, body limit and query parameters. */
 final class ApiRoutes {
     private static final int NO_BODY = 0;
     private static final int MAX_RECOVER_BYTES = 64 << 10;
@@ -56,9 +55,10 @@ final class ApiRoutes {
     private final KeyValueService service;
     private final AcksAllWaiter replication;
     private final JsonParserThread parser;
-    private final List<Route> routes = new ArrayList<>();
+    private final ApiRouter router;
 
     ApiRoutes(
+            ApiRouter router,
             Vertx vertx,
             Scheduler scheduler,
             Backend backend,
@@ -66,6 +66,7 @@ final class ApiRoutes {
             HttpApiSettings settings,
             RebalanceEstimator rebalance,
             MemoryBudget memory) {
+        this.router = router;
         this.vertx = vertx;
         this.scheduler = scheduler;
         this.backend = backend;
@@ -78,20 +79,19 @@ final class ApiRoutes {
         this.parser = new JsonParserThread(vertx);
     }
 
-    List<Route> all(byte[] openApi) {
+    void addAll(byte[] openApi) {
         addNativeApi();
         addJsonApi();
         addTextApi();
         addClusterStatus();
         addAdminCommands();
         addProbes(openApi);
-        return List.copyOf(routes);
     }
 
     private void addNativeApi() {
         KeyEndpoints keys = new KeyEndpoints(service, replication);
         String key = "/v1/kv/{key}";
-        routes.add(Route.of(GET, key, Kind.DATA, Privilege.KEYS, new LongPollEndpoint(keys::get, watchService, vertx))
+        router.add(Route.of(GET, key, Kind.DATA, Privilege.KEYS, new LongPollEndpoint(keys::get, watchService, vertx))
                 .withParameters("consistency", "worker", "timeout", LongPollEndpoint.WAIT)
                 .withWaitParameter(LongPollEndpoint.WAIT));
         data(PUT, key, settings.sizes().value(), keys::put, "ttl", "acks", "timeout");
@@ -101,7 +101,7 @@ final class ApiRoutes {
         data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
-        routes.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
+        router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
                 .withParameters("prefix", "values", "since", "heartbeat"));
     }
 
@@ -151,13 +151,13 @@ final class ApiRoutes {
     private void addAdminCommands() {
         AdminEndpoints commands =
                 new AdminEndpoints(backend, rebalance, settings.timeouts().requestMillis());
-        onWorker(POST, "/v1/workers/{id}/drain", commands::drain);
-        onWorker(POST, "/v1/workers/{id}/undrain", commands::undrain);
-        onWorker(DELETE, "/v1/workers/{id}", commands::remove);
-        admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance);
-        admin(POST, "/rebalance", NO_BODY, commands::rebalance);
-        admin(POST, "/v1/leave", NO_BODY, commands::leave);
-        admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()));
+        admin(POST, "/v1/workers/{id}/drain", NO_BODY, commands::drain, "timeout", "map_version");
+        admin(POST, "/v1/workers/{id}/undrain", NO_BODY, commands::undrain, "timeout", "map_version");
+        admin(DELETE, "/v1/workers/{id}", NO_BODY, commands::remove, "timeout", "map_version");
+        admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance, "timeout");
+        admin(POST, "/rebalance", NO_BODY, commands::rebalance, "timeout");
+        admin(POST, "/v1/leave", NO_BODY, commands::leave, "timeout");
+        admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()), "timeout");
     }
 
     private void addProbes(byte[] openApi) {
@@ -176,31 +176,25 @@ final class ApiRoutes {
     }
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {
-        routes.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
+        router.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
                 .withParameters(parameters)
                 .withBodyLimit(maxBodyBytes));
     }
 
-    private void admin(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint) {
-        routes.add(Route.of(method, path, Kind.ADMIN, Privilege.ADMIN, endpoint)
-                .withParameters("timeout")
+    private void admin(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {
+        router.add(Route.of(method, path, Kind.ADMIN, Privilege.ADMIN, endpoint)
+                .withParameters(parameters)
                 .withBodyLimit(maxBodyBytes));
-    }
-
-    private void onWorker(HttpMethod method, String path, Endpoint endpoint) {
-        routes.add(Route.of(method, path, Kind.ADMIN, Privilege.ADMIN, endpoint)
-                .withParameters("timeout", "map_version")
-                .withBodyLimit(NO_BODY));
     }
 
     private void status(
             Privilege privilege, String path, Function<ApiRequest, ApiResponse> handler, String... parameters) {
-        routes.add(
+        router.add(
                 Route.of(GET, path, Kind.STATUS, privilege, request -> Future.succeededFuture(handler.apply(request)))
                         .withParameters(parameters));
     }
 
     private void withoutToken(String path, Supplier<ApiResponse> handler) {
-        routes.add(Route.of(GET, path, Kind.STATUS, Privilege.NONE, request -> Future.succeededFuture(handler.get())));
+        router.add(Route.of(GET, path, Kind.STATUS, Privilege.NONE, request -> Future.succeededFuture(handler.get())));
     }
 }

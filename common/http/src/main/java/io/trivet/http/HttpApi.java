@@ -10,10 +10,10 @@ import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.secure.Https;
+import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestQueue;
-import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.LargeValueClassifier;
 import io.vertx.core.Future;
@@ -23,15 +23,11 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Assembles the HTTP API on one event loop. Call {@link #mount} on a router, and pass it to {@link #createServer}.
- */
+/** Assembles the HTTP API on one event loop. */
 public final class HttpApi {
-    private static final String KEY_PATH_PREFIX = "/v1/kv/";
     private static final int ACCEPT_BACKLOG = 1_024;
     private static final String DISABLE_WEBSOCKETS = "vertx.disableWebsockets";
     private static final CharSequence RESOURCE_POLICY = HttpHeaders.createOptimized("Cross-Origin-Resource-Policy");
@@ -40,7 +36,7 @@ public final class HttpApi {
     private final Vertx vertx;
     private final HttpApiSettings settings;
     private final ClientConnections connections;
-    private final RouteTable routes;
+    private final ApiRouter routes;
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
     private final ReadinessMonitor readiness;
@@ -55,10 +51,18 @@ public final class HttpApi {
         Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations()), scheduler, queue));
         Backend queued =
                 LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
-        ApiRoutes all = new ApiRoutes(
-                vertx, scheduler, queued, watchService, settings, shared.rebalance, shared.shareOfClientMemory());
-        this.routes = new RouteTable(all.all(shared.openApi));
-        this.dispatcher = shared.newDispatcher(vertx, queue, routes, backend);
+        this.dispatcher = shared.newDispatcher(vertx, queue, backend);
+        this.routes = new ApiRouter(dispatcher);
+        new ApiRoutes(
+                        routes,
+                        vertx,
+                        scheduler,
+                        queued,
+                        watchService,
+                        settings,
+                        shared.rebalance,
+                        shared.shareOfClientMemory())
+                .addAll(shared.openApi);
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
@@ -82,40 +86,28 @@ public final class HttpApi {
     }
 
     /** Add further routes before the server listens. */
-    public RouteTable routes() {
+    public ApiRouter routes() {
         return routes;
     }
 
-    /**
-     * Handles every request that the router's earlier routes do not match. The router normalizes paths, which would
-     * corrupt keys with slashes and dots. So one handler matches the raw path itself, even if the router rejects that
-     * path.
-     */
-    public void mount(Router router) {
-        router.route().last().handler(context -> dispatcher.handle(context.request()));
-        router.errorHandler(400, context -> dispatcher.handle(context.request()));
-        router.errorHandler(404, context -> dispatcher.handle(context.request()));
-    }
-
     /** Creates a server that is not listening yet. */
-    public HttpServer createServer(Router router, Optional<Https> https) {
+    public HttpServer createServer(Optional<Https> https) {
         // With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
         // once, when the JVM's first server is created.
         if (System.getProperty(DISABLE_WEBSOCKETS) == null) {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
         }
         return vertx.createHttpServer(options())
-                .requestHandler(request -> handle(withResourcePolicy(request), router))
-                .invalidRequestHandler(request -> dispatcher.handleMalformed(withResourcePolicy(request)))
+                .requestHandler(request -> routes.handle(withResourcePolicy(request)))
+                .invalidRequestHandler(request -> routes.handleMalformed(withResourcePolicy(request)))
                 .connectionHandler(connection -> accept(connection, https));
     }
 
     void accept(HttpConnection connection, Optional<Https> https) {
         connections.accept(connection, https).ifPresent(accepted -> {
-            accepted.serveDirectly(new FastPath(dispatcher, connection)::tryServe);
+            accepted.serveDirectly(new FastPath(dispatcher, routes, connection)::tryServe);
             // A load balancer redirects only new connections.
-            accepted.keepOnlyWhile(
-                    () -> !admin.isLeaving() && readiness.refusal().isEmpty());
+            accepted.keepOnlyWhile(() -> !admin.isLeaving() && readiness.keepsClients());
         });
     }
 
@@ -123,15 +115,6 @@ public final class HttpApi {
     private static HttpServerRequest withResourcePolicy(HttpServerRequest request) {
         request.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
         return request;
-    }
-
-    private void handle(HttpServerRequest request, Router router) {
-        (isForKey(request) ? dispatcher : router).handle(request);
-    }
-
-    /** Requests for keys are the hot path, so they bypass the router. */
-    private static boolean isForKey(HttpServerRequest request) {
-        return request.uri().startsWith(KEY_PATH_PREFIX);
     }
 
     private HttpServerOptions options() {

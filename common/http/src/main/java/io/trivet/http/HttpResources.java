@@ -12,7 +12,6 @@ import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.RequestQueue;
-import io.trivet.http.server.RouteTable;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
@@ -119,9 +118,9 @@ public final class HttpResources {
         return queue;
     }
 
-    HttpDispatcher newDispatcher(Vertx vertx, RequestQueue queue, RouteTable routes, Backend backend) {
+    HttpDispatcher newDispatcher(Vertx vertx, RequestQueue queue, Backend backend) {
         HttpDispatcher dispatcher =
-                new HttpDispatcher(vertx, settings, routes, authenticator, auditor, requestMemory, queue, backend);
+                new HttpDispatcher(vertx, settings, authenticator, auditor, requestMemory, queue, backend);
         dispatchers.add(dispatcher);
         return dispatcher;
     }

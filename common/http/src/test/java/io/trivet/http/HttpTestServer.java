@@ -10,6 +10,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
+import io.trivet.http.connection.HttpServerInternals;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.memory.MemoryBudget;
@@ -19,8 +20,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.net.impl.ConnectionBase;
-import io.vertx.ext.web.Router;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -38,7 +37,6 @@ final class HttpTestServer implements AutoCloseable {
     final FakeBackend backend = new FakeBackend(workers);
     final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);
-    final Router router = Router.router(vertx);
     final HttpServer http;
 
     /** The size of the kernel's buffer for each new connection. */
@@ -118,11 +116,10 @@ final class HttpTestServer implements AutoCloseable {
                 all,
                 new WatchService(hub::watch, readiness, watch.backlogBytes()),
                 shared);
-        api.mount(router);
-        return api.createServer(router, https)
+        return api.createServer(https)
                 .connectionHandler(connection -> {
                     sendBufferBytes.ifPresent(bytes ->
-                            ((ConnectionBase) connection).channel().config().setOption(ChannelOption.SO_SNDBUF, bytes));
+                            HttpServerInternals.channel(connection).config().setOption(ChannelOption.SO_SNDBUF, bytes));
                     api.accept(connection, https);
                 })
                 .listen(0, "127.0.0.1");

@@ -1,6 +1,7 @@
 package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
@@ -47,6 +48,8 @@ class ReadinessMonitorTest {
         assertTrue(
                 events.contains(new WatchEvent.Unavailable(readiness.refusal().orElseThrow())));
         node.ready = true;
+        assertFalse(readiness.keepsClients(), "an ordinary request runs no check");
         assertEquals(Optional.empty(), readiness.refusal(), "without waiting for the next check");
+        assertTrue(readiness.keepsClients());
     }
 }

@@ -74,8 +74,8 @@ final class StalledClientsIT {
     }
 
     static Stream<Named<byte[]>> attacks() {
-        // The console serves its files like this, past the route table.
-        SERVER.run(() -> SERVER.router.get("/file").order(-1).handler(context -> context.end(BODY)));
+        // The console serves its files like this, without the checks of the API.
+        SERVER.run(() -> SERVER.api().routes().router().get("/file").handler(context -> context.end(BODY)));
         String head = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
         return Stream.concat(
                 SERVER.api().routes().all().stream()

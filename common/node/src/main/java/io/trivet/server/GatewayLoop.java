@@ -17,7 +17,7 @@ import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
-import io.trivet.http.server.RouteTable;
+import io.trivet.http.server.ApiRouter;
 import io.trivet.membership.AddressLookup;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.scheduler.VertxScheduler;
@@ -26,7 +26,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.ext.web.Router;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +49,6 @@ public final class GatewayLoop {
     private final Gateway gateway;
     private final WatchHub watchHub;
     private final Backend backend;
-    private final Router router;
     private final HttpApi api;
     private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
 
@@ -81,7 +79,6 @@ public final class GatewayLoop {
                 scheduler,
                 new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         this.backend = createBackend(scheduler, endpoint);
-        this.router = Router.router(vertx);
         this.api = new HttpApi(
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx),
@@ -89,7 +86,6 @@ public final class GatewayLoop {
                 new WatchService(
                         this::watch, ReadinessMonitor.start(scheduler, node.telemetry, watchHub), watch.backlogBytes()),
                 node.http);
-        api.mount(router);
     }
 
     private Gateway createGateway(Scheduler scheduler, RpcEndpoint endpoint) {
@@ -163,7 +159,7 @@ public final class GatewayLoop {
 
     /** Vert.x binds the address once, and gives new connections to the loops in turn. */
     Future<HttpServer> listen(SocketAddress address, Optional<Https> https) {
-        server = Optional.of(api.createServer(router, https));
+        server = Optional.of(api.createServer(https));
         return server.get().listen(address);
     }
 
@@ -179,14 +175,9 @@ public final class GatewayLoop {
         operationListeners.add(listener);
     }
 
-    /** Add further routes before the server listens. They get the access checks of the HTTP API. */
-    public RouteTable routes() {
+    /** Add further routes before the server listens. */
+    public ApiRouter routes() {
         return api.routes();
-    }
-
-    /** Use the router only for public files: its routes take precedence over the HTTP API, and check no credentials. */
-    public Router router() {
-        return router;
     }
 
     public Backend backend() {

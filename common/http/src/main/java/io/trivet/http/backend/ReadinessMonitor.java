@@ -43,14 +43,22 @@ public final class ReadinessMonitor {
         refusal().ifPresent(hub::endAll);
     }
 
+    /** Returns the result of the latest checks, so it is cheap enough for each request. */
+    public boolean keepsClients() {
+        return failedChecks <= MAX_FAILED_CHECKS;
+    }
+
     /** Returns the message for clients if the node serves no watchers. It is empty as soon as the node is ready. */
     public Optional<String> refusal() {
-        if (failedChecks <= MAX_FAILED_CHECKS) {
+        if (keepsClients()) {
             return Optional.empty();
         }
-        return failedCheck()
-                .map(check -> "This node reports no changes, because it is not ready (" + check.text()
-                        + "). Retry later, or use another node.");
+        Optional<TelemetrySource.Check> failed = failedCheck();
+        if (failed.isEmpty()) {
+            failedChecks = 0;
+        }
+        return failed.map(check -> "This node reports no changes, because it is not ready (" + check.text()
+                + "). Retry later, or use another node.");
     }
 
     private Optional<TelemetrySource.Check> failedCheck() {

@@ -11,7 +11,6 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.AttributeKey;
 import io.trivet.http.backend.HttpApiSettings;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -50,7 +49,7 @@ public final class ClientConnection {
             ConnectionBudget budget,
             HttpApiSettings settings,
             LongSupplier tlsBytes) {
-        ChannelHandlerContext vertx = ((ConnectionBase) connection).channelHandlerContext();
+        ChannelHandlerContext vertx = HttpServerInternals.handlerContext(connection);
         this.account = account;
         this.budget = budget;
         this.channel = vertx.channel();
@@ -68,7 +67,7 @@ public final class ClientConnection {
     }
 
     public static ClientConnection of(HttpConnection connection) {
-        return ((ConnectionBase) connection).channel().attr(KEY).get();
+        return HttpServerInternals.channel(connection).attr(KEY).get();
     }
 
     private void count() {
@@ -132,7 +131,12 @@ public final class ClientConnection {
         });
     }
 
-    /** While the condition is false, a response says {@code Connection: close}, and the connection closes after it. */
+    /** The next response of Vert.x says {@code Connection: close}, and the connection closes after it. */
+    public void closeAfterResponse() {
+        gate.closeAfterResponse();
+    }
+
+    /** While the condition is false, each response acts as after {@link #closeAfterResponse}. */
     public void keepOnlyWhile(BooleanSupplier condition) {
         gate.keepOnlyWhile(condition);
     }

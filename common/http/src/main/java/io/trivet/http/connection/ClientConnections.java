@@ -5,7 +5,6 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -33,7 +32,7 @@ public final class ClientConnections {
 
     /** Returns empty if the connection was closed without an answer. Call this on the connection's event loop. */
     public Optional<ClientConnection> accept(HttpConnection connection, Optional<Https> https) {
-        Channel channel = ((ConnectionBase) connection).channel();
+        Channel channel = HttpServerInternals.channel(connection);
         ConnectionAccount account = new ConnectionAccount(channel);
         // A connection that the client has already reset may have no address.
         if (channel.remoteAddress() instanceof InetSocketAddress remote) {

@@ -69,6 +69,10 @@ final class RequestGate extends ChannelDuplexHandler {
         shortcut = handler;
     }
 
+    void closeAfterResponse() {
+        lastRequest = true;
+    }
+
     void keepOnlyWhile(BooleanSupplier condition) {
         keepsConnections = condition;
     }
@@ -223,9 +227,10 @@ final class RequestGate extends ChannelDuplexHandler {
     }
 
     private void onResponseHead(HttpHeaders headers) {
-        if (!keepsConnections.getAsBoolean()) {
+        if (lastRequest || !keepsConnections.getAsBoolean()) {
             headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
+        // Vert.x sets the header too, if the client asks for it.
         lastRequest |= headers.contains(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
     }
 

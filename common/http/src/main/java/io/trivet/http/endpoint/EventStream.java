@@ -6,14 +6,13 @@ import io.trivet.core.watch.WatchListener;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.LinkedList;
 import java.util.Optional;
 
 /**
  * Writes server-sent events to one client. Unread events wait in a backlog. If the backlog grows too large, the stream
- * closes with an {@code end} event. The connection ends with the stream, so that a load balancer can choose again.
+ * closes with an {@code end} event.
  */
 final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     /** Each connection copies the bytes written to it, so writes are kept small. */
@@ -28,10 +27,10 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
 
     private Optional<HttpServerResponse> response = Optional.empty();
     private Optional<WatchHub.Subscription> subscription = Optional.empty();
-    private Optional<Buffer> unsent = Optional.empty();
     private Runnable abort = () -> {};
     private long backlogBytes;
     private int writtenOfFirst;
+    private boolean blocked;
     private boolean ending;
 
     EventStream(EventEncoder encoder, EventStreamGroup group, int maxBacklog) {
@@ -48,7 +47,6 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     public void start(HttpServerResponse httpResponse, Runnable abortConnection) {
         response = Optional.of(httpResponse);
         abort = abortConnection;
-        httpResponse.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         group.opened(this);
         add(EventEncoder.PREAMBLE);
         write();
@@ -59,7 +57,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         unsubscribe();
         response = Optional.empty();
         dropBacklog(0);
-        sent();
+        blocked = false;
         group.closed(this);
     }
 
@@ -104,18 +102,21 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         return response.isPresent() && !ending && !isBlocked() && backlogBytes <= maxBacklog / 4;
     }
 
-    /** Returns true while the last write is still pending. */
+    /** Returns true while the last write is still pending. The connection counts the bytes of that write. */
     boolean isBlocked() {
-        return unsent.isPresent();
+        return blocked;
     }
 
     /** Writes from the backlog until the connection blocks. */
     void write() {
         while (!isBlocked() && !backlog.isEmpty()) {
-            Buffer piece = nextPiece();
-            Future<Void> written = response.orElseThrow().write(piece);
+            Future<Void> written = response.orElseThrow().write(nextPiece());
             if (!written.isComplete() && response.isPresent()) {
-                await(piece, written);
+                blocked = true;
+                written.onComplete(result -> {
+                    blocked = false;
+                    write();
+                });
             }
         }
         if (ending && !isBlocked()) {
@@ -123,23 +124,6 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
             close();
             open.ifPresent(HttpServerResponse::end);
         }
-    }
-
-    private void await(Buffer piece, Future<Void> written) {
-        unsent = Optional.of(piece);
-        group.hold(piece);
-        written.onComplete(result -> {
-            sent();
-            write();
-        });
-        if (group.isOverLimit()) {
-            abort();
-        }
-    }
-
-    private void sent() {
-        unsent.ifPresent(group::release);
-        unsent = Optional.empty();
     }
 
     private Buffer nextPiece() {

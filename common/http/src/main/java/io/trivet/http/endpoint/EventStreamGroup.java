@@ -83,17 +83,13 @@ final class EventStreamGroup {
         return memory.used() + bytes <= memory.limit() / GUARANTEED_DIVISOR || memory.hasRoom(bytes, Priority.SMALL);
     }
 
-    boolean isOverLimit() {
-        return memory.used() > memory.limit();
-    }
-
     void hold(EventText text) {
         if (addReference(text)) {
             text.parts().forEach(this::hold);
         }
     }
 
-    void hold(Buffer bytes) {
+    private void hold(Buffer bytes) {
         if (addReference(bytes)) {
             memory.reserve(bytes.length());
         }
@@ -105,7 +101,7 @@ final class EventStreamGroup {
         }
     }
 
-    void release(Buffer bytes) {
+    private void release(Buffer bytes) {
         if (removeReference(bytes)) {
             memory.release(bytes.length());
         }

@@ -1,9 +1,9 @@
 package io.trivet.http.server;
 
 import io.trivet.http.backend.HttpApiSettings.Access;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.util.HashSet;
 import java.util.List;
@@ -35,21 +35,15 @@ final class AccessGuard {
     }
 
     /** Throws a {@link ProblemException} if access is denied. */
-    void check(HttpServerRequest request, RequestTarget target) {
-        Optional<Authority> host = checkHost(request, target);
-        if (!SAFE_METHODS.contains(request.method())) {
-            request.headers().getAll(HttpHeaders.ORIGIN).forEach(origin -> checkOrigin(origin, host));
+    void check(HttpMethod method, HttpVersion version, MultiMap headers, RequestTarget target) {
+        Optional<Authority> host = checkHost(version, headers.getAll(HttpHeaders.HOST), target);
+        if (!SAFE_METHODS.contains(method)) {
+            headers.getAll(HttpHeaders.ORIGIN).forEach(origin -> checkOrigin(origin, host));
         }
     }
 
-    /** Checks a request that has one Host header, no Origin header and no host in its target. */
-    void checkHost(String host) {
-        requireAllowed(host);
-    }
-
-    private Optional<Authority> checkHost(HttpServerRequest request, RequestTarget target) {
-        List<String> headers = request.headers().getAll(HttpHeaders.HOST);
-        if (headers.size() > 1 || headers.isEmpty() && request.version() != HttpVersion.HTTP_1_0) {
+    private Optional<Authority> checkHost(HttpVersion version, List<String> headers, RequestTarget target) {
+        if (headers.size() > 1 || headers.isEmpty() && version != HttpVersion.HTTP_1_0) {
             throw new ProblemException(ProblemType.MALFORMED_REQUEST, "The request must have exactly one Host header.");
         }
         Optional<String> requested =

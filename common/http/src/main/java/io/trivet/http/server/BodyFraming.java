@@ -2,7 +2,6 @@ package io.trivet.http.server;
 
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.util.List;
 
@@ -19,12 +18,11 @@ record BodyFraming(long length, boolean expectsContinue) {
     private static final String CONTINUE = "100-continue";
     private static final CharSequence CONTENT_RANGE = HttpHeaders.createOptimized("Content-Range");
 
-    static BodyFraming of(HttpServerRequest request) {
-        MultiMap headers = request.headers();
+    static BodyFraming of(HttpVersion version, MultiMap headers) {
         String length = headers.get(HttpHeaders.CONTENT_LENGTH);
         boolean chunked = headers.contains(HttpHeaders.TRANSFER_ENCODING);
         // Expect must be ignored in HTTP/1.0 (RFC 9110, section 10.1.1).
-        boolean expectsContinue = headers.contains(HttpHeaders.EXPECT) && request.version() == HttpVersion.HTTP_1_1;
+        boolean expectsContinue = headers.contains(HttpHeaders.EXPECT) && version == HttpVersion.HTTP_1_1;
         return new BodyFraming(chunked ? CHUNKED : length == null ? 0 : Long.parseLong(length.trim()), expectsContinue);
     }
 

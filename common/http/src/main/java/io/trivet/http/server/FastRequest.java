@@ -24,7 +24,7 @@ record FastRequest(HttpMethod method, String uri, MultiMap headers, byte[] body)
     private static final String KEY_PATH = " /v1/kv/";
     private static final HttpMethod[] METHODS = {HttpMethod.GET, HttpMethod.PUT, HttpMethod.DELETE, HttpMethod.POST};
 
-    /** These headers affect the body or the connection, or need a check that only the general path makes. */
+    /** These headers affect the body or the connection, or come from a browser. */
     private static final String[] UNUSUAL_HEADERS = {
         "Transfer-Encoding", "Content-Encoding", "Content-Range", "Expect", "Upgrade", "Origin", "Sec-WebSocket-Key1"
     };

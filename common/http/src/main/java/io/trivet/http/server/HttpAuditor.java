@@ -1,7 +1,9 @@
 package io.trivet.http.server;
 
 import io.trivet.audit.AuditLog;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.net.SocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,10 +22,9 @@ public final class HttpAuditor {
         return log;
     }
 
-    RequestAudit begin(HttpServerRequest request) {
-        String address =
-                request.remoteAddress() == null ? "" : request.remoteAddress().hostAddress();
-        return new RequestAudit(this, address, request.method());
+    RequestAudit begin(HttpConnection connection, HttpMethod method) {
+        SocketAddress client = connection.remoteAddress();
+        return new RequestAudit(this, client == null ? "" : client.hostAddress(), method);
     }
 
     synchronized void track(RequestAudit change) {

@@ -2,132 +2,175 @@ package io.trivet.http.server;
 
 import io.trivet.auth.Privilege;
 import io.trivet.http.connection.ClientConnection;
+import io.trivet.http.server.RequestBodyReader.Body;
 import io.trivet.http.server.RequestMemory.Ticket;
-import io.trivet.http.server.RouteTable.Match;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles one request: checks access and limits, reads the body, calls the endpoint and sends the response. */
-final class HttpExchange {
+/**
+ * Handles one request: checks access and limits, reads the body, calls the endpoint and sends the response. Every check
+ * belongs here, so that it applies to both paths. {@link RoutedExchange} and {@link FastExchange} only move the bytes.
+ */
+abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
-    private static final String NO_ROUTE = "none";
+    private static final byte[] NO_BODY = new byte[0];
 
-    private final HttpDispatcher server;
-    private final HttpServerRequest request;
-    private final ClientConnection connection;
+    final HttpDispatcher server;
+    final HttpConnection http;
+    final ClientConnection connection;
+
+    private final HttpMethod method;
+    private final HttpVersion version;
+    private final MultiMap headers;
     private final long startNanos = System.nanoTime();
     private final Ticket ticket;
     private final Optional<RequestAudit> audit;
-    private String route = NO_ROUTE;
+    private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
 
-    HttpExchange(HttpDispatcher server, HttpServerRequest request) {
+    HttpExchange(HttpDispatcher server, HttpConnection http, HttpMethod method, HttpVersion version, MultiMap headers) {
         this.server = server;
-        this.request = request;
-        this.connection = ClientConnection.of(request.connection());
+        this.http = http;
+        this.connection = ClientConnection.of(http);
+        this.method = method;
+        this.version = version;
+        this.headers = headers;
         this.ticket = server.memory.newTicket();
-        this.audit = server.auditor.map(auditor -> auditor.begin(request));
+        this.audit = server.auditor.map(auditor -> auditor.begin(http, method));
     }
 
-    void start() {
-        try {
-            if (request.version() == null) {
-                throw new ProblemException(ProblemType.MALFORMED_REQUEST, "Only HTTP/1.0 and HTTP/1.1 are supported.");
-            }
-            RequestTarget target = RequestTarget.parse(request.uri());
-            Optional<Match> match = server.routes.find(request.method(), target.path());
-            route = match.map(found -> found.route().path().toString()).orElse(NO_ROUTE);
-            audit.ifPresent(entry -> entry.setRoute(match, target));
-            server.guard.check(request, target);
-            // Only users learn that a path does not exist.
-            Privilege privilege = match.map(found -> found.route().privilege()).orElse(Privilege.ROUTING);
-            if (privilege == Privilege.NONE) {
-                dispatch(match, target);
-            } else {
-                authenticate(privilege, () -> dispatch(match, target));
-            }
-        } catch (RuntimeException failure) {
-            fail(failure);
-        }
+    /** Returns the bytes of the body that this exchange holds from its start. */
+    abstract int bufferedBytes();
+
+    /** Throws or fails with a {@link ProblemException}. */
+    abstract Future<Body> readBody(BodyFraming framing, int limit);
+
+    /** Completes if the client disconnects before it has the response. */
+    abstract Future<Void> disconnected();
+
+    /** Must release the ticket when the connection takes the response, and call {@link #onSent} after the last byte. */
+    abstract void send(ApiResponse response, Ticket held);
+
+    final void serve(Route route, RequestTarget target) {
+        routeLabel = route.path().toString();
+        String variable = route.path().variableOf(target.path());
+        audit.ifPresent(entry -> entry.setRoute(route, variable, target.query()));
+        admit(route.privilege(), target, () -> readAndServe(route, variable, target));
     }
 
-    private void authenticate(Privilege privilege, Runnable next) {
-        Future<Caller> identified = server.callers.identify(request.headers(), request.connection(), privilege);
-        if (!identified.isComplete()) {
-            // Otherwise the body would be lost, because it has no handler yet.
-            connection.pause();
-            connection.onClose(request.headers()::clear);
-        }
-        identified.onComplete(result -> {
-            connection.resume();
-            connection.onClose(() -> {});
-            if (result.failed()) {
-                fail(result.cause());
-            } else if (connection.isOpen()) {
-                connection.trust(result.result().user().name());
-                caller = Optional.of(result.result());
-                audit.ifPresent(entry -> entry.setCaller(result.result()));
-                next.run();
+    /**
+     * Answers OPTIONS, or rejects the request with 404 or 405. Only users learn that a path does not exist.
+     *
+     * @param allowed the value of the Allow header, or "" for an unknown path
+     */
+    final void serveWithoutRoute(RequestTarget target, String allowed) {
+        admit(Privilege.ROUTING, target, () -> {
+            if (allowed.isEmpty()) {
+                throw new ProblemException(
+                        ProblemType.NO_SUCH_PATH,
+                        "This path does not exist. Keys are at /v1/kv/{key}, and /openapi.yaml lists all paths.");
             }
+            if (!method.equals(HttpMethod.OPTIONS)) {
+                throw new ProblemException(
+                                ProblemType.METHOD_NOT_ALLOWED,
+                                "This path does not support " + method.name() + ". Use one of " + allowed + ".")
+                        .withHeader(HttpHeaders.ALLOW, allowed);
+            }
+            send(ApiResponse.of(204).withHeader(HttpHeaders.ALLOW, allowed), ticket);
         });
     }
 
-    private void dispatch(Optional<Match> match, RequestTarget target) {
+    /** Runs the next step if the client has access. That step may throw. */
+    private void admit(Privilege privilege, RequestTarget target, Runnable next) {
         try {
-            caller.ifPresent(Caller::requireRole);
-            if (match.isPresent()) {
-                serve(match.get(), target);
+            server.guard.check(method, version, headers, target);
+            if (bufferedBytes() > 0) {
+                ticket.reserve(bufferedBytes());
+            }
+            if (privilege == Privilege.NONE) {
+                next.run();
             } else {
-                respond(withoutRoute(target));
+                identify(privilege).onComplete(identified -> authorize(identified, next), this::fail);
             }
         } catch (RuntimeException failure) {
             fail(failure);
         }
     }
 
-    private void succeed(ApiResponse response) {
-        audit.ifPresent(entry -> entry.succeed(response.status()));
-        respond(response);
-    }
-
-    void fail(Throwable failure) {
-        audit.ifPresent(entry -> entry.fail(failure));
-        respond(errorResponse(failure, route));
-    }
-
-    private void serve(Match match, RequestTarget target) {
-        Route found = match.route();
-
-        QueryParameters query = QueryParameters.parse(target.query());
-        query.allowOnly(found.parameters());
-        BodyFraming framing = BodyFraming.of(request);
-        framing.check(request.headers(), found.maxBodyBytes());
-        boolean isLongPoll = found.isLongPoll(query);
-        if (isLongPoll) {
-            route += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
+    private Future<Caller> identify(Privilege privilege) {
+        Future<Caller> identified = server.callers.identify(headers, http, privilege);
+        if (identified.isComplete()) {
+            return identified;
         }
-        readBody(framing, found.maxBodyBytes())
+        // Otherwise the body would be lost, because it has no handler yet.
+        connection.pause();
+        connection.onClose(headers::clear);
+        return identified.andThen(done -> {
+            connection.resume();
+            connection.onClose(() -> {});
+        });
+    }
+
+    private void authorize(Caller identified, Runnable next) {
+        if (!connection.isOpen()) {
+            ticket.release();
+            return;
+        }
+        try {
+            connection.trust(identified.user().name());
+            caller = Optional.of(identified);
+            audit.ifPresent(entry -> entry.setCaller(identified));
+            identified.requireRole();
+            next.run();
+        } catch (RuntimeException failure) {
+            fail(failure);
+        }
+    }
+
+    private void readAndServe(Route route, String variable, RequestTarget target) {
+        QueryParameters query = QueryParameters.parse(target.query());
+        query.allowOnly(route.parameters());
+        BodyFraming framing = BodyFraming.of(version, headers);
+        framing.check(headers, route.maxBodyBytes());
+        boolean isLongPoll = route.isLongPoll(query);
+        if (isLongPoll) {
+            routeLabel += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
+        }
+        receiveBody(framing, route.maxBodyBytes())
                 .compose(bytes -> {
-                    if (found.kind() == Route.Kind.ADMIN) {
+                    if (route.kind() == Route.Kind.ADMIN) {
                         audit.ifPresent(RequestAudit::beginChange);
                     }
-                    ApiRequest.Waiting waiting = isLongPoll ? untilDisconnected() : ApiRequest.Waiting.JUST_STARTED;
+                    ApiRequest.Waiting waiting = isLongPoll
+                            ? new ApiRequest.Waiting(0, Optional.of(disconnected()))
+                            : ApiRequest.Waiting.JUST_STARTED;
                     Future<ApiResponse> response = server.serve(
-                            found,
-                            new ApiRequest(
-                                    request.headers(), match.variable(), query, bytes, caller, audit, ticket, waiting),
+                            route,
+                            new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting),
                             connection);
                     // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
-                .map(response -> reserveMemory(found, response))
+                .map(response -> reserveMemory(route, response))
                 .onComplete(this::succeed, this::fail);
+    }
+
+    private Future<byte[]> receiveBody(BodyFraming framing, int limit) {
+        if (framing.isEmpty()) {
+            return Future.succeededFuture(NO_BODY);
+        }
+        return readBody(framing, limit).compose(body -> {
+            ticket.resize(body.bytes().length);
+            Future<byte[]> bytes = Future.succeededFuture(body.bytes());
+            return body.isLate() ? unlessRevoked(bytes) : bytes;
+        });
     }
 
     /** The caller may have lost its access while the client or this node was waiting. */
@@ -137,50 +180,32 @@ final class HttpExchange {
                 .compose(allowed -> awaited));
     }
 
-    private ApiRequest.Waiting untilDisconnected() {
-        Promise<Void> disconnected = Promise.promise();
-        request.response().closeHandler(disconnected::tryComplete);
-        return new ApiRequest.Waiting(0, Optional.of(disconnected.future()));
-    }
-
-    private Future<byte[]> readBody(BodyFraming framing, int limit) {
-        if (framing.isEmpty()) {
-            return Future.succeededFuture(new byte[0]);
-        }
-        return RequestBodyReader.read(request, framing, limit, server).compose(body -> {
-            ticket.resize(body.bytes().length);
-            Future<byte[]> bytes = Future.succeededFuture(body.bytes());
-            return body.isLate() ? unlessRevoked(bytes) : bytes;
-        });
-    }
-
     /**
      * A read of keys fails if its response does not fit in memory. A write must not fail here, because it has already
      * taken effect. Operators need the status of the cluster most during overload.
      */
-    private ApiResponse reserveMemory(Route found, ApiResponse response) {
-        if (request.method().equals(HttpMethod.GET) && found.kind() == Route.Kind.DATA) {
+    private ApiResponse reserveMemory(Route route, ApiResponse response) {
+        if (method.equals(HttpMethod.GET) && route.kind() == Route.Kind.DATA) {
             ticket.reserveResponse(response.body().length);
         }
         return response;
     }
 
-    private ApiResponse withoutRoute(RequestTarget target) {
-        boolean options = request.method().equals(HttpMethod.OPTIONS);
-        String allowed = target.isAsterisk()
-                ? "GET, HEAD, OPTIONS, POST, PUT, DELETE"
-                : server.routes.allowedMethods(target.path());
-        if (options && !allowed.isEmpty()) {
-            return ApiResponse.of(204).withHeader(HttpHeaders.ALLOW, allowed);
-        }
-        throw server.routes.noRoute(request.method(), target.path());
+    private void succeed(ApiResponse response) {
+        audit.ifPresent(entry -> entry.succeed(response.status()));
+        send(response, ticket);
     }
 
-    static ApiResponse errorResponse(Throwable failure, String route) {
+    final void fail(Throwable failure) {
+        audit.ifPresent(entry -> entry.fail(failure));
+        send(errorResponse(failure), ticket);
+    }
+
+    private ApiResponse errorResponse(Throwable failure) {
         if (failure instanceof ProblemException problem) {
             return problem.toResponse();
         }
-        LOG.atError().setCause(failure).addKeyValue("route", route).log("A request failed with an internal error");
+        LOG.atError().setCause(failure).addKeyValue("route", routeLabel).log("A request failed with an internal error");
         return new ProblemException(
                         ProblemType.INTERNAL_ERROR,
                         "The request failed with an internal error; see this node's log."
@@ -189,22 +214,12 @@ final class HttpExchange {
                 .toResponse();
     }
 
-    private void respond(ApiResponse response) {
-        // From here on, the connection counts the response.
-        ticket.release();
-        if (request.response().headWritten()) {
-            // The body could not be decoded, and another exchange has already sent the error.
-            return;
-        }
-        int status = response.status();
-        Future<Void> ended = server.writer
-                .send(request, response)
-                .onComplete(sent -> server.telemetry.recordRequest(
-                        route, request.method().name(), status, System.nanoTime() - startNanos));
-        response.stream().ifPresent(stream -> endWhenRevoked(stream, ended));
+    final void onSent(int status) {
+        server.telemetry.recordRequest(routeLabel, method.name(), status, System.nanoTime() - startNanos);
     }
 
-    private void endWhenRevoked(ApiResponse.StreamedBody stream, Future<Void> ended) {
+    /** Ends a streamed response once the caller loses its access. */
+    final void endWhenRevoked(ApiResponse.StreamedBody stream, Future<Void> ended) {
         server.callers.recheckUntil(ended, caller.orElseThrow(), refusal -> {
             audit.ifPresent(entry -> entry.fail(refusal));
             stream.revoke(refusal.getMessage());

@@ -22,7 +22,8 @@ public final class RequestAudit {
     private final HttpAuditor auditor;
     private final String address;
     private final HttpMethod method;
-    private Optional<RouteTable.Match> match = Optional.empty();
+    private Optional<Route> route = Optional.empty();
+    private String variable = "";
     private String query = "";
     private Optional<Caller> caller = Optional.empty();
     private Optional<Bytes> key = Optional.empty();
@@ -39,9 +40,10 @@ public final class RequestAudit {
         this.method = method;
     }
 
-    void setRoute(Optional<RouteTable.Match> found, RequestTarget target) {
-        match = found;
-        query = target.query();
+    void setRoute(Route found, String rawVariable, String rawQuery) {
+        route = Optional.of(found);
+        variable = rawVariable;
+        query = rawQuery;
     }
 
     void setCaller(Caller authenticated) {
@@ -51,7 +53,7 @@ public final class RequestAudit {
     /** Starts the audit of one operation of this batch. */
     public RequestAudit forOperation(int position) {
         RequestAudit operation = new RequestAudit(auditor, address, method);
-        operation.match = match;
+        operation.route = route;
         operation.caller = caller;
         operation.index = OptionalInt.of(position);
         return operation;
@@ -94,7 +96,7 @@ public final class RequestAudit {
         boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
         if (status == 401 || status == 403 || unverifiable) {
             record(REFUSAL, status, Optional.of(problem));
-        } else if (match.isPresent() && !reads) {
+        } else if (route.isPresent() && !reads) {
             record(changeEvent(), status, Optional.of(problem));
         }
     }
@@ -104,7 +106,7 @@ public final class RequestAudit {
     }
 
     private boolean hasKind(Route.Kind kind) {
-        return match.isPresent() && match.get().route().kind() == kind;
+        return route.isPresent() && route.get().kind() == kind;
     }
 
     /** Synchronized, because {@link HttpAuditor#stop} may run on another event loop. */
@@ -114,7 +116,7 @@ public final class RequestAudit {
         }
         recorded = true;
         auditor.forget(this);
-        String route = match.map(found -> found.route().path().toString()).orElse("");
+        String path = route.map(found -> found.path().toString()).orElse("");
         Optional<String> subject = caller.flatMap(known -> known.identity().subject())
                 .or(() -> problem.map(refusal -> refusal.toJson().getString(CallerVerifier.SUBJECT)));
         AuditLine line = auditor.log()
@@ -124,10 +126,10 @@ public final class RequestAudit {
                 .with("subject", subject.orElse(""))
                 .with("address", address)
                 .with("method", method.name())
-                .with("route", route)
+                .with("route", path)
                 .with("action", action)
-                .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(() -> requestedKey(route)))
-                .with("worker", route.contains("{id}") ? pathVariable() : workers)
+                .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(() -> requestedKey(path)))
+                .with("worker", path.contains("{id}") ? pathVariable() : workers)
                 .with("status", status)
                 .with("problem", problem.map(known -> known.type().urn()).orElse(""))
                 .with("idempotency_key", id.map(OperationId::toString).orElse(""));
@@ -153,14 +155,14 @@ public final class RequestAudit {
     }
 
     /** Finds the key of a request that did not reach its endpoint. */
-    private String requestedKey(String route) {
-        if (route.contains("{key}")) {
+    private String requestedKey(String path) {
+        if (path.contains("{key}")) {
             return pathVariable();
         }
         try {
             QueryParameters parameters = QueryParameters.parse(query);
             return Stream.of("key", "prefix")
-                    .filter(match.map(found -> found.route().parameters()).orElse(Set.of())::contains)
+                    .filter(route.map(Route::parameters).orElse(Set.of())::contains)
                     .flatMap(name -> parameters.get(name).stream())
                     .findFirst()
                     .orElse("");
@@ -170,9 +172,8 @@ public final class RequestAudit {
     }
 
     private String pathVariable() {
-        String raw = match.orElseThrow().variable();
-        return StrictDecoding.percentDecode(raw)
+        return StrictDecoding.percentDecode(variable)
                 .flatMap(StrictDecoding::decodeUtf8)
-                .orElse(raw);
+                .orElse(variable);
     }
 }

@@ -99,7 +99,7 @@ public final class RequestMemory {
 
         /** Sets the reservation without checking the limit, for bytes that are already allocated. */
         void resize(long bytes) {
-            if (!released) {
+            if (!released && bytes != heldBytes) {
                 memory.reserve(bytes - heldBytes);
                 heldBytes = bytes;
             }

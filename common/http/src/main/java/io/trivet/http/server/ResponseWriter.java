@@ -1,8 +1,8 @@
 package io.trivet.http.server;
 
-import io.netty.buffer.Unpooled;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
 import io.trivet.http.connection.ClientConnection;
+import io.trivet.http.connection.HttpServerInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -10,7 +10,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.function.LongSupplier;
 
 /** Writes responses with their common headers, and disposes of unread request bodies. */
@@ -42,7 +41,7 @@ final class ResponseWriter {
         apiResponse.headers().forEach(header -> response.headers().add(header.name(), header.value()));
         UnreadBody unread = UnreadBody.of(request);
         if (unread.closes()) {
-            response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+            ClientConnection.of(request.connection()).closeAfterResponse();
         }
         Future<Void> sent = end(request, apiResponse);
         if (unread.exists()) {
@@ -71,8 +70,7 @@ final class ResponseWriter {
             }
             return request.response().end();
         }
-        // Buffer.buffer would copy the body.
-        return request.response().end(BufferInternal.buffer(Unpooled.wrappedBuffer(body)));
+        return request.response().end(HttpServerInternals.wrap(body));
     }
 
     private static Future<Void> stream(HttpServerRequest request, ApiResponse.StreamedBody stream) {
@@ -88,7 +86,10 @@ final class ResponseWriter {
             stream.close();
             finished.tryComplete();
         });
-        stream.start(response, ClientConnection.of(request.connection())::abort);
+        ClientConnection connection = ClientConnection.of(request.connection());
+        // A load balancer can then choose again.
+        connection.closeAfterResponse();
+        stream.start(response, connection::abort);
         return finished.future();
     }
 
@@ -111,7 +112,7 @@ final class ResponseWriter {
             if (request.decoderResult().isFailure()) {
                 return CLOSE;
             }
-            BodyFraming framing = BodyFraming.of(request);
+            BodyFraming framing = BodyFraming.of(request.version(), request.headers());
             if (framing.isEmpty() || request.isEnded()) {
                 return NONE;
             }

@@ -3,8 +3,10 @@ package io.trivet.http.server;
 import io.trivet.auth.Privilege;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Connects a method and a path to an endpoint.
@@ -48,6 +50,10 @@ public record Route(
         return new Route(method, path, kind, privilege, parameters, Optional.of(parameter), maxBodyBytes, endpoint);
     }
 
+    List<HttpMethod> methods() {
+        return method.equals(HttpMethod.GET) ? List.of(method, HttpMethod.HEAD) : List.of(method);
+    }
+
     /** The endpoint of such a route must check the keys with the {@link Caller}. */
     boolean needsKeyCheck() {
         return kind == Kind.DATA || privilege == Privilege.KEYS;
@@ -56,6 +62,11 @@ public record Route(
     /** Long polls do not count towards the request limit. */
     boolean isLongPoll(QueryParameters query) {
         return waitParameter.filter(query::has).isPresent();
+    }
+
+    /** Decides without decoding the query, in which an escape may hide the parameter. */
+    boolean mayBeLongPoll(String rawQuery) {
+        return waitParameter.isPresent() && (rawQuery.contains(waitParameter.get()) || rawQuery.contains("%"));
     }
 
     /** Serves one route. */
@@ -73,31 +84,24 @@ public record Route(
         private final String text;
         private final String prefix;
         private final String suffix;
-        private final boolean hasVariable;
-        private final boolean allowsSlashes;
+        private final Pattern regex;
 
         public PathPattern(String text) {
             int open = text.indexOf('{');
-            int close = text.indexOf('}');
             this.text = text;
-            this.hasVariable = open >= 0;
-            this.prefix = hasVariable ? text.substring(0, open) : text;
-            this.suffix = hasVariable ? text.substring(close + 1) : "";
-            this.allowsSlashes = text.endsWith("{key}");
+            this.prefix = open < 0 ? text : text.substring(0, open);
+            this.suffix = open < 0 ? "" : text.substring(text.indexOf('}') + 1);
+            String variable = open < 0 ? "" : text.endsWith("{key}") ? ".*" : "[^/]++";
+            this.regex = Pattern.compile(Pattern.quote(prefix) + variable + Pattern.quote(suffix));
         }
 
-        /** Returns the raw value of the variable, or "" if the pattern has none. Empty if the path does not match. */
-        Optional<String> match(String path) {
-            if (!hasVariable) {
-                return path.equals(text) ? Optional.of("") : Optional.empty();
-            }
-            int end = path.length() - suffix.length();
-            if (end < prefix.length() || !path.startsWith(prefix) || !path.endsWith(suffix)) {
-                return Optional.empty();
-            }
-            String value = path.substring(prefix.length(), end);
-            boolean fits = allowsSlashes || !value.isEmpty() && value.indexOf('/') < 0;
-            return fits ? Optional.of(value) : Optional.empty();
+        Pattern regex() {
+            return regex;
+        }
+
+        /** Returns the raw value of the variable in a path that matches, or "" if the pattern has no variable. */
+        String variableOf(String path) {
+            return path.substring(prefix.length(), path.length() - suffix.length());
         }
 
         @Override

@@ -57,9 +57,6 @@ class EventStreamTest {
         }
 
         private Object respond(Object response, Method method, Object[] arguments) {
-            if (method.getName().equals("putHeader")) {
-                return response;
-            }
             ended = method.getName().equals("end");
             received.append(ended ? "" : arguments[0]);
             writes++;

@@ -96,7 +96,8 @@ class RequestParsingTest {
                 "/health /health/ -",
             })
     void patternsMatchRawPaths(String pattern, String path, String variable) {
-        assertEquals(Optional.ofNullable(variable), new Route.PathPattern(pattern).match(path));
+        Route.PathPattern parsed = new Route.PathPattern(pattern);
+        assertEquals(variable, parsed.regex().matcher(path).matches() ? parsed.variableOf(path) : null);
     }
 
     @Test

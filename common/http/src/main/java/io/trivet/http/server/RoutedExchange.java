@@ -1,0 +1,46 @@
+package io.trivet.http.server;
+
+import io.trivet.http.server.RequestBodyReader.Body;
+import io.trivet.http.server.RequestMemory.Ticket;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpServerRequest;
+
+/** An exchange on the general path, which reads and writes through the HTTP server of Vert.x. */
+final class RoutedExchange extends HttpExchange {
+    private final HttpServerRequest request;
+
+    RoutedExchange(HttpDispatcher server, HttpServerRequest request) {
+        super(server, request.connection(), request.method(), request.version(), request.headers());
+        this.request = request;
+    }
+
+    @Override
+    int bufferedBytes() {
+        return 0;
+    }
+
+    @Override
+    Future<Body> readBody(BodyFraming framing, int limit) {
+        return RequestBodyReader.read(request, framing, limit, server);
+    }
+
+    @Override
+    Future<Void> disconnected() {
+        Promise<Void> disconnected = Promise.promise();
+        request.response().closeHandler(disconnected::tryComplete);
+        return disconnected.future();
+    }
+
+    @Override
+    void send(ApiResponse response, Ticket held) {
+        held.release();
+        if (request.response().headWritten()) {
+            // The body could not be decoded, and another exchange has already sent the error.
+            return;
+        }
+        int status = response.status();
+        Future<Void> ended = server.writer.send(request, response).onComplete(sent -> onSent(status));
+        response.stream().ifPresent(stream -> endWhenRevoked(stream, ended));
+    }
+}
