@@ -6,7 +6,7 @@ import io.vertx.core.file.FileSystemOptions;
 import java.util.concurrent.CompletableFuture;
 
 /** Starts Vert.x on a second thread while the main thread parses the arguments. Both take a similar time. */
-final class CliRuntime implements AutoCloseable {
+public final class CliRuntime implements AutoCloseable {
     private final CompletableFuture<Vertx> vertx;
 
     private CliRuntime(CompletableFuture<Vertx> vertx) {
@@ -14,9 +14,12 @@ final class CliRuntime implements AutoCloseable {
     }
 
     /** Turns off features that slow down the start and that a short program does not need. */
-    static void configureLibraries() {
+    public static void configureLibraries() {
         System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
         System.setProperty("picocli.disable.closures", "true");
+        // The nodes' Logback may be on the class path. It starts slowly, and writes to standard output.
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
         System.setProperty("vertx.disableDnsResolver", "true");
         System.setProperty("io.netty.jfr.enabled", "false");
         System.setProperty("io.netty.noUnsafe", "true");
@@ -26,7 +29,7 @@ final class CliRuntime implements AutoCloseable {
         System.setProperty("io.netty.processId", "1");
     }
 
-    static CliRuntime start() {
+    public static CliRuntime start() {
         return new CliRuntime(CompletableFuture.supplyAsync(
                 CliRuntime::createVertx, task -> new Thread(task, "vertx-startup").start()));
     }
@@ -41,7 +44,7 @@ final class CliRuntime implements AutoCloseable {
                         .setFileCachingEnabled(false)));
     }
 
-    Vertx vertx() {
+    public Vertx vertx() {
         return vertx.join();
     }
 

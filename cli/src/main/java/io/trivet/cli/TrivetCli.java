@@ -23,12 +23,13 @@ import picocli.CommandLine.Spec;
 /** Parses the arguments, runs one command, and turns its failure into a message and an exit code. */
 @Command(
         name = "trivet",
-        description = "Reads and writes the keys of a Trivet cluster, and manages its workers.",
+        description = "Runs a Trivet cluster, reads and writes its keys, and manages it.",
         customSynopsis = "trivet COMMAND [OPTIONS] [ARGUMENTS]",
         mixinStandardHelpOptions = true,
         commandListHeading = "%nCommands:%n",
         footer = {
             "%nExamples:",
+            "  trivet local -d",
             "  export TRIVET_URL=http://localhost:8000",
             "  trivet put greeting hello",
             "  trivet get greeting",
@@ -154,9 +155,31 @@ public final class TrivetCli {
         String version = TrivetCli.class.getPackage().getImplementationVersion();
         root.getCommandSpec().version("trivet " + Objects.requireNonNullElse(version, "(not packaged)"));
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
-        return root.addSubcommand(new CertsCommand())
+        return root.addSubcommand("server", ScriptCommand.describedAs("Runs one worker or controller."))
+                .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))
+                .addSubcommand(new UsersCommand())
+                .addSubcommand(new CertsCommand())
                 .addSubcommand(new Completion())
                 .addSubcommand(new HelpCommand());
+    }
+
+    /** Lists a command that has its own main class. The script {@code bin/trivet} starts that class instead. */
+    @Command
+    static final class ScriptCommand implements Runnable {
+
+        @Spec
+        private CommandSpec spec;
+
+        static CommandLine describedAs(String description) {
+            CommandLine command = new CommandLine(new ScriptCommand()).setUnmatchedArgumentsAllowed(true);
+            command.getCommandSpec().usageMessage().description(description);
+            return command;
+        }
+
+        @Override
+        public void run() {
+            throw new ParameterException(spec.commandLine(), "'" + spec.name() + "' must be the first argument.");
+        }
     }
 
     @Command(

@@ -9,13 +9,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Explains wrong arguments. The messages of picocli use Java's terms, and it suggests "delete" for "gte". */
-final class UsageMessage {
+public final class UsageMessage {
     /** The names that other programs have for these commands. */
     private static final Map<String, String> SYNONYMS = Map.of("set", "put", "rm", "delete", "ls", "list");
 
     private UsageMessage() {}
 
-    static String of(ParameterException wrong) {
+    public static String of(ParameterException wrong) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         return explain(wrong, command) + "\nSee '" + command.qualifiedName() + " --help'.";
     }

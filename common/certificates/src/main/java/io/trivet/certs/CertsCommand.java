@@ -1,11 +1,10 @@
 package io.trivet.certs;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The command {@code deploy/certs}. Another picocli command can add this class as a subcommand. */
+/** The command {@code trivet certs}. */
 @Command(
         name = "certs",
         description = "Creates and renews the TLS certificates of a Trivet cluster.",
@@ -25,10 +24,4 @@ public final class CertsCommand {
             scope = ScopeType.INHERIT,
             description = "Shows this help.")
     private boolean help;
-
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CertsCommand())
-                .setCommandName(System.getProperty("trivet.command", "certs"))
-                .execute(arguments));
-    }
 }

@@ -36,7 +36,7 @@ public record AuthSettings(
     private static final Setting<Optional<Path>> USERS_FILE = Setting.optional(
             "USERS_FILE",
             SettingType.PATH,
-            "The file of users, roles and tokens that `deploy/users` writes. Changes need no restart.");
+            "The file of users, roles and tokens that `trivet users` writes. Changes need no restart.");
     private static final Setting<Optional<String>> HTTP_AUTH = Setting.optional(
             "HTTP_AUTH",
             SettingType.TEXT.where("off"::equalsIgnoreCase, "off"),

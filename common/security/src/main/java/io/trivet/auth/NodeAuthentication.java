@@ -83,7 +83,7 @@ public final class NodeAuthentication {
             if (!settings.off()) {
                 throw new InvalidSettingsException(List.of("HTTP_HOST is " + host
                         + ", so other machines could read and change all keys without a token."
-                        + " Set TOKEN (TRIVET_OPERATOR_TOKEN), or set USERS_FILE to a file from 'deploy/users add'."
+                        + " Set TOKEN (TRIVET_OPERATOR_TOKEN), or set USERS_FILE to a file from 'trivet users add'."
                         + " To serve everyone, set HTTP_AUTH=off."));
             }
             LOG.warn("HTTP_AUTH is off: everyone who reaches the HTTP port can read and change all keys");

@@ -74,7 +74,7 @@ public final class UsersJson {
         allowOnly(json, "sha256", "expires");
         String hash = requiredText(json, "sha256");
         if (!SHA_256.matcher(hash).matches()) {
-            throw new IllegalArgumentException("'sha256' must be 64 hexadecimal digits; deploy/users creates tokens");
+            throw new IllegalArgumentException("'sha256' must be 64 hexadecimal digits; 'trivet users' creates tokens");
         }
         try {
             return new StoredToken(

@@ -1,13 +1,17 @@
 package io.trivet.local;
 
+import java.time.temporal.ChronoUnit;
+import java.io.Writer;
+import io.trivet.certs.AtomicFiles;
+import io.trivet.auth.OidcNames;
+import io.trivet.auth.User;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UserRole;
 import io.trivet.certs.CertsCommand;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.UserError;
-import io.trivet.local.users.UsersCommand;
-import io.trivet.local.users.UsersFileEditor;
+import io.trivet.auth.UsersFileEditor;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,7 +52,13 @@ final class LocalSecurity {
             List<String> arguments = new ArrayList<>(
                     List.of("create", "--out=" + certificates, "--renew-within=" + RENEW_WITHIN.toDays()));
             nodes.forEach(node -> arguments.add(node.name()));
-            run(new CommandLine(new CertsCommand()), arguments);
+            StringWriter errors = new StringWriter();
+            CommandLine certs = new CommandLine(new CertsCommand())
+                    .setOut(new PrintWriter(Writer.nullWriter()))
+                    .setErr(new PrintWriter(errors));
+            if (certs.execute(arguments.toArray(String[]::new)) != 0) {
+                throw new UserError("Cannot create the certificates: " + errors.toString().strip());
+            }
         }
     }
 
@@ -57,14 +67,20 @@ final class LocalSecurity {
         if (!mode.usesHttps()) {
             return;
         }
-        List<UserEntry> users = Files.exists(usersFile) ? new UsersFileEditor(usersFile).read() : List.of();
+        UsersFileEditor editor = new UsersFileEditor(usersFile, AtomicFiles::replace);
+        List<UserEntry> users = Files.exists(usersFile) ? editor.read() : List.of();
         if (Files.exists(tokenFile) && isLastingOperatorToken(readToken(), users)) {
             return;
         }
-        boolean exists = users.stream().anyMatch(entry -> entry.user().name().equals(OPERATOR));
-        List<String> arguments = new ArrayList<>(exists ? List.of("token") : List.of("add", "--role=operator"));
-        arguments.addAll(List.of(OPERATOR, "--file=" + usersFile, "--expires=" + TOKEN_LIFETIME.toDays() + "d"));
-        ClusterDirectory.writeAtomically(tokenFile, run(UsersCommand.commandLine(), arguments));
+        String token = StoredToken.randomToken();
+        StoredToken stored = StoredToken.of(token, Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TOKEN_LIFETIME));
+        if (users.stream().anyMatch(entry -> entry.user().name().equals(OPERATOR))) {
+            editor.addToken(OPERATOR, stored);
+        } else {
+            User operator = User.of(OPERATOR, UserRole.OPERATOR, Optional.empty(), Optional.empty());
+            editor.add(new UserEntry(operator, List.of(stored), Optional.empty(), OidcNames.NONE));
+        }
+        ClusterDirectory.writeAtomically(tokenFile, token);
     }
 
     private static boolean isLastingOperatorToken(String token, List<UserEntry> users) {
@@ -74,18 +90,6 @@ final class LocalSecurity {
                 .flatMap(entry -> entry.tokens().stream())
                 .anyMatch(stored -> stored.sha256().equals(wanted.sha256())
                         && stored.expires().isAfter(wanted.expires()));
-    }
-
-    /** Runs a command in this JVM, and returns its standard output. */
-    private static String run(CommandLine command, List<String> arguments) {
-        StringWriter output = new StringWriter();
-        StringWriter errors = new StringWriter();
-        command.setOut(new PrintWriter(output)).setErr(new PrintWriter(errors));
-        if (command.execute(arguments.toArray(String[]::new)) != 0) {
-            throw new UserError("deploy/" + command.getCommandName() + " failed: "
-                    + errors.toString().strip());
-        }
-        return output.toString().strip();
     }
 
     JsonObject settings(NodeSpec node) {
@@ -144,7 +148,7 @@ final class LocalSecurity {
                     The nodes use TLS with each other. Clients need HTTPS and a token.
                       Authority:        %s (browsers do not know it, and warn)
                       Operator's token: %s
-                      Users:            %s (change them with deploy/users)
+                      Users:            %s (change them with 'trivet users')
                     """.formatted(authorities, tokenFile, usersFile);
         };
     }

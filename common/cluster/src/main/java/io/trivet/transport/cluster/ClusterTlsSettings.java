@@ -63,7 +63,7 @@ public record ClusterTlsSettings(Optional<Path> certificates, String certificate
         if (!isEnabled() && !turnedOff && !address.isLoopback()) {
             throw new InvalidSettingsException(List.of("CLUSTER_HOST has the address " + address.text()
                     + ", which other machines can reach, so this node needs certificates. Create them with"
-                    + " `deploy/certs create --out certs c1 w1 w2 w3`. Then set CLUSTER_CERTS to this node's directory,"
+                    + " `trivet certs create --out certs c1 w1 w2 w3`. Then set CLUSTER_CERTS to this node's directory,"
                     + " such as certs/w1. If you trust everyone on the network, set CLUSTER_TLS=off instead."));
         }
     }

@@ -31,7 +31,7 @@ class ClusterTlsSettingsTest {
                         () -> connection.start(vertx).await())
                 .getMessage();
 
-        assertTrue(message.contains("deploy/certs create"), message);
+        assertTrue(message.contains("trivet certs create"), message);
         connection.stop(vertx).await();
         vertx.close().await();
     }

@@ -1,9 +1,10 @@
-package io.trivet.local.users;
+package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import picocli.CommandLine;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
@@ -45,7 +46,7 @@ final class UsersCommandTest {
                 .toArray(String[]::new);
         assertEquals(
                 exitCode,
-                UsersCommand.commandLine()
+                new CommandLine(new UsersCommand())
                         .setOut(new PrintWriter(out))
                         .setErr(new PrintWriter(err))
                         .execute(arguments),

@@ -1,10 +1,6 @@
-package io.trivet.local.users;
+package io.trivet.auth;
 
-import io.trivet.auth.UserDirectory;
-import io.trivet.auth.UserEntry;
-import io.trivet.auth.UsersJson;
-import io.trivet.certs.AtomicFiles;
-import io.trivet.local.tools.UserError;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -23,9 +19,17 @@ public final class UsersFileEditor {
     private static final String NEW_FILE_PERMISSIONS = "rw-r--r--";
 
     private final Path file;
+    private final FileReplacer replacer;
 
-    public UsersFileEditor(Path file) {
+    /** Replaces a file atomically. The module with that code is not a dependency of the nodes. */
+    @FunctionalInterface
+    public interface FileReplacer {
+        void replace(Path file, String text, String permissionsIfNew) throws IOException;
+    }
+
+    public UsersFileEditor(Path file, FileReplacer replacer) {
         this.file = file;
+        this.replacer = replacer;
     }
 
     public List<UserEntry> read() {
@@ -34,37 +38,52 @@ public final class UsersFileEditor {
         } catch (IOException failure) {
             throw cannot("read", failure);
         } catch (IllegalArgumentException invalid) {
-            throw new UserError(invalid.getMessage());
+            throw new UsersFileException(invalid.getMessage());
         }
     }
 
     /** Creates the file if necessary. */
-    void add(UserEntry entry) {
+    public void add(UserEntry entry) {
         edit(entries -> {
             String name = entry.user().name();
             if (indexOf(entries, name) >= 0) {
-                throw new UserError("The user '" + name + "' already exists. Use 'token' to add a token, or edit "
+                throw new UsersFileException("The user '" + name + "' already exists. Use 'token' to add a token, or edit "
                         + file + " to change permissions.");
             }
             entries.add(entry);
         });
     }
 
-    void update(String name, UnaryOperator<UserEntry> change) {
+    public void addToken(String name, StoredToken token) {
+        update(name, entry -> entry.withTokens(Stream.concat(entry.tokens().stream(), Stream.of(token)).toList()));
+    }
+
+    public void revokeToken(String name, String id) {
+        update(name, entry -> {
+            List<StoredToken> kept = new ArrayList<>(entry.tokens());
+            if (!kept.removeIf(token -> token.id().equals(id))) {
+                throw new UsersFileException(
+                        "The user '" + name + "' has no token with this id. Use 'list' to see the ids.");
+            }
+            return entry.withTokens(kept);
+        });
+    }
+
+    private void update(String name, UnaryOperator<UserEntry> change) {
         edit(entries -> {
             int index = require(entries, name);
             entries.set(index, change.apply(entries.get(index)));
         });
     }
 
-    void remove(String name) {
+    public void remove(String name) {
         edit(entries -> entries.remove(require(entries, name)));
     }
 
     private int require(List<UserEntry> entries, String name) {
         int index = indexOf(entries, name);
         if (index < 0) {
-            throw new UserError(file + " has no user '" + name + "'. Use 'list' to see the users.");
+            throw new UsersFileException(file + " has no user '" + name + "'. Use 'list' to see the users.");
         }
         return index;
     }
@@ -80,21 +99,21 @@ public final class UsersFileEditor {
             Path lock = target.resolveSibling("." + target.getFileName() + ".lock");
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (channel.tryLock() == null) {
-                    throw new UserError("Another command is changing " + file + ". Try again.");
+                    throw new UsersFileException("Another command is changing " + file + ". Try again.");
                 }
                 List<UserEntry> entries = new ArrayList<>(Files.notExists(target) ? List.of() : read());
                 change.accept(entries);
-                AtomicFiles.replace(target, UsersJson.format(new UserDirectory(entries)), NEW_FILE_PERMISSIONS);
+                replacer.replace(target, UsersJson.format(new UserDirectory(entries)), NEW_FILE_PERMISSIONS);
             }
         } catch (IOException failure) {
             throw cannot("write", failure);
         }
     }
 
-    private UserError cannot(String action, IOException failure) {
+    private UsersFileException cannot(String action, IOException failure) {
         String reason = failure instanceof NoSuchFileException
                 ? "no such file or directory"
                 : failure instanceof AccessDeniedException ? "permission denied" : failure.getMessage();
-        return new UserError("Cannot " + action + " " + file + ": " + reason + ".");
+        return new UsersFileException("Cannot " + action + " " + file + ": " + reason + ".");
     }
 }

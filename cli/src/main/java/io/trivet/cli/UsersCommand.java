@@ -1,5 +1,9 @@
-package io.trivet.local.users;
+package io.trivet.cli;
 
+import picocli.CommandLine.TypeConversionException;
+import io.trivet.certs.AtomicFiles;
+import io.trivet.auth.UsersFileException;
+import io.trivet.auth.UsersFileEditor;
 import io.trivet.auth.KeyPrefixes;
 import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
@@ -7,22 +11,16 @@ import io.trivet.auth.User;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
-import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** The command {@code deploy/users}. A new token is alone on standard output, so that scripts can capture it. */
 @Command(
         name = "users",
-        description = "Manages the users and tokens in the file that USERS_FILE names.",
+        description = "Manages users and tokens in the file that USERS_FILE names.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
@@ -42,12 +40,7 @@ import picocli.CommandLine.Spec;
             "  ${COMMAND-FULL-NAME} add shop --role client --read shop/ --write shop/",
             "  ${COMMAND-FULL-NAME} add --help"
         })
-public final class UsersCommand {
-    /** Lets secret scanners recognize a leaked token. */
-    private static final String TOKEN_PREFIX = "trivet_";
-
-    private static final int TOKEN_BYTES = 32;
-
+final class UsersCommand {
     @Spec
     private CommandSpec spec;
 
@@ -65,83 +58,70 @@ public final class UsersCommand {
             description = "Shows this help.")
     private boolean help;
 
-    public static void main(String[] arguments) {
-        System.exit(commandLine()
-                .setCommandName(System.getProperty("trivet.command", "users"))
-                .execute(arguments));
-    }
-
-    public static CommandLine commandLine() {
-        return new CommandLine(new UsersCommand())
-                .setExpandAtFiles(false)
-                .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    if (failure instanceof UserError error) {
-                        command.getErr().println(error.getMessage());
-                        return error.exitCode();
-                    } else if (failure instanceof IllegalArgumentException) {
-                        command.getErr().println("Nothing was changed: " + failure.getMessage() + ".");
-                        return UserError.EXIT_USAGE;
-                    }
-                    throw failure;
-                });
-    }
-
     @Command(description = "Adds a user, and prints the user's first token.")
-    void add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
-        UserEntry entry = options.toEntry();
-        if (options.noToken || !entry.oidc().equals(OidcNames.NONE)) {
-            editor().add(entry);
-        } else {
-            issue(expiry, token -> editor().add(entry.withTokens(List.of(token))));
-        }
-        note("Added " + describe(entry.user()) + ".");
+    int add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
+        return reportFailure(() -> {
+            UserEntry entry = options.toEntry();
+            if (options.noToken || !entry.oidc().equals(OidcNames.NONE)) {
+                editor().add(entry);
+            } else {
+                issue(expiry, token -> editor().add(entry.withTokens(List.of(token))));
+            }
+            note("Added " + describe(entry.user()) + ".");
+        });
     }
 
     @Command(description = "Prints a new token for a user. Earlier tokens stay valid.")
-    void token(@Parameters(paramLabel = "NAME") String name, @Mixin TokenExpiry expiry) {
-        issue(
-                expiry,
-                token -> editor().update(
-                                name,
-                                entry -> entry.withTokens(Stream.concat(entry.tokens().stream(), Stream.of(token))
-                                        .toList())));
+    int token(@Parameters(paramLabel = "NAME") String name, @Mixin TokenExpiry expiry) {
+        return reportFailure(() -> issue(expiry, token -> editor().addToken(name, token)));
     }
 
     @Command(description = "Revokes one token of a user.")
-    void revoke(
+    int revoke(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "TOKEN_ID", description = "The id that 'list' shows.") String id) {
-        editor().update(name, entry -> {
-            List<StoredToken> kept = new ArrayList<>(entry.tokens());
-            if (!kept.removeIf(token -> token.id().equals(id))) {
-                throw new UserError("The user '" + name + "' has no token with this id. Use 'list' to see the ids.");
-            }
-            return entry.withTokens(kept);
+        return reportFailure(() -> {
+            editor().revokeToken(name, id);
+            note("Revoked the token " + id + ". Give the new " + file + " to every node.");
         });
-        note("Revoked the token " + id + ". Give the new " + file + " to every node.");
     }
 
     @Command(description = "Removes a user with all tokens.")
-    void remove(@Parameters(paramLabel = "NAME") String name) {
-        editor().remove(name);
-        note("Removed " + name + ". Give the new " + file + " to every node.");
+    int remove(@Parameters(paramLabel = "NAME") String name) {
+        return reportFailure(() -> {
+            editor().remove(name);
+            note("Removed " + name + ". Give the new " + file + " to every node.");
+        });
     }
 
     @Command(description = "Shows the users, their permissions and the ids of their tokens.")
-    void list() {
-        for (UserEntry entry : editor().read()) {
-            print(describe(entry.user()));
-            entry.commonName().ifPresent(name -> print("  certificate " + name));
-            entry.oidc().subjects().forEach(name -> print("  OIDC subject " + name));
-            entry.oidc().groups().forEach(name -> print("  OIDC group " + name));
-            entry.tokens().forEach(token -> print("  " + describe(token)));
+    int list() {
+        return reportFailure(() -> editor().read().forEach(this::printEntry));
+    }
+
+    private int reportFailure(Runnable command) {
+        try {
+            command.run();
+            return 0;
+        } catch (UsersFileException failure) {
+            note(failure.getMessage());
+            return CliFailure.LOCAL;
+        } catch (IllegalArgumentException invalid) {
+            note("Nothing was changed: " + invalid.getMessage() + ".");
+            return CliFailure.USAGE;
         }
     }
 
+    private void printEntry(UserEntry entry) {
+        print(describe(entry.user()));
+        entry.commonName().ifPresent(name -> print("  certificate " + name));
+        entry.oidc().subjects().forEach(name -> print("  OIDC subject " + name));
+        entry.oidc().groups().forEach(name -> print("  OIDC group " + name));
+        entry.tokens().forEach(token -> print("  " + describe(token)));
+    }
+
     private void issue(TokenExpiry expiry, Consumer<StoredToken> store) {
-        byte[] random = new byte[TOKEN_BYTES];
-        new SecureRandom().nextBytes(random);
-        String token = TOKEN_PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        String token = StoredToken.randomToken();
         StoredToken stored = StoredToken.of(token, expiry.toInstant());
         store.accept(stored);
         note("The " + describe(stored) + ". Save it now, because " + file + " has only its hash.");
@@ -166,7 +146,7 @@ public final class UsersCommand {
     }
 
     private UsersFileEditor editor() {
-        return new UsersFileEditor(file);
+        return new UsersFileEditor(file, AtomicFiles::replace);
     }
 
     private void print(String line) {
@@ -226,26 +206,26 @@ public final class UsersCommand {
 
     static final class TokenExpiry {
         private static final String RULE =
-                "--expires must be a number of days, such as 90d, or a future date as YYYY-MM-DD";
+                "--expires must be a duration such as 90d, or a future date as YYYY-MM-DD";
 
         @Option(
                 names = "--expires",
                 paramLabel = "WHEN",
                 defaultValue = "90d",
-                description = "Days, or a date as YYYY-MM-DD. Default: ${DEFAULT-VALUE}.")
+                description = "A duration, or a date as YYYY-MM-DD. Default: ${DEFAULT-VALUE}.")
         private String text;
 
         Instant toInstant() {
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             try {
-                Instant expiry = text.matches("[0-9]{1,5}d")
-                        ? now.plus(Duration.parse("P" + text))
-                        : LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
+                Instant expiry = text.contains("-")
+                        ? LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC)
+                        : now.plus(new DurationArgument().convert(text));
                 if (!expiry.isAfter(now)) {
                     throw new IllegalArgumentException(RULE);
                 }
                 return expiry;
-            } catch (DateTimeParseException invalid) {
+            } catch (DateTimeParseException | TypeConversionException invalid) {
                 throw new IllegalArgumentException(RULE, invalid);
             }
         }

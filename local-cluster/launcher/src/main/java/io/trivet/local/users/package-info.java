@@ -1,2 +1,0 @@
-/** The command {@code deploy/users}, which edits the users file. */
-package io.trivet.local.users;
