@@ -99,8 +99,7 @@ final class WorkerCommands {
                         CliFailure.NOT_DONE,
                         "--confirm is not the id of this cluster. Nothing was changed. Check the URL.");
             }
-            // The end of the server's text explains the confirmation over HTTP.
-            streams.tell(refusal.getMessage().split(" Nothing was changed\\.")[0]);
+            streams.tell(refusal.problem().getString("risk"));
             if (!streams.inputIsTerminal()) {
                 throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + id);
             }

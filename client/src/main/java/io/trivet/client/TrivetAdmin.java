@@ -49,8 +49,8 @@ public interface TrivetAdmin {
     /**
      * Continues after a lost quorum. This can lose data.
      *
-     * @param confirm the cluster id; with null, the call fails with the type {@code not-confirmed} and describes the
-     *     loss
+     * @param confirm the cluster id; with null, the call fails with the type {@code not-confirmed}, and the
+     *     problem's field {@code risk} describes the loss
      */
     Future<JsonObject> recover(List<String> lostWorkers, String confirm);
 

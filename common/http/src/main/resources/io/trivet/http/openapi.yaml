@@ -1456,7 +1456,8 @@ components:
             type: urn:trivet:problem:not-confirmed
             title: Confirmation required
             status: 409
-            detail: Recovering without w1, w2 can lose data.
+            detail: Recovering without w1, w2 can lose data. Nothing was changed.
+            risk: Recovering without w1, w2 can lose data.
             confirm: 6f1f3c1e-7a51-4b62-9c39-1d36c1a0a6f5
     CommandOutcomeUnknown:
       description: The command may or may not have been accepted. It is safe to repeat.
@@ -1586,6 +1587,7 @@ components:
         newest_time_ms: { type: integer, description: The Unix time of the newest idempotency key that this key has seen }
         map_version: { type: integer, description: The current version of the cluster map }
         confirm: { type: string, description: The value to send as `confirm` }
+        risk: { type: string, description: What the unconfirmed command could lose }
         subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
         index: { type: integer, description: The position of the malformed operation in a batch }
     ProblemType:

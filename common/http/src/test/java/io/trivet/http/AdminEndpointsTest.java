@@ -231,6 +231,7 @@ class AdminEndpointsTest {
         assertFalse(detail.contains("no surviving replica"), detail);
         assertTrue(detail.contains("\"confirm\": \"" + ID + "\""), detail);
         assertEquals(ID, problem.getString("confirm"));
+        assertTrue(detail.startsWith(problem.getString("risk") + " Nothing was changed."), detail);
         recover("{\"lost\":[\"w1\",\"w2\"],\"confirm\":\"yes\"}").problem(409, "not-confirmed");
         assertExecuted();
     }

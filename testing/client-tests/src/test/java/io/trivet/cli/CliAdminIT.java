@@ -48,7 +48,7 @@ class CliAdminIT {
                     .end(JsonObject.of(
                                     "type",
                                     "urn:trivet:problem:not-confirmed",
-                                    "detail",
+                                    "risk",
                                     "Loses data.",
                                     "confirm",
                                     "the-id")

@@ -45,11 +45,13 @@ public final class RecoverEndpoint implements Endpoint {
         request.audit().ifPresent(audit -> audit.setWorkers(names.namesOf(lost)));
         String clusterId = map.clusterId().toString();
         if (!clusterId.equalsIgnoreCase(body.confirm)) {
-            // deploy/local and "trivet recover" print this text up to "Nothing was changed."
-            String detail = describeLoss(map, lost)
+            String risk = describeLoss(map, lost);
+            String detail = risk
                     + " Nothing was changed. To proceed, repeat the request with \"confirm\": \"" + clusterId
                     + "\", which is the id of this cluster.";
-            throw new ProblemException(ProblemType.NOT_CONFIRMED, detail).withField("confirm", clusterId);
+            throw new ProblemException(ProblemType.NOT_CONFIRMED, detail)
+                    .withField("confirm", clusterId)
+                    .withField("risk", risk);
         }
         return admin.execute(new AdminCommand.Recover(lost), request);
     }
